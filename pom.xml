@@ -7,7 +7,7 @@
 
   <groupId>io.effectivelyonce</groupId>
   <artifactId>effectively-once</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.2.0</version>
   <packaging>pom</packaging>
 
   <name>Effectively Once</name>
@@ -34,9 +34,10 @@
   </scm>
 
   <modules>
-    <module>sink-common</module>
-    <module>http-common</module>
-    <module>postgres-common</module>
+    <module>common/core</module>
+    <module>common/sink</module>
+    <module>common/http</module>
+    <module>common/database</module>
     <module>outbox-smt</module>
     <module>local-stack/parts</module>
     <module>local-stack</module>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.effectivelyonce</groupId>
     <artifactId>plugin</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.2.0</version>
     <relativePath>../bundle/plugin</relativePath>
   </parent>
 
@@ -15,6 +15,11 @@
   <description>Turns each captured outbox row into an event with its id, key, type and version.</description>
 
   <dependencies>
+    <dependency>
+      <groupId>io.effectivelyonce</groupId>
+      <artifactId>core-common</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>connect-api</artifactId>

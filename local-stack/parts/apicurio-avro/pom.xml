@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.effectivelyonce</groupId>
     <artifactId>local-stack-parts</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.2.0</version>
   </parent>
 
   <artifactId>part-apicurio-avro</artifactId>

@@ -70,7 +70,7 @@ public record Archive(Path file) {
                 times.add(entry.getLastModifiedDate());
                 if (entry.getName()
                         .matches(
-                                ".*/lib/(outbox-smt|dedupe-jdbc-sink|es-versioned-sink|idempotent-http-sink|sink-common|http-common|postgres-common)-.*")) {
+                                ".*/lib/(outbox-smt|dedupe-jdbc-sink|es-versioned-sink|idempotent-http-sink|core-common|sink-common|http-common|postgres-common)-.*")) {
                     ZipArchiveInputStream jar = new ZipArchiveInputStream(in);
                     for (ArchiveEntry part = jar.getNextEntry(); part != null; part = jar.getNextEntry()) {
                         times.add(part.getLastModifiedDate());

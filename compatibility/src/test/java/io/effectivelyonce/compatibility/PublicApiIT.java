@@ -44,12 +44,13 @@ class PublicApiIT {
                 "dedupe-jdbc-sink",
                 "es-versioned-sink",
                 "idempotent-http-sink",
-                "sink-common",
-                "http-common",
-                "postgres-common")) {
+                "common/core",
+                "common/sink",
+                "common/http",
+                "common/database")) {
             try (Stream<Path> files = Files.list(ROOT.resolve(plugin).resolve("target"))) {
                 Path jar = files.filter(
-                                file -> file.getFileName().toString().matches(plugin + "-[\\d.]+(-SNAPSHOT)?\\.jar"))
+                                file -> file.getFileName().toString().matches("[a-z-]+-[\\d.]+(-SNAPSHOT)?\\.jar"))
                         .findFirst()
                         .orElseThrow();
                 read(jar);
@@ -108,7 +109,7 @@ class PublicApiIT {
                                 .anyMatch(reference -> reference.type().contains(GUARDED)))
                         .map(each -> each.getKey().replaceFirst("\\$.*", ""))
                         .distinct())
-                .containsExactly("io.effectivelyonce.sink.metrics.PluginMetricsExporter");
+                .containsExactly("io.effectivelyonce.core.metrics.PluginMetricsExporter");
     }
 
     private static URLClassLoader oldest() throws IOException {

@@ -22,9 +22,10 @@ class PublishedJarsIT {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "sink-common",
-                "http-common",
-                "postgres-common",
+                "common/core",
+                "common/sink",
+                "common/http",
+                "common/database",
                 "outbox-smt",
                 "dedupe-jdbc-sink",
                 "es-versioned-sink",
@@ -58,7 +59,7 @@ class PublishedJarsIT {
         try (Stream<Path> files = Files.list(target)) {
             List<Path> found = files.filter(file -> file.getFileName()
                             .toString()
-                            .matches(module + "-[\\d.]+(-SNAPSHOT)?" + classifier + "\\.jar"))
+                            .matches("[a-z-]+-[\\d.]+(-SNAPSHOT)?" + classifier + "\\.jar"))
                     .toList();
             assertThat(found).hasSize(1);
             return found.get(0);

@@ -1,12 +1,12 @@
 package io.effectivelyonce.jdbc;
 
+import io.effectivelyonce.core.config.ValidatedConfig;
 import io.effectivelyonce.jdbc.config.ConfigValidator;
 import io.effectivelyonce.jdbc.config.ConnectionOptions;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.JdbcSinkOptions;
 import io.effectivelyonce.jdbc.config.MergedTopicsValidator;
 import io.effectivelyonce.jdbc.config.PastedConfig;
-import io.effectivelyonce.sink.config.ValidatedConfig;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

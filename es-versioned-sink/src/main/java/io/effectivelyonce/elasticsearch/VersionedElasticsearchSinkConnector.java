@@ -1,5 +1,8 @@
 package io.effectivelyonce.elasticsearch;
 
+import io.effectivelyonce.core.config.Misspellings;
+import io.effectivelyonce.core.config.UnresolvedReferences;
+import io.effectivelyonce.core.config.ValidatedConfig;
 import io.effectivelyonce.elasticsearch.client.SecurityOptions;
 import io.effectivelyonce.elasticsearch.config.ConfigValidator;
 import io.effectivelyonce.elasticsearch.config.ConfluentKeys;
@@ -7,9 +10,6 @@ import io.effectivelyonce.elasticsearch.config.ConnectionOptions;
 import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkConfig;
 import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkOptions;
 import io.effectivelyonce.elasticsearch.config.NodeUrlsValidator;
-import io.effectivelyonce.sink.config.Misspellings;
-import io.effectivelyonce.sink.config.UnresolvedReferences;
-import io.effectivelyonce.sink.config.ValidatedConfig;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;

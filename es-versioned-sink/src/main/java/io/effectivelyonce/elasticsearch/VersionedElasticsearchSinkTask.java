@@ -1,5 +1,6 @@
 package io.effectivelyonce.elasticsearch;
 
+import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.elasticsearch.bulk.BulkMetrics;
 import io.effectivelyonce.elasticsearch.bulk.ElasticsearchSinkWriter;
 import io.effectivelyonce.elasticsearch.client.ConnectionConfig;
@@ -15,7 +16,6 @@ import io.effectivelyonce.sink.OutcomeMetrics;
 import io.effectivelyonce.sink.RecordConverter;
 import io.effectivelyonce.sink.StartedSinkTask;
 import io.effectivelyonce.sink.config.RedriveOptions;
-import io.effectivelyonce.sink.metrics.TaskMetrics;
 import java.util.Collection;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;

@@ -1,5 +1,8 @@
 package io.effectivelyonce.http;
 
+import io.effectivelyonce.core.config.Misspellings;
+import io.effectivelyonce.core.config.UnresolvedReferences;
+import io.effectivelyonce.core.config.ValidatedConfig;
 import io.effectivelyonce.http.config.Aliases;
 import io.effectivelyonce.http.config.ConfigWarnings;
 import io.effectivelyonce.http.config.DeletionTarget;
@@ -7,9 +10,6 @@ import io.effectivelyonce.http.config.HttpSinkConfig;
 import io.effectivelyonce.http.config.HttpSinkOptions;
 import io.effectivelyonce.http.config.PastedConfig;
 import io.effectivelyonce.http.config.RequestOptions;
-import io.effectivelyonce.sink.config.Misspellings;
-import io.effectivelyonce.sink.config.UnresolvedReferences;
-import io.effectivelyonce.sink.config.ValidatedConfig;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package io.effectivelyonce.http;
 
+import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.http.config.ConfigWarnings;
 import io.effectivelyonce.http.config.HttpSinkConfig;
 import io.effectivelyonce.http.config.ReceiverConfig;
@@ -17,7 +18,6 @@ import io.effectivelyonce.sink.OutcomeMetrics;
 import io.effectivelyonce.sink.RecordConverter;
 import io.effectivelyonce.sink.StartedSinkTask;
 import io.effectivelyonce.sink.config.RedriveOptions;
-import io.effectivelyonce.sink.metrics.TaskMetrics;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;

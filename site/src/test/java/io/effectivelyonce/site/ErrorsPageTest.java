@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * own; messages-without-a-row.txt lists them below that message.
  */
 class ErrorsPageTest {
-    private static final List<String> SHARED = List.of("sink-common", "http-common", "postgres-common");
+    private static final List<String> SHARED = List.of("common/core", "common/sink", "common/http", "common/database");
     private static final List<String> PLUGINS =
             List.of("outbox-smt", "dedupe-jdbc-sink", "es-versioned-sink", "idempotent-http-sink");
 

@@ -2,8 +2,8 @@ package io.effectivelyonce.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.core.metrics.Metric;
 import io.effectivelyonce.sink.OutcomeMetrics;
-import io.effectivelyonce.sink.metrics.Metric;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;

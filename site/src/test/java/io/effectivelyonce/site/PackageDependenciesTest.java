@@ -25,9 +25,10 @@ import org.junit.jupiter.api.Test;
 /** Tests that the packages of the published modules only have the dependencies in package-dependencies.properties. */
 class PackageDependenciesTest {
     private static final List<String> MODULES = List.of(
-            "sink-common",
-            "http-common",
-            "postgres-common",
+            "common/core",
+            "common/sink",
+            "common/http",
+            "common/database",
             "dedupe-jdbc-sink",
             "es-versioned-sink",
             "idempotent-http-sink",

@@ -19,9 +19,10 @@ final class Sources {
     static final Path ROOT = Path.of(System.getProperty("project.root"));
 
     private static final List<String> MODULES = List.of(
-            "sink-common",
-            "http-common",
-            "postgres-common",
+            "common/core",
+            "common/sink",
+            "common/http",
+            "common/database",
             "outbox-smt",
             "dedupe-jdbc-sink",
             "es-versioned-sink",

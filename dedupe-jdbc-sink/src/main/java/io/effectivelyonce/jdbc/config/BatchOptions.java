@@ -2,8 +2,8 @@ package io.effectivelyonce.jdbc.config;
 
 import static org.apache.kafka.common.config.ConfigDef.Range.between;
 
-import io.effectivelyonce.sink.config.ChoiceValidator;
-import io.effectivelyonce.sink.config.OptionGroup;
+import io.effectivelyonce.core.config.ChoiceValidator;
+import io.effectivelyonce.core.config.OptionGroup;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 

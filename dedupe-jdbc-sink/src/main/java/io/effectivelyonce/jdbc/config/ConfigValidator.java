@@ -1,8 +1,8 @@
 package io.effectivelyonce.jdbc.config;
 
+import io.effectivelyonce.core.config.Misspellings;
+import io.effectivelyonce.core.config.UnresolvedReferences;
 import io.effectivelyonce.jdbc.event.EventTimeExtractor;
-import io.effectivelyonce.sink.config.Misspellings;
-import io.effectivelyonce.sink.config.UnresolvedReferences;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;

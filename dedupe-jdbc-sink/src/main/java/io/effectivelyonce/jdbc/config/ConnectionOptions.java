@@ -2,8 +2,8 @@ package io.effectivelyonce.jdbc.config;
 
 import static org.apache.kafka.common.config.ConfigDef.NO_DEFAULT_VALUE;
 
+import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.postgres.ConnectionOptionNames;
-import io.effectivelyonce.sink.config.OptionGroup;
 import java.time.ZoneId;
 import java.util.Locale;
 import org.apache.kafka.common.config.ConfigDef;

@@ -1,6 +1,6 @@
 package io.effectivelyonce.jdbc.config;
 
-import io.effectivelyonce.sink.config.OptionGroup;
+import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.sink.config.RedriveOptions;
 import java.util.Map;
 import java.util.stream.Collectors;

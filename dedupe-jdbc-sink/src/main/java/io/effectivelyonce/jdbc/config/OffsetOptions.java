@@ -1,8 +1,8 @@
 package io.effectivelyonce.jdbc.config;
 
+import io.effectivelyonce.core.config.ChoiceValidator;
+import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.postgres.TableName;
-import io.effectivelyonce.sink.config.ChoiceValidator;
-import io.effectivelyonce.sink.config.OptionGroup;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 

@@ -1,9 +1,9 @@
 package io.effectivelyonce.jdbc.config;
 
+import io.effectivelyonce.core.config.ChoiceValidator;
+import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.postgres.DriverSettingsValidator;
 import io.effectivelyonce.postgres.TableName;
-import io.effectivelyonce.sink.config.ChoiceValidator;
-import io.effectivelyonce.sink.config.OptionGroup;
 import io.effectivelyonce.sink.selector.Selector;
 import java.util.List;
 import java.util.Locale;

@@ -1,10 +1,10 @@
 package io.effectivelyonce.jdbc.writer;
 
+import io.effectivelyonce.core.Backoff;
+import io.effectivelyonce.core.RepeatedWarning;
 import io.effectivelyonce.jdbc.config.DatabaseHints;
 import io.effectivelyonce.jdbc.config.RetryConfig;
 import io.effectivelyonce.postgres.DatabaseException;
-import io.effectivelyonce.sink.Backoff;
-import io.effectivelyonce.sink.RepeatedWarning;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -1,8 +1,8 @@
 package io.effectivelyonce.jdbc.writer;
 
+import io.effectivelyonce.core.Backoff;
 import io.effectivelyonce.jdbc.config.RetryConfig;
 import io.effectivelyonce.postgres.DatabaseException;
-import io.effectivelyonce.sink.Backoff;
 import io.effectivelyonce.sink.PendingRecord;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package io.effectivelyonce.jdbc.writer;
 
+import io.effectivelyonce.core.RepeatedWarning;
 import io.effectivelyonce.jdbc.config.DedupeOptions;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
 import io.effectivelyonce.sink.Coordinates;
 import io.effectivelyonce.sink.Outcome;
-import io.effectivelyonce.sink.RepeatedWarning;
 import io.effectivelyonce.sink.WriteResult;
 import io.effectivelyonce.sink.selector.SelectorRoot;
 import java.time.InstantSource;

@@ -1,8 +1,8 @@
 package io.effectivelyonce.jdbc.writer;
 
+import io.effectivelyonce.core.RepeatedWarning;
 import io.effectivelyonce.sink.Coordinates;
 import io.effectivelyonce.sink.PendingRecord;
-import io.effectivelyonce.sink.RepeatedWarning;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;

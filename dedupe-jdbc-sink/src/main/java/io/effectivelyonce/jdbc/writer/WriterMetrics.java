@@ -1,13 +1,13 @@
 package io.effectivelyonce.jdbc.writer;
 
+import io.effectivelyonce.core.metrics.Metric;
+import io.effectivelyonce.core.metrics.TaggedCounter;
+import io.effectivelyonce.core.metrics.TaskMetrics;
+import io.effectivelyonce.core.metrics.WindowedStat;
 import io.effectivelyonce.postgres.DatabaseException;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.WriteResult;
-import io.effectivelyonce.sink.metrics.Metric;
-import io.effectivelyonce.sink.metrics.TaggedCounter;
-import io.effectivelyonce.sink.metrics.TaskMetrics;
-import io.effectivelyonce.sink.metrics.WindowedStat;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;

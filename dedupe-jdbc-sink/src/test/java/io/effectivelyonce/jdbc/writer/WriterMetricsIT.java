@@ -5,11 +5,11 @@ import static io.effectivelyonce.sink.testing.SinkRecords.payment;
 import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.core.metrics.Metric;
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.OutcomeMetrics;
-import io.effectivelyonce.sink.metrics.Metric;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.io.IOException;
 import java.nio.file.Files;

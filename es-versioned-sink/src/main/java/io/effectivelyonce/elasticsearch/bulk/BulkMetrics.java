@@ -1,9 +1,9 @@
 package io.effectivelyonce.elasticsearch.bulk;
 
-import io.effectivelyonce.sink.metrics.Metric;
-import io.effectivelyonce.sink.metrics.TaggedCounter;
-import io.effectivelyonce.sink.metrics.TaskMetrics;
-import io.effectivelyonce.sink.metrics.WindowedStat;
+import io.effectivelyonce.core.metrics.Metric;
+import io.effectivelyonce.core.metrics.TaggedCounter;
+import io.effectivelyonce.core.metrics.TaskMetrics;
+import io.effectivelyonce.core.metrics.WindowedStat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

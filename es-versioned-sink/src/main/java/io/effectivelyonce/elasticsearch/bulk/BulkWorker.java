@@ -1,9 +1,9 @@
 package io.effectivelyonce.elasticsearch.bulk;
 
+import io.effectivelyonce.core.Backoff;
+import io.effectivelyonce.core.RepeatedWarning;
 import io.effectivelyonce.elasticsearch.queue.OperationQueue;
 import io.effectivelyonce.elasticsearch.queue.QueuedOperation;
-import io.effectivelyonce.sink.Backoff;
-import io.effectivelyonce.sink.RepeatedWarning;
 import java.time.Duration;
 import java.util.List;
 import org.apache.kafka.connect.errors.ConnectException;

@@ -1,16 +1,16 @@
 package io.effectivelyonce.elasticsearch.bulk;
 
+import io.effectivelyonce.core.Backoff;
+import io.effectivelyonce.core.RepeatedWarning;
 import io.effectivelyonce.elasticsearch.client.HttpTransport;
 import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkConfig;
 import io.effectivelyonce.elasticsearch.document.BulkOperation;
 import io.effectivelyonce.elasticsearch.index.IndexRegistry;
 import io.effectivelyonce.elasticsearch.queue.OperationQueue;
 import io.effectivelyonce.elasticsearch.queue.VersionPrecedence;
-import io.effectivelyonce.sink.Backoff;
 import io.effectivelyonce.sink.ErrorTolerance;
 import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PendingRecord;
-import io.effectivelyonce.sink.RepeatedWarning;
 import io.effectivelyonce.sink.ResultQueue;
 import io.effectivelyonce.sink.SinkWriter;
 import io.effectivelyonce.sink.WriteResult;

@@ -1,7 +1,7 @@
 package io.effectivelyonce.elasticsearch.bulk;
 
+import io.effectivelyonce.core.Backoff;
 import io.effectivelyonce.elasticsearch.queue.OperationQueue;
-import io.effectivelyonce.sink.Backoff;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package io.effectivelyonce.elasticsearch.bulk;
 
+import io.effectivelyonce.core.Backoff;
+import io.effectivelyonce.core.RepeatedWarning;
 import io.effectivelyonce.elasticsearch.bulk.IndexRefusals.Refusal;
 import io.effectivelyonce.elasticsearch.config.BatchOptions;
 import io.effectivelyonce.elasticsearch.queue.OperationQueue;
-import io.effectivelyonce.sink.Backoff;
 import io.effectivelyonce.sink.RecordException;
-import io.effectivelyonce.sink.RepeatedWarning;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.effectivelyonce.elasticsearch.client;
 
+import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.httpcommon.InvalidOptionException;
-import io.effectivelyonce.sink.config.OptionGroup;
 import java.util.Map;
 import java.util.TreeMap;
 import org.apache.kafka.common.config.AbstractConfig;

@@ -1,12 +1,12 @@
 package io.effectivelyonce.elasticsearch.client;
 
+import io.effectivelyonce.core.config.ChoiceValidator;
+import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.httpcommon.HeaderValueValidator;
 import io.effectivelyonce.httpcommon.HttpSetting;
 import io.effectivelyonce.httpcommon.HttpSettings;
 import io.effectivelyonce.httpcommon.ProxyOptions;
 import io.effectivelyonce.httpcommon.TlsOptions;
-import io.effectivelyonce.sink.config.ChoiceValidator;
-import io.effectivelyonce.sink.config.OptionGroup;
 import java.util.EnumMap;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigDef;

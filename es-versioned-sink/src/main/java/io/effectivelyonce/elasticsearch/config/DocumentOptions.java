@@ -1,8 +1,8 @@
 package io.effectivelyonce.elasticsearch.config;
 
+import io.effectivelyonce.core.config.ChoiceValidator;
+import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.elasticsearch.index.IndexOptions;
-import io.effectivelyonce.sink.config.ChoiceValidator;
-import io.effectivelyonce.sink.config.OptionGroup;
 import io.effectivelyonce.sink.config.SelectorValidator;
 import io.effectivelyonce.sink.json.PlaceholderValidator;
 import io.effectivelyonce.sink.selector.SelectorRoot;

@@ -1,9 +1,9 @@
 package io.effectivelyonce.elasticsearch.config;
 
+import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.elasticsearch.client.AwsOptions;
 import io.effectivelyonce.elasticsearch.client.SecurityOptions;
 import io.effectivelyonce.elasticsearch.index.IndexOptions;
-import io.effectivelyonce.sink.config.OptionGroup;
 import io.effectivelyonce.sink.config.RedriveOptions;
 import java.util.Set;
 import java.util.stream.Collectors;

@@ -1,5 +1,6 @@
 package io.effectivelyonce.elasticsearch.config;
 
+import io.effectivelyonce.core.Surrogates;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.selector.RecordTemplate;
 import io.effectivelyonce.sink.selector.RecordTemplate.Part;
@@ -8,7 +9,6 @@ import io.effectivelyonce.sink.selector.RecordTemplate.TableOfTopic;
 import io.effectivelyonce.sink.selector.RecordTemplate.Text;
 import io.effectivelyonce.sink.selector.RecordTemplate.Time;
 import io.effectivelyonce.sink.selector.SelectorRoot;
-import io.effectivelyonce.sink.selector.Surrogates;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;

@@ -1,5 +1,6 @@
 package io.effectivelyonce.elasticsearch.document;
 
+import io.effectivelyonce.core.Surrogates;
 import io.effectivelyonce.elasticsearch.config.DocumentOptions;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.event.CoordinateIdValidator;
@@ -8,7 +9,6 @@ import io.effectivelyonce.sink.selector.IdText;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import io.effectivelyonce.sink.selector.Selector;
 import io.effectivelyonce.sink.selector.SelectorRoot;
-import io.effectivelyonce.sink.selector.Surrogates;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package io.effectivelyonce.elasticsearch.document;
 
 import com.fasterxml.jackson.core.JsonToken;
+import io.effectivelyonce.core.Surrogates;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.json.ConnectJsonWriter;
 import io.effectivelyonce.sink.json.JsonLineBuffer;
 import io.effectivelyonce.sink.json.JsonText;
 import io.effectivelyonce.sink.json.ValueFormat;
-import io.effectivelyonce.sink.selector.Surrogates;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -1,7 +1,7 @@
 package io.effectivelyonce.elasticsearch.index;
 
-import io.effectivelyonce.sink.config.ChoiceValidator;
-import io.effectivelyonce.sink.config.OptionGroup;
+import io.effectivelyonce.core.config.ChoiceValidator;
+import io.effectivelyonce.core.config.OptionGroup;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

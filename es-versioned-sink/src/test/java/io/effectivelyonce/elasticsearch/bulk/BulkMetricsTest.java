@@ -3,10 +3,10 @@ package io.effectivelyonce.elasticsearch.bulk;
 import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.core.metrics.Metric;
 import io.effectivelyonce.elasticsearch.integration.FakeElasticsearch;
 import io.effectivelyonce.elasticsearch.integration.TestConfigs;
 import io.effectivelyonce.sink.OutcomeMetrics;
-import io.effectivelyonce.sink.metrics.Metric;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.io.IOException;

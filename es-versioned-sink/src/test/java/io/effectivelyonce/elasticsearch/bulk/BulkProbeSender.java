@@ -2,10 +2,10 @@ package io.effectivelyonce.elasticsearch.bulk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.elasticsearch.client.HttpTransport;
 import io.effectivelyonce.elasticsearch.integration.ElasticsearchExtension;
 import io.effectivelyonce.elasticsearch.integration.TestConfigs;
-import io.effectivelyonce.sink.metrics.TaskMetrics;
 import io.effectivelyonce.sink.testing.FakeSinkTaskContext;
 import java.net.URI;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package io.effectivelyonce.http.config;
 
+import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.httpcommon.HttpSetting;
 import io.effectivelyonce.httpcommon.HttpSettings;
 import io.effectivelyonce.httpcommon.ProxyOptions;
 import io.effectivelyonce.httpcommon.TlsOptions;
-import io.effectivelyonce.sink.config.OptionGroup;
 import java.util.EnumMap;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigDef;

@@ -1,8 +1,8 @@
 package io.effectivelyonce.http.config;
 
+import io.effectivelyonce.core.config.ChoiceValidator;
+import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.postgres.ConnectionOptionNames;
-import io.effectivelyonce.sink.config.ChoiceValidator;
-import io.effectivelyonce.sink.config.OptionGroup;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigException;

@@ -1,7 +1,7 @@
 package io.effectivelyonce.http.config;
 
+import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.http.auth.CredentialOptions;
-import io.effectivelyonce.sink.config.OptionGroup;
 import io.effectivelyonce.sink.config.RedriveOptions;
 import java.util.Set;
 import java.util.stream.Collectors;

@@ -1,7 +1,7 @@
 package io.effectivelyonce.http.config;
 
-import io.effectivelyonce.sink.config.ChoiceValidator;
-import io.effectivelyonce.sink.config.OptionGroup;
+import io.effectivelyonce.core.config.ChoiceValidator;
+import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.sink.config.SelectorValidator;
 import io.effectivelyonce.sink.selector.SelectorRoot;
 import org.apache.kafka.common.config.ConfigDef;

@@ -1,6 +1,6 @@
 package io.effectivelyonce.http.config;
 
-import io.effectivelyonce.sink.config.OptionGroup;
+import io.effectivelyonce.core.config.OptionGroup;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigDef.Range;

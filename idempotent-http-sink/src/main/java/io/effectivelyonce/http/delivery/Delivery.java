@@ -1,7 +1,7 @@
 package io.effectivelyonce.http.delivery;
 
+import io.effectivelyonce.core.Backoff;
 import io.effectivelyonce.http.request.DeliveryRequest;
-import io.effectivelyonce.sink.Backoff;
 import io.effectivelyonce.sink.PendingRecord;
 import java.time.Duration;
 import java.util.OptionalLong;

@@ -1,5 +1,6 @@
 package io.effectivelyonce.http.delivery;
 
+import io.effectivelyonce.core.RepeatedWarning;
 import io.effectivelyonce.http.config.RequestOptions;
 import io.effectivelyonce.http.config.RetryOptions;
 import io.effectivelyonce.http.request.DeliveryRequest;
@@ -7,7 +8,6 @@ import io.effectivelyonce.sink.ErrorTolerance;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.RecordException;
-import io.effectivelyonce.sink.RepeatedWarning;
 import io.effectivelyonce.sink.ResultQueue;
 import io.effectivelyonce.sink.WriteResult;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package io.effectivelyonce.http.delivery;
 
+import io.effectivelyonce.core.Backoff;
 import io.effectivelyonce.http.config.HttpSinkConfig;
 import io.effectivelyonce.http.config.ReceiverConfig;
 import io.effectivelyonce.http.config.RetryConfig;
@@ -8,7 +9,6 @@ import io.effectivelyonce.http.request.DeliveryRequest;
 import io.effectivelyonce.http.table.DeliveryTableThread;
 import io.effectivelyonce.httpcommon.HttpSender;
 import io.effectivelyonce.postgres.RefreshableConnectionConfig;
-import io.effectivelyonce.sink.Backoff;
 import io.effectivelyonce.sink.ErrorTolerance;
 import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PendingRecord;

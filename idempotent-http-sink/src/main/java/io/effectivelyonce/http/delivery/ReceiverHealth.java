@@ -1,6 +1,6 @@
 package io.effectivelyonce.http.delivery;
 
-import io.effectivelyonce.sink.Backoff;
+import io.effectivelyonce.core.Backoff;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.effectivelyonce.http.delivery;
 
+import io.effectivelyonce.core.RepeatedWarning;
 import io.effectivelyonce.http.config.DeliveryOptions;
 import io.effectivelyonce.http.config.OnUnknown;
 import io.effectivelyonce.sink.Coordinates;
-import io.effectivelyonce.sink.RepeatedWarning;
 import java.time.InstantSource;
 import java.util.Locale;
 import org.apache.kafka.connect.errors.ConnectException;

@@ -1,5 +1,6 @@
 package io.effectivelyonce.http.request;
 
+import io.effectivelyonce.core.Surrogates;
 import io.effectivelyonce.http.config.IdempotencyOptions;
 import io.effectivelyonce.http.config.RequestConfig;
 import io.effectivelyonce.http.config.RequestConfig.BodyFormat;
@@ -7,7 +8,6 @@ import io.effectivelyonce.http.template.FormFields;
 import io.effectivelyonce.http.template.ValueWriter;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.json.JsonObjects;
-import io.effectivelyonce.sink.selector.Surrogates;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,5 +1,7 @@
 package io.effectivelyonce.http.table;
 
+import io.effectivelyonce.core.Backoff;
+import io.effectivelyonce.core.RepeatedWarning;
 import io.effectivelyonce.http.config.DeliveryOptions;
 import io.effectivelyonce.http.config.DeliveryTableConfig;
 import io.effectivelyonce.http.config.HttpSinkConfig;
@@ -9,8 +11,6 @@ import io.effectivelyonce.postgres.DatabaseException;
 import io.effectivelyonce.postgres.DatabaseException.Kind;
 import io.effectivelyonce.postgres.RefreshableConnectionConfig;
 import io.effectivelyonce.postgres.SqlStateHints;
-import io.effectivelyonce.sink.Backoff;
-import io.effectivelyonce.sink.RepeatedWarning;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayDeque;

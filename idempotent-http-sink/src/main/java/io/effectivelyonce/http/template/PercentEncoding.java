@@ -1,7 +1,7 @@
 package io.effectivelyonce.http.template;
 
+import io.effectivelyonce.core.Surrogates;
 import io.effectivelyonce.sink.RecordException;
-import io.effectivelyonce.sink.selector.Surrogates;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 

@@ -2,6 +2,8 @@ package io.effectivelyonce.http.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.core.Backoff;
+import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.http.config.HttpSinkConfig;
 import io.effectivelyonce.http.config.OnUnknown;
 import io.effectivelyonce.http.config.RetryConfig;
@@ -9,10 +11,8 @@ import io.effectivelyonce.http.credentials.NoCredentialsException;
 import io.effectivelyonce.http.credentials.RequestCredentials;
 import io.effectivelyonce.http.request.DeliveryRequest;
 import io.effectivelyonce.httpcommon.HttpSender;
-import io.effectivelyonce.sink.Backoff;
 import io.effectivelyonce.sink.ErrorTolerance;
 import io.effectivelyonce.sink.ResultQueue;
-import io.effectivelyonce.sink.metrics.TaskMetrics;
 import io.effectivelyonce.sink.testing.FakeSinkTaskContext;
 import io.effectivelyonce.sink.testing.PendingRecords;
 import io.effectivelyonce.sink.testing.SinkRecords;

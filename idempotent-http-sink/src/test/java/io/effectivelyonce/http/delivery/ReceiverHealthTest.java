@@ -2,7 +2,7 @@ package io.effectivelyonce.http.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.effectivelyonce.sink.Backoff;
+import io.effectivelyonce.core.Backoff;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;

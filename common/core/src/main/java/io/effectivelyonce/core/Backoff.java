@@ -1,0 +1,37 @@
+package io.effectivelyonce.core;
+
+import java.time.Duration;
+import java.util.concurrent.ThreadLocalRandom;
+
+/**
+ * Computes the pauses between attempts. The ceiling doubles with each attempt up to a limit, and each pause is random between half of it
+ * and all of it, so that tasks that failed together don't retry together. Not thread-safe.
+ */
+public final class Backoff {
+    private final Duration first;
+    private final Duration longest;
+    private Duration ceiling;
+
+    /**
+     * @param first the ceiling of the first pause
+     * @param longest the highest ceiling, which also limits {@code first}
+     */
+    public Backoff(Duration first, Duration longest) {
+        this.first = first.compareTo(longest) < 0 ? first : longest;
+        this.longest = longest;
+        this.ceiling = this.first;
+    }
+
+    /** How long to pause before the next attempt. */
+    public Duration next() {
+        long nanos = ceiling.toNanos();
+        Duration doubled = ceiling.multipliedBy(2);
+        ceiling = doubled.compareTo(longest) < 0 ? doubled : longest;
+        return Duration.ofNanos(nanos / 2 + ThreadLocalRandom.current().nextLong(nanos / 2 + 1));
+    }
+
+    /** To be called when an attempt has succeeded: the next pause is short again. */
+    public void reset() {
+        ceiling = first;
+    }
+}

@@ -1,0 +1,77 @@
+package io.effectivelyonce.core.config;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.config.Config;
+import org.apache.kafka.common.config.ConfigValue;
+
+/**
+ * Collects the response to {@code PUT /connector-plugins/CLASS/config/validate}: the problems that the option definitions have found, and
+ * those that only the plugin can find, each under the key that causes it.
+ */
+public final class ValidatedConfig {
+    private final Map<String, ConfigValue> byKey;
+    private final List<ConfigValue> values;
+
+    public ValidatedConfig(List<ConfigValue> fromDefinitions) {
+        this.values = new ArrayList<>(fromDefinitions);
+        this.byKey = values.stream().collect(Collectors.toMap(ConfigValue::name, Function.identity()));
+    }
+
+    /**
+     * Adds a problem to a key; a key without a definition gets a new entry, without its value. The message names the key, because
+     * {@code POST /connectors} returns only the messages.
+     */
+    public void problem(String key, String message) {
+        byKey.computeIfAbsent(key, unknown -> {
+                    ConfigValue value = new ConfigValue(unknown);
+                    values.add(value);
+                    return value;
+                })
+                .addErrorMessage(message.contains(key) ? message : key + ": " + message);
+    }
+
+    /** Replaces the problems of a key with this one, because they follow from it. */
+    public void problemInstead(String key, String message) {
+        if (byKey.containsKey(key)) {
+            byKey.get(key).errorMessages().clear();
+        }
+        problem(key, message);
+    }
+
+    /** Moves the problems of a key to the one under which its value was configured. */
+    public void move(String from, String to) {
+        if (hasProblem(from)) {
+            List<String> messages = List.copyOf(byKey.get(from).errorMessages());
+            byKey.get(from).errorMessages().clear();
+            messages.forEach(message -> problem(to, message));
+        }
+    }
+
+    /** Removes the value of a key from the response, because it may contain a secret. */
+    public void conceal(String key) {
+        if (byKey.containsKey(key)) {
+            byKey.get(key).value(null);
+        }
+    }
+
+    public void problems(Map<String, String> messagesByKey) {
+        messagesByKey.forEach(this::problem);
+    }
+
+    public boolean hasProblems() {
+        return values.stream().anyMatch(value -> !value.errorMessages().isEmpty());
+    }
+
+    /** Whether a key has a problem. */
+    public boolean hasProblem(String key) {
+        return byKey.containsKey(key) && !byKey.get(key).errorMessages().isEmpty();
+    }
+
+    public Config config() {
+        return new Config(values);
+    }
+}

@@ -1,0 +1,2 @@
+/** Validators and helpers for options. */
+package io.effectivelyonce.core.config;

@@ -1,0 +1,65 @@
+package io.effectivelyonce.core.metrics;
+
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.kafka.connect.sink.SinkTaskContext;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The metrics of a task. From Kafka 4.1 on the worker shows them as {@code kafka.connect:type=plugins,connector=C,task=N}; on older workers
+ * they are {@code io.effectivelyonce:type=plugins,connector=C,task=N}, with the same names and tags. Thread-safe.
+ */
+public final class TaskMetrics implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(TaskMetrics.class);
+
+    /** Connect's name for the thread of a task, which is the only way for a task to learn its number. */
+    private static final Pattern THREAD = Pattern.compile("task-thread-.*-(\\d+)");
+
+    private final MetricsExporter shown;
+    private boolean closed;
+
+    private TaskMetrics(MetricsExporter shown) {
+        this.shown = shown;
+    }
+
+    /** The metrics of the task that calls this from its {@code start}. */
+    public static TaskMetrics of(SinkTaskContext context) {
+        try {
+            return new TaskMetrics(PluginMetricsExporter.of(context));
+        } catch (NoSuchMethodError | NoClassDefFoundError e) {
+            LOG.info("This worker doesn't support metrics of plugins, which Kafka 4.1 introduced. The task registers"
+                    + " them as MBeans in the domain io.effectivelyonce instead.");
+            Matcher thread = THREAD.matcher(Thread.currentThread().getName());
+            return new TaskMetrics(new JmxMetricsExporter(
+                    context.configs().getOrDefault("name", "unnamed"), thread.matches() ? thread.group(1) : "0"));
+        }
+    }
+
+    /** Adds a metric without a tag. */
+    public void show(Metric metric, Supplier<? extends Number> value) {
+        show(metric, "", value);
+    }
+
+    /** Adds a metric for one value of its tag. */
+    public synchronized void show(Metric metric, String label, Supplier<? extends Number> value) {
+        if (!closed) {
+            shown.add(metric, label, value);
+        }
+    }
+
+    /** Adds the metrics whose names were still in use by an earlier run of the same task, if that has ended. To be called regularly. */
+    public synchronized void showWaiting() {
+        if (!closed) {
+            shown.addWaiting();
+        }
+    }
+
+    /** Removes all metrics. */
+    @Override
+    public synchronized void close() {
+        closed = true;
+        shown.close();
+    }
+}

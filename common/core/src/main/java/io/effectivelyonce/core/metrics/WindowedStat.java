@@ -1,0 +1,59 @@
+package io.effectivelyonce.core.metrics;
+
+import java.time.Duration;
+import java.util.function.LongSupplier;
+
+/** Average and maximum of the last 30 to 60 seconds; zero if there were no values. Thread-safe. */
+public final class WindowedStat {
+    private static final long HALF = Duration.ofSeconds(30).toNanos();
+
+    private static final class Span {
+        double sum;
+        double max;
+        long count;
+    }
+
+    private final LongSupplier nanoTime;
+    private Span previous = new Span();
+    private Span current = new Span();
+    private long since;
+
+    public WindowedStat() {
+        this(System::nanoTime);
+    }
+
+    WindowedStat(LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+        this.since = nanoTime.getAsLong();
+    }
+
+    public synchronized void add(double value) {
+        advance();
+        current.sum += value;
+        current.max = current.count == 0 ? value : Math.max(current.max, value);
+        current.count++;
+    }
+
+    public synchronized double average() {
+        advance();
+        long count = previous.count + current.count;
+        return count == 0 ? 0 : (previous.sum + current.sum) / count;
+    }
+
+    public synchronized double max() {
+        advance();
+        if (previous.count == 0 || current.count == 0) {
+            return previous.count == 0 ? current.max : previous.max;
+        }
+        return Math.max(previous.max, current.max);
+    }
+
+    private void advance() {
+        long passed = (nanoTime.getAsLong() - since) / HALF;
+        if (passed > 0) {
+            previous = passed == 1 ? current : new Span();
+            current = new Span();
+            since += passed * HALF;
+        }
+    }
+}

@@ -1,0 +1,46 @@
+package io.effectivelyonce.httpcommon;
+
+import io.effectivelyonce.core.config.OptionGroup;
+import java.util.Map;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigDef.Importance;
+import org.apache.kafka.common.config.ConfigDef.Range;
+
+/** The options of an HTTP proxy, for which each plugin has its own names. */
+public final class ProxyOptions {
+    private ProxyOptions() {}
+
+    /** Adds the options under these names. */
+    public static void addTo(OptionGroup group, Map<HttpSetting, String> names) {
+        group.add(
+                        names.get(HttpSetting.PROXY_HOST),
+                        ConfigDef.Type.STRING,
+                        "",
+                        null,
+                        Importance.LOW,
+                        "The host of an HTTP proxy for all requests. Empty: the proxy of the JVM (https.proxyHost and similar), if"
+                                + " it has one.")
+                .add(
+                        names.get(HttpSetting.PROXY_PORT),
+                        ConfigDef.Type.INT,
+                        8080,
+                        Range.between(1, 65_535),
+                        Importance.LOW,
+                        "The port of the proxy.")
+                .add(
+                        names.get(HttpSetting.PROXY_USERNAME),
+                        ConfigDef.Type.STRING,
+                        "",
+                        null,
+                        Importance.LOW,
+                        "The user for the proxy (basic authentication). For https addresses the JVM of the worker must be started"
+                                + " with -Djdk.http.auth.tunneling.disabledSchemes= (empty); otherwise it doesn't send the password.")
+                .add(
+                        names.get(HttpSetting.PROXY_PASSWORD),
+                        ConfigDef.Type.PASSWORD,
+                        "",
+                        null,
+                        Importance.LOW,
+                        "The password of " + names.get(HttpSetting.PROXY_USERNAME) + ".");
+    }
+}

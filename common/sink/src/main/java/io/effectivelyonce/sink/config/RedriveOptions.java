@@ -1,0 +1,30 @@
+package io.effectivelyonce.sink.config;
+
+import io.effectivelyonce.core.config.OptionGroup;
+import java.util.Map;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigDef.Importance;
+
+/** The option with which a sink reads its own dead letter queue. */
+public final class RedriveOptions {
+    public static final String REDRIVE = "redrive.dead.letters";
+
+    private RedriveOptions() {}
+
+    public static void define(OptionGroup group) {
+        group.add(
+                REDRIVE,
+                ConfigDef.Type.BOOLEAN,
+                false,
+                null,
+                Importance.LOW,
+                "Whether the topics are dead letter queues. Their records are then written with their original topic,"
+                        + " partition and offset, from the headers __connect.errors.topic, .partition and .offset."
+                        + " Connect adds these headers if errors.deadletterqueue.context.headers.enable is true.");
+    }
+
+    /** Whether a task's configuration enables the option. */
+    public static boolean isEnabled(Map<String, String> config) {
+        return "true".equalsIgnoreCase(config.getOrDefault(REDRIVE, "false").trim());
+    }
+}

@@ -1,0 +1,2 @@
+/** Options that all sinks have. */
+package io.effectivelyonce.sink.config;

@@ -1,0 +1,36 @@
+package io.effectivelyonce.sink.event;
+
+import io.effectivelyonce.core.Surrogates;
+import io.effectivelyonce.sink.RecordException;
+
+/** Checks that PostgreSQL can store a string unchanged. */
+public final class TextValidator {
+    private TextValidator() {}
+
+    /**
+     * Returns the text if it is valid.
+     *
+     * @param what names the text in the message
+     * @throws RecordException if PostgreSQL would refuse it or store something else
+     */
+    public static String demand(String what, String text) {
+        for (int i = 0; i < text.length(); i++) {
+            // one comparison for U+0000 and the surrogates, because nearly every string has neither
+            if ((char) (text.charAt(i) - 1) >= Character.MIN_SURROGATE - 1) {
+                check(what, text);
+                return text;
+            }
+        }
+        return text;
+    }
+
+    private static void check(String what, String text) {
+        if (text.indexOf(0) >= 0) {
+            throw new RecordException(what + " contains the character U+0000, which PostgreSQL can't store");
+        }
+        if (!Surrogates.arePaired(text)) {
+            throw new RecordException(what + " contains half of a surrogate pair, which is not a character and can't"
+                    + " be encoded in UTF-8; have the producer write whole characters");
+        }
+    }
+}

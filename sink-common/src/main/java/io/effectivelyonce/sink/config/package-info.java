@@ -1,2 +1,0 @@
-/** Validators and helpers for options. */
-package io.effectivelyonce.sink.config;

@@ -1,2 +1,0 @@
-/** Metrics of a task, exported by the worker or, on older workers, as MBeans. */
-package io.effectivelyonce.sink.metrics;
