@@ -97,6 +97,7 @@
     <slf4j.version>2.0.17</slf4j.version>
     <junit.version>5.14.4</junit.version>
     <jqwik.version>1.9.3</jqwik.version>
+    <archunit.version>1.5.1</archunit.version>
     <asm.version>9.11.1</asm.version>
     <assertj.version>3.27.7</assertj.version>
     <commonmark.version>0.27.0</commonmark.version>

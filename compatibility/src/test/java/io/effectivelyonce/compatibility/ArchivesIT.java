@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.effectivelyonce.localstack.ShippedModules;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -25,8 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests the published archives: one for each plugin and one with all of them, as zip and as tar.gz. */
 class ArchivesIT {
-    private static final List<String> PLUGINS =
-            List.of("outbox-smt", "dedupe-jdbc-sink", "es-versioned-sink", "idempotent-http-sink");
+    private static final List<String> PLUGINS = ShippedModules.plugins();
 
     static Stream<Archive> plugins() throws IOException {
         List<Archive> found = new ArrayList<>();

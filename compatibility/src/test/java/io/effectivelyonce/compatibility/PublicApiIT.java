@@ -3,6 +3,7 @@ package io.effectivelyonce.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.compatibility.ClassReferences.Reference;
+import io.effectivelyonce.localstack.ShippedModules;
 import java.io.IOException;
 import java.lang.reflect.Modifier;
 import java.net.URL;
@@ -39,15 +40,7 @@ class PublicApiIT {
 
     @BeforeAll
     static void readClassesOfThePlugins() throws IOException {
-        for (String plugin : List.of(
-                "outbox-smt",
-                "dedupe-jdbc-sink",
-                "es-versioned-sink",
-                "idempotent-http-sink",
-                "common/core",
-                "common/sink",
-                "common/http",
-                "common/database")) {
+        for (String plugin : ShippedModules.all()) {
             try (Stream<Path> files = Files.list(ROOT.resolve(plugin).resolve("target"))) {
                 Path jar = files.filter(
                                 file -> file.getFileName().toString().matches("[a-z-]+-[\\d.]+(-SNAPSHOT)?\\.jar"))

@@ -12,7 +12,7 @@ import java.util.jar.JarFile;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Tests the source and Javadoc jars that a public repository requires. The build checks the required contents of the POM (enforcer, root
@@ -20,17 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class PublishedJarsIT {
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "common/core",
-                "common/sink",
-                "common/http",
-                "common/database",
-                "outbox-smt",
-                "dedupe-jdbc-sink",
-                "es-versioned-sink",
-                "idempotent-http-sink"
-            })
+    @MethodSource("io.effectivelyonce.localstack.ShippedModules#all")
     void everyClassHasItsSourceAndTheModuleHasJavadoc(String module) throws IOException {
         Set<String> classes = entries(module, "", "class");
         Set<String> sources = entries(module, "-sources", "java");

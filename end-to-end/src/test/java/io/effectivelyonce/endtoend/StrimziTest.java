@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.effectivelyonce.endtoend.environment.Connector;
+import io.effectivelyonce.localstack.ShippedModules;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
@@ -144,7 +145,7 @@ class StrimziTest {
     @Test
     void thePluginsAreTheArchivesOfThisBuildAndTheirChecksumsAreFilledIn() throws IOException, InterruptedException {
         Map<String, String> sums = new HashMap<>();
-        for (String plugin : List.of("outbox-smt", "dedupe-jdbc-sink", "es-versioned-sink", "idempotent-http-sink")) {
+        for (String plugin : ShippedModules.plugins()) {
             String archive = "effectivelyonce-%s-%s.zip".formatted(plugin, version());
             String sum = Integer.toHexString(plugin.hashCode()).repeat(16);
             sums.put(archive, sum);

@@ -2,6 +2,7 @@ package io.effectivelyonce.site;
 
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.util.JavacTask;
+import io.effectivelyonce.localstack.ShippedModules;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,19 +19,9 @@ import javax.tools.ToolProvider;
 final class Sources {
     static final Path ROOT = Path.of(System.getProperty("project.root"));
 
-    private static final List<String> MODULES = List.of(
-            "common/core",
-            "common/sink",
-            "common/http",
-            "common/database",
-            "outbox-smt",
-            "dedupe-jdbc-sink",
-            "es-versioned-sink",
-            "idempotent-http-sink",
-            "local-stack",
-            "compatibility",
-            "end-to-end",
-            "site");
+    private static final List<String> MODULES = Stream.concat(
+                    ShippedModules.all().stream(), Stream.of("local-stack", "compatibility", "end-to-end", "site"))
+            .toList();
 
     private Sources() {}
 

@@ -2,7 +2,7 @@ package io.effectivelyonce.http.auth;
 
 import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.core.config.OptionGroup;
-import io.effectivelyonce.http.config.StatusCodes;
+import io.effectivelyonce.httpcommon.StatusCodes;
 import java.util.List;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;

@@ -1,6 +1,6 @@
 package io.effectivelyonce.http.auth;
 
-import io.effectivelyonce.http.config.StatusCodes;
+import io.effectivelyonce.httpcommon.StatusCodes;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.effectivelyonce.http.auth;
 
-import io.effectivelyonce.http.config.StatusCodes;
+import io.effectivelyonce.httpcommon.StatusCodes;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package io.effectivelyonce.http.config;
 
+import io.effectivelyonce.httpcommon.StatusCodes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -2,6 +2,7 @@ package io.effectivelyonce.http.config;
 
 import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.core.config.OptionGroup;
+import io.effectivelyonce.httpcommon.StatusCodes;
 import io.effectivelyonce.postgres.ConnectionOptionNames;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;

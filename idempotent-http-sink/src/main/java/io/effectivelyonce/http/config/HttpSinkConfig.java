@@ -8,6 +8,7 @@ import io.effectivelyonce.http.template.UrlTemplate;
 import io.effectivelyonce.httpcommon.HttpClientConfig;
 import io.effectivelyonce.httpcommon.HttpSettings;
 import io.effectivelyonce.httpcommon.InvalidOptionException;
+import io.effectivelyonce.httpcommon.StatusCodes;
 import io.effectivelyonce.sink.Limits;
 import io.effectivelyonce.sink.RecordException.Reaction;
 import io.effectivelyonce.sink.event.EventIdExtractor;

@@ -2,6 +2,7 @@ package io.effectivelyonce.http.config;
 
 import io.effectivelyonce.http.template.TextTemplate;
 import io.effectivelyonce.http.template.UrlTemplate;
+import io.effectivelyonce.httpcommon.StatusCodes;
 
 /**
  * How to ask the receiver whether it has processed a request.

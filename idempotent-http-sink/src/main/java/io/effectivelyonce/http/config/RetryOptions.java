@@ -1,6 +1,7 @@
 package io.effectivelyonce.http.config;
 
 import io.effectivelyonce.core.config.OptionGroup;
+import io.effectivelyonce.httpcommon.StatusCodes;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigDef.Range;

@@ -2,7 +2,7 @@ package io.effectivelyonce.http.delivery;
 
 import io.effectivelyonce.http.config.AnswerMeaning;
 import io.effectivelyonce.http.config.AnswerRules;
-import io.effectivelyonce.http.config.StatusCodes;
+import io.effectivelyonce.httpcommon.StatusCodes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

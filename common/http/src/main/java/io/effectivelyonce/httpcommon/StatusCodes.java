@@ -1,4 +1,4 @@
-package io.effectivelyonce.http.config;
+package io.effectivelyonce.httpcommon;
 
 import java.util.ArrayList;
 import java.util.List;
