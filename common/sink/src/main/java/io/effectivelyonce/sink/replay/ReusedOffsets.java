@@ -1,0 +1,86 @@
+package io.effectivelyonce.sink.replay;
+
+import io.effectivelyonce.core.RepeatedWarning;
+import io.effectivelyonce.core.metrics.Metric;
+import io.effectivelyonce.core.metrics.TaskMetrics;
+import io.effectivelyonce.sink.Coordinates;
+import io.effectivelyonce.sink.RecordException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.concurrent.atomic.LongAdder;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Notices a recreated topic, for a sink whose ids or versions consist of offsets. The offsets begin at 0 again, so new events would be
+ * mistaken for old ones.
+ *
+ * <p>A record never changes. So another timestamp at a known offset is proof, and the task stops. A record that was made after its offset
+ * had been processed is only suspected, because two clocks are compared. One for each task; thread-safe.
+ */
+public final class ReusedOffsets {
+    public static final Metric METRIC = Metric.of(
+            "reused-offsets-total",
+            "Records since the task started that counted as duplicate or stale by their offset, but seem to be new events of a"
+                    + " recreated topic.");
+
+    private static final Logger LOG = LoggerFactory.getLogger(ReusedOffsets.class);
+
+    /** How far a producer's clock may be ahead without causing a warning. */
+    private static final Duration CLOCK_SKEW = Duration.ofSeconds(5);
+
+    private final String remedy;
+    private final LongAdder count = new LongAdder();
+    private final RepeatedWarning warning = new RepeatedWarning(InstantSource.system());
+
+    /** @param remedy what gives the events new ids or versions in this sink, such as "set another dedupe.consumer" */
+    public ReusedOffsets(String remedy, TaskMetrics metrics) {
+        this.remedy = "Stop the connector, " + remedy
+                + ", delete the connector's offsets, and resume it. It then reads the topic from the beginning";
+        metrics.show(METRIC, count::sum);
+    }
+
+    /**
+     * Compares a record with the one that the sink has seen at the same offset.
+     *
+     * @param storedTimestamp the timestamp of that record, in milliseconds since 1970
+     * @throws RecordException that stops the task, if they differ
+     */
+    public void checkSameRecord(SinkRecord record, long storedTimestamp) {
+        Long timestamp = record.timestamp();
+        if (timestamp != null && timestamp != storedTimestamp) {
+            throw error("the record has the timestamp " + Instant.ofEpochMilli(timestamp)
+                    + ", but the one at this offset had " + Instant.ofEpochMilli(storedTimestamp));
+        }
+    }
+
+    /** The error that stops the task at a record for which the sink has proof. */
+    public RecordException error(String proof) {
+        return new RecordException(
+                RecordException.Reaction.FAIL,
+                proof + ": its topic has been recreated, and new events would be mistaken for old ones. " + remedy);
+    }
+
+    /** Suspects a duplicate or stale record if it was made after the time by which its offset had been processed. */
+    public void checkMadeBefore(SinkRecord record, Instant processed) {
+        Long timestamp = record.timestamp();
+        if (timestamp != null && timestamp > processed.plus(CLOCK_SKEW).toEpochMilli()) {
+            suspect(record, "the record is newer");
+        }
+    }
+
+    /** Counts a duplicate or stale record that seems to be a new event, and warns once a minute. */
+    public void suspect(SinkRecord record, String evidence) {
+        count.increment();
+        if (warning.isDue("")) {
+            LOG.warn(
+                    "{}: the event was not applied, because an event with this offset was applied before. But {}:"
+                            + " its topic has probably been recreated, and new events are mistaken for old ones. {}.",
+                    Coordinates.of(record),
+                    evidence,
+                    remedy);
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package io.effectivelyonce.sink.replay;
+
+import io.effectivelyonce.core.config.ChoiceValidator;
+import io.effectivelyonce.core.config.OptionGroup;
+import java.util.Locale;
+import org.apache.kafka.common.config.ConfigDef;
+
+/** What happens to a record that is too old: it lies before what the sink remembers, so it may have had its effect or not. */
+public enum TooOldBehavior {
+    /** The task stops at it. */
+    FAIL,
+    /** It is counted as filtered. */
+    SKIP,
+    /** {@code errors.tolerance} and the dead letter queue apply. */
+    REJECT,
+    /** It has its effect, perhaps for the second time. */
+    APPLY;
+
+    public static final String OPTION = "behavior.on.too.old";
+
+    private static final String CHOICES =
+            " fail: the task stops at it. skip: it is counted as filtered. reject: errors.tolerance and the"
+                    + " dead letter queue apply. apply: it has its effect, perhaps for the second time. Such records are logged and"
+                    + " counted in too-old-total.";
+
+    /**
+     * Adds the option with the default {@code fail}.
+     *
+     * @param whatIsTooOld sentences that say which records are too old for this sink
+     */
+    public static void define(OptionGroup group, String whatIsTooOld) {
+        define(group, "fail", ChoiceValidator.of("fail", "skip", "reject", "apply"), whatIsTooOld);
+    }
+
+    /** Adds the option for a sink whose default depends on other options, as the sentences have to say. It is empty unless set. */
+    public static void defineWithoutDefault(OptionGroup group, String whatIsTooOld) {
+        define(group, "", ChoiceValidator.of("", "fail", "skip", "reject", "apply"), whatIsTooOld);
+    }
+
+    private static void define(OptionGroup group, String byDefault, ChoiceValidator choices, String whatIsTooOld) {
+        group.add(
+                OPTION, ConfigDef.Type.STRING, byDefault, choices, ConfigDef.Importance.MEDIUM, whatIsTooOld + CHOICES);
+    }
+
+    /** The behavior that a valid value of the option names. */
+    public static TooOldBehavior of(String word, TooOldBehavior ifEmpty) {
+        return word.isEmpty() ? ifEmpty : valueOf(word.toUpperCase(Locale.ROOT));
+    }
+}
