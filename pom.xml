@@ -397,7 +397,7 @@
     <profile>
       <id>quick</id>
       <properties>
-        <skipTests>true</skipTests>
+        <maven.test.skip>true</maven.test.skip>
         <maven.javadoc.skip>true</maven.javadoc.skip>
         <maven.source.skip>true</maven.source.skip>
         <error-prone.options>-XepDisableAllChecks</error-prone.options>

@@ -155,7 +155,6 @@
                   <outputDirectory>${project.build.directory}/plugins</outputDirectory>
                 </artifactItem>
               </artifactItems>
-              <overWriteSnapshots>true</overWriteSnapshots>
               <overWriteReleases>true</overWriteReleases>
             </configuration>
           </execution>
@@ -190,7 +189,7 @@
               <includeScope>runtime</includeScope>
               <includeTypes>jar</includeTypes>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
-              <overWriteSnapshots>true</overWriteSnapshots>
+              <overWriteReleases>true</overWriteReleases>
             </configuration>
           </execution>
         </executions>

@@ -50,12 +50,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>io.effectivelyonce</groupId>
-      <artifactId>local-stack</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
       <version>${jackson.version}</version>
@@ -99,4 +93,25 @@
     </dependency>
   </dependencies>
 
+
+  <profiles>
+    <profile>
+      <id>servers</id>
+      <activation>
+        <activeByDefault>true</activeByDefault>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.effectivelyonce</groupId>
+          <artifactId>local-stack</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <!-- Replaces the default profile, so that the archives are built without the tests' servers. -->
+      <id>quick</id>
+    </profile>
+  </profiles>
 </project>

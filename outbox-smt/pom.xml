@@ -38,12 +38,6 @@
       <version>${jackson.version}</version>
     </dependency>
     <dependency>
-      <groupId>io.effectivelyonce</groupId>
-      <artifactId>local-stack</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <!-- only for the reference page and the captured log -->
       <groupId>io.effectivelyonce</groupId>
       <artifactId>sink-common</artifactId>
@@ -102,4 +96,25 @@
     </dependency>
   </dependencies>
 
+
+  <profiles>
+    <profile>
+      <id>servers</id>
+      <activation>
+        <activeByDefault>true</activeByDefault>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.effectivelyonce</groupId>
+          <artifactId>local-stack</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <!-- Replaces the default profile, so that the archives are built without the tests' servers. -->
+      <id>quick</id>
+    </profile>
+  </profiles>
 </project>

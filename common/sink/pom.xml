@@ -87,6 +87,8 @@
               <goal>test-jar</goal>
             </goals>
             <configuration>
+              <!-- Maven resolves this jar even if no test is compiled -->
+              <skip>false</skip>
               <includes>
                 <include>io/effectivelyonce/sink/config/Option*</include>
                 <include>io/effectivelyonce/sink/testing/**</include>
