@@ -1,5 +1,6 @@
 package io.effectivelyonce.compatibility;
 
+import io.effectivelyonce.localstack.ShippedModules;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -69,8 +70,7 @@ public record Archive(Path file) {
             for (ArchiveEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
                 times.add(entry.getLastModifiedDate());
                 if (entry.getName()
-                        .matches(
-                                ".*/lib/(outbox-smt|dedupe-jdbc-sink|es-versioned-sink|idempotent-http-sink|core-common|sink-common|http-common|postgres-common)-.*")) {
+                        .matches(".*/lib/([a-z]+-common|" + String.join("|", ShippedModules.plugins()) + ")-.*")) {
                     ZipArchiveInputStream jar = new ZipArchiveInputStream(in);
                     for (ArchiveEntry part = jar.getNextEntry(); part != null; part = jar.getNextEntry()) {
                         times.add(part.getLastModifiedDate());

@@ -1,10 +1,10 @@
 package io.effectivelyonce.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.effectivelyonce.localstack.Prerequisites;
 import io.effectivelyonce.localstack.ShippedModules;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -86,7 +86,7 @@ class ArchivesIT {
     void eachThirdPartyJarHasItsLicenceAndIsInTheBillOfMaterials(Archive archive) throws IOException {
         Map<String, byte[]> files = archive.files();
         String folder = archive.name().replaceAll("\\.(zip|tar\\.gz)$", "/");
-        assumeTrue(
+        Prerequisites.require(
                 files.containsKey(folder + "doc/sbom.json") || !"offline=true".equals(System.getProperty("maven.mode")),
                 "Maven's plugin creates no bill of materials offline");
         JsonNode bom = new ObjectMapper().readTree(files.get(folder + "doc/sbom.json"));
@@ -101,8 +101,7 @@ class ArchivesIT {
             if (PLUGINS.stream().noneMatch(jar::startsWith)) {
                 assertThat(listed).contains(jar);
             }
-            if (!jar.matches("(sink|http|postgres)-common-.*")
-                    && PLUGINS.stream().noneMatch(jar::startsWith)) {
+            if (!jar.matches("[a-z]+-common-.*") && PLUGINS.stream().noneMatch(jar::startsWith)) {
                 assertThat(names(files, folder + "doc/licences/" + jar.replace(".jar", "-jar/")))
                         .anyMatch(name -> name.contains("LICENSE"));
             }

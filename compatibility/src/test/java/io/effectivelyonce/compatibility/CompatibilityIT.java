@@ -2,11 +2,11 @@ package io.effectivelyonce.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.effectivelyonce.localstack.ConnectRest;
 import io.effectivelyonce.localstack.Database;
+import io.effectivelyonce.localstack.Prerequisites;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -124,7 +124,7 @@ class CompatibilityIT {
     @ParameterizedTest
     @MethodSource("io.effectivelyonce.compatibility.VersionMatrix#servers")
     void everyPostgresKeepsClaimsAndDeliveries(PostgresVersion line) throws Exception {
-        assumeTrue(line.runsHere(), line + " needs micromamba, which is not installed");
+        Prerequisites.require(line.runsHere(), line + " needs micromamba, which is not installed");
         WorkerVersion worker =
                 VersionMatrix.workers().get(VersionMatrix.workers().size() - 1);
         Database database = database(line, "business_old", "business");

@@ -1,9 +1,9 @@
 package io.effectivelyonce.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.effectivelyonce.localstack.CondaPackage;
+import io.effectivelyonce.localstack.Prerequisites;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +25,7 @@ class ComposeFileIT {
     @BeforeAll
     static void installCompose() throws IOException {
         CondaPackage compose = CondaPackage.named("docker-compose", "5.5.1");
-        assumeTrue(compose.isAvailable(), "micromamba is not installed");
+        Prerequisites.require(compose.isAvailable(), "micromamba is not installed");
         program = compose.folder().resolve("bin/docker-compose");
     }
 

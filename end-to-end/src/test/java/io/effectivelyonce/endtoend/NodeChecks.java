@@ -1,8 +1,8 @@
 package io.effectivelyonce.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.effectivelyonce.localstack.Prerequisites;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +24,7 @@ final class NodeChecks {
             Path folder =
                     Folder.emptied(Checkout.find().target().resolve("tests").resolve("node"));
             NodeChecks checks = new NodeChecks(folder);
-            assumeTrue(checks.has("npm"), "npm is not installed");
+            Prerequisites.require(checks.has("npm"), "npm is not installed");
             try (Stream<Path> sources = Files.list(Checkout.find().root().resolve("end-to-end/src/test/node"))) {
                 for (Path source : sources.filter(Files::isRegularFile).toList()) {
                     Files.copy(source, folder.resolve(source.getFileName()));

@@ -1,10 +1,10 @@
 package io.effectivelyonce.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.effectivelyonce.localstack.Prerequisites;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -35,7 +35,7 @@ class RegisterScriptTest {
 
     @BeforeEach
     void start() throws IOException {
-        assumeTrue(
+        Prerequisites.require(
                 Stream.of(System.getenv("PATH").split(":"))
                         .anyMatch(folder -> Files.isExecutable(Path.of(folder, "curl"))),
                 "curl is not installed");

@@ -1,13 +1,13 @@
 package io.effectivelyonce.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.effectivelyonce.endtoend.environment.Connector;
 import io.effectivelyonce.endtoend.environment.Pipeline;
 import io.effectivelyonce.localstack.Database;
 import io.effectivelyonce.localstack.LocalStack;
 import io.effectivelyonce.localstack.PostgresServer;
+import io.effectivelyonce.localstack.Prerequisites;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -34,7 +34,7 @@ class ScriptsIT {
 
     @Test
     void bothDatabasesAreCreatedWithTheirTables() throws Exception {
-        assumeTrue(isInstalled("psql"), "psql is not installed");
+        Prerequisites.require(isInstalled("psql"), "psql is not installed");
         try (LocalStack stack =
                 LocalStack.in(folder.resolve("stack")).postgres().start()) {
             PostgresServer server = stack.postgres();
@@ -63,7 +63,7 @@ class ScriptsIT {
 
     @Test
     void everyConnectorIsRegisteredOnceAndTheEmailSinkOnlyIfItIsNamed() throws Exception {
-        assumeTrue(isInstalled("curl"), "curl is not installed");
+        Prerequisites.require(isInstalled("curl"), "curl is not installed");
         String[] register = {
             "sh",
             checkout.configs().resolve("register.sh").toString(),

@@ -2,10 +2,10 @@ package io.effectivelyonce.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.effectivelyonce.localstack.LocalStack;
 import io.effectivelyonce.localstack.PostgresServer;
+import io.effectivelyonce.localstack.Prerequisites;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,7 +56,7 @@ class StartPageIT {
     @BeforeAll
     static void startStockWorker() throws IOException, InterruptedException {
         for (String program : List.of("psql", "curl")) {
-            assumeTrue(
+            Prerequisites.require(
                     new ProcessBuilder("sh", "-c", "command -v " + program)
                                     .start()
                                     .waitFor()

@@ -1,8 +1,8 @@
 package io.effectivelyonce.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.effectivelyonce.localstack.Prerequisites;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -70,7 +70,7 @@ class SearchTest {
                     .redirectOutput(answer.toFile())
                     .start();
         } catch (IOException e) {
-            assumeTrue(false, "Node.js is not installed");
+            Prerequisites.require(false, "Node.js is not installed");
             throw e;
         }
         assertThat(node.waitFor(1, TimeUnit.MINUTES)).isTrue();

@@ -20,7 +20,8 @@ final class Sources {
     static final Path ROOT = Path.of(System.getProperty("project.root"));
 
     private static final List<String> MODULES = Stream.concat(
-                    ShippedModules.all().stream(), Stream.of("local-stack", "compatibility", "end-to-end", "site"))
+                    ShippedModules.all().stream(),
+                    Stream.of("local-stack", "local-stack/tests", "benchmarks", "compatibility", "end-to-end", "site"))
             .toList();
 
     private Sources() {}

@@ -2,7 +2,6 @@ package io.effectivelyonce.compatibility.monitoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.effectivelyonce.compatibility.EventFlow;
 import io.effectivelyonce.compatibility.MailServer;
@@ -11,6 +10,7 @@ import io.effectivelyonce.compatibility.SharedServers;
 import io.effectivelyonce.compatibility.VersionMatrix;
 import io.effectivelyonce.compatibility.WorkerVersion;
 import io.effectivelyonce.localstack.DebianPackage;
+import io.effectivelyonce.localstack.Prerequisites;
 import io.effectivelyonce.localstack.PrometheusServer;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -75,7 +75,7 @@ class MonitoringIT {
     @BeforeAll
     void prometheusScrapesEveryWorker() throws Exception {
         Optional<DebianPackage> debian = DebianPackage.named("prometheus");
-        assumeTrue(debian.isPresent(), "Prometheus could not be installed with Debian's tools");
+        Prerequisites.require(debian.isPresent(), "Prometheus could not be installed with Debian's tools");
         mails = MailServer.start();
         for (WorkerVersion line : VersionMatrix.workers()) {
             troubles.add(new FailureScenarios(servers, flow, line, mails.url()));

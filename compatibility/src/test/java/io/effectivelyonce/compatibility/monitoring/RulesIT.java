@@ -1,9 +1,9 @@
 package io.effectivelyonce.compatibility.monitoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.effectivelyonce.localstack.DebianPackage;
+import io.effectivelyonce.localstack.Prerequisites;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -29,7 +29,7 @@ class RulesIT {
     @BeforeAll
     static void installPromtool() throws IOException {
         Optional<DebianPackage> debian = DebianPackage.named("prometheus");
-        assumeTrue(debian.isPresent(), "Prometheus could not be installed with Debian's tools");
+        Prerequisites.require(debian.isPresent(), "Prometheus could not be installed with Debian's tools");
         promtool = debian.get().program("usr/bin/promtool");
         Files.copy(MonitoringFiles.alerts(), folder.resolve("alerts.yml"));
         Files.copy(MonitoringFiles.prometheus(), folder.resolve("prometheus.yml"));

@@ -5,9 +5,9 @@ import static io.effectivelyonce.sink.testing.SinkRecords.id;
 import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.localstack.Prerequisites;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.util.List;
@@ -168,7 +168,7 @@ class ErrorsOfOneRecordIT {
 
     @Test
     void aBatchThatIsTooLargeForTheServerIsSplitAndNothingIsRejected() {
-        assumeTrue(
+        Prerequisites.require(
                 Integer.parseInt(postgres.rows("SHOW server_version_num").get(0)) >= 170_000,
                 "transaction_timeout needs PostgreSQL 17");
         postgres.run("CREATE TABLE notes (n int)");

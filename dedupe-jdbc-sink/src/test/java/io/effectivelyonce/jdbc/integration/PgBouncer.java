@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc.integration;
 
 import io.effectivelyonce.localstack.PgBouncerServer;
 import io.effectivelyonce.localstack.PostgresServer;
+import io.effectivelyonce.localstack.Prerequisites;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -9,7 +10,6 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 
 /** A real PgBouncer in front of a server. If it isn't installed, the test is skipped with a message. */
 final class PgBouncer implements AutoCloseable {
@@ -31,7 +31,7 @@ final class PgBouncer implements AutoCloseable {
         try {
             Path folder = Files.createTempDirectory("pgbouncer");
             Optional<PgBouncerServer> pooler = PgBouncerServer.before(server, folder, mode);
-            Assumptions.assumeTrue(pooler.isPresent(), "PgBouncer could not be installed with Debian's tools");
+            Prerequisites.require(pooler.isPresent(), "PgBouncer could not be installed with Debian's tools");
             return new PgBouncer(folder, pooler.get());
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -1,13 +1,13 @@
 package io.effectivelyonce.jdbc.integration;
 
 import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.localstack.Prerequisites;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Assumptions;
 
 /** A disk of a few megabytes. Only root may mount one; for other users the test is skipped with a message. */
 final class SmallDisk implements AutoCloseable {
@@ -25,7 +25,7 @@ final class SmallDisk implements AutoCloseable {
             if (!done) {
                 Files.delete(place);
             }
-            Assumptions.assumeTrue(done, "a small disk can't be mounted here; that takes root");
+            Prerequisites.requirePermission(done, "a small disk can't be mounted here; that takes root");
             SmallDisk disk = new SmallDisk(place);
             Files.setPosixFilePermissions(place, PosixFilePermissions.fromString("rwxr-xr-x"));
             Files.createDirectory(disk.folder());

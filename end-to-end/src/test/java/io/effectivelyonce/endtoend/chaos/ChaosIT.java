@@ -11,29 +11,19 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/**
- * A short run of {@code bin/chaos}, with a seed whose schedule begins with the hardest faults. With {@code -Dchaos.minutes=M} the schedule
- * continues for M minutes.
- */
+/** A short run of {@code bin/chaos}, with a seed whose schedule begins with the hardest faults. */
 // it takes the longest, so it starts first, and other tests run at the same time
 @Order(1)
 @Execution(ExecutionMode.CONCURRENT)
 class ChaosIT {
     private static final long SEED = 662_539_545;
     private static final int HARDEST = 9;
-    private static final int MANY = 10_000;
-
-    private static final Optional<Integer> MINUTES =
-            Optional.ofNullable(System.getProperty("chaos.minutes")).map(Integer::valueOf);
-
-    private static final int FAULTS = MINUTES.isPresent() ? MANY : HARDEST;
-    private static final Duration LIMIT = Duration.ofMinutes(MINUTES.orElse(5));
+    private static final Duration LIMIT = Duration.ofMinutes(5);
 
     @Test
     void underTheHardestFaultsNothingIsLostDoubledOrWrong() throws SQLException, IOException {
@@ -42,7 +32,7 @@ class ChaosIT {
         PrintStream screen = System.out;
         Round.Result round;
         try (RunLog log = new RunLog(screen, folder)) {
-            round = new Round(checkout, folder.resolve("round"), SEED, HARDEST, FAULTS, LIMIT).run(log);
+            round = new Round(checkout, folder.resolve("round"), SEED, HARDEST, HARDEST, LIMIT).run(log);
         }
 
         assertThat(round.result().report().violations()).isEmpty();

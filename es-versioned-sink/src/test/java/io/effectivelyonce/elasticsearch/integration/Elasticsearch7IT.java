@@ -1,14 +1,13 @@
 package io.effectivelyonce.elasticsearch.integration;
 
-import static org.assertj.core.api.Assumptions.assumeThat;
-
 import io.effectivelyonce.localstack.ElasticsearchVersion;
+import io.effectivelyonce.localstack.Prerequisites;
 import java.util.Map;
 
 class Elasticsearch7IT extends AbstractServerVersionIT {
     @Override
     ElasticsearchExtension server() {
-        assumeThat(ElasticsearchVersion.ELASTICSEARCH_7.runsHere()).isTrue();
+        Prerequisites.require(ElasticsearchVersion.ELASTICSEARCH_7.runsHere(), "no installed JDK runs this server");
         return ElasticsearchExtension.of(ElasticsearchVersion.ELASTICSEARCH_7, Map.of());
     }
 }

@@ -1,14 +1,13 @@
 package io.effectivelyonce.elasticsearch.integration;
 
-import static org.assertj.core.api.Assumptions.assumeThat;
-
 import io.effectivelyonce.localstack.ElasticsearchVersion;
+import io.effectivelyonce.localstack.Prerequisites;
 import java.util.Map;
 
 class OpenSearch2IT extends AbstractServerVersionIT {
     @Override
     ElasticsearchExtension server() {
-        assumeThat(ElasticsearchVersion.OPENSEARCH_2.runsHere()).isTrue();
+        Prerequisites.require(ElasticsearchVersion.OPENSEARCH_2.runsHere(), "no installed JDK runs this server");
         return ElasticsearchExtension.of(ElasticsearchVersion.OPENSEARCH_2, Map.of());
     }
 }

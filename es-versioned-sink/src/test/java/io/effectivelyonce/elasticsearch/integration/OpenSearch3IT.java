@@ -1,9 +1,9 @@
 package io.effectivelyonce.elasticsearch.integration;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.effectivelyonce.localstack.ElasticsearchVersion;
+import io.effectivelyonce.localstack.Prerequisites;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.util.Map;
@@ -18,7 +18,7 @@ class OpenSearch3IT extends AbstractServerVersionIT {
 
     @Override
     ElasticsearchExtension server() {
-        assumeThat(ElasticsearchVersion.OPENSEARCH_3.runsHere()).isTrue();
+        Prerequisites.require(ElasticsearchVersion.OPENSEARCH_3.runsHere(), "no installed JDK runs this server");
         server = ElasticsearchExtension.of(ElasticsearchVersion.OPENSEARCH_3, READS_ITS_STATE_LATE);
         return server;
     }

@@ -1,7 +1,6 @@
 package io.effectivelyonce.elasticsearch.integration;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.effectivelyonce.elasticsearch.client.HttpTransport;
@@ -10,6 +9,7 @@ import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkConfig;
 import io.effectivelyonce.localstack.ElasticsearchSecurity;
 import io.effectivelyonce.localstack.ElasticsearchVersion;
 import io.effectivelyonce.localstack.HttpConnectProxy;
+import io.effectivelyonce.localstack.Prerequisites;
 import io.effectivelyonce.localstack.TestCertificates;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.testing.SinkRecords;
@@ -56,7 +56,7 @@ class SecuredServerIT {
 
     @BeforeAll
     static void start() throws Exception {
-        assumeThat(ElasticsearchVersion.NEWEST.runsHere()).isTrue();
+        Prerequisites.require(ElasticsearchVersion.NEWEST.runsHere(), "no installed JDK runs this server");
         certificates = new TestCertificates(folder);
         Path key = certificates.signed("http", "ip:127.0.0.1");
         Path configuration = Files.createDirectories(folder.resolve("configuration"));

@@ -1,7 +1,6 @@
 package io.effectivelyonce.localstack;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import java.io.File;
 import java.io.IOException;
@@ -25,11 +24,13 @@ class AnyUserIT {
 
     @BeforeEach
     void rootInAPublicPlace() throws IOException {
-        assumeThat(Files.getAttribute(Path.of("/proc/self"), "unix:uid")).isEqualTo(0);
+        Prerequisites.requirePermission(
+                Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0), "only root can become another user");
         folder = Files.createTempDirectory("any-user");
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwxrwx"));
-        assumeThat(isPublic(folder)).isTrue();
-        assumeThat(isPublic(BuildLayout.find().target("broker"))).isTrue();
+        Prerequisites.requirePermission(
+                isPublic(folder) && isPublic(BuildLayout.find().target("broker")),
+                "other users may not read the checkout or the folder for temporary files");
     }
 
     @AfterEach

@@ -1,7 +1,6 @@
 package io.effectivelyonce.localstack;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -54,8 +53,6 @@ class NothingIsLeftBehindIT {
                     .until(() -> !child.parts().isEmpty());
             Signal.KILL.send(List.of(child.process().pid()));
             child.awaitNothingLeft();
-            // a machine that stood still in between lets the start come to its end, which is another test's
-            assumeThat(child.nextLine()).isNull();
         }
     }
 

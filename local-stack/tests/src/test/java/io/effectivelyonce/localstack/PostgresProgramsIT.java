@@ -1,8 +1,6 @@
 package io.effectivelyonce.localstack;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +28,7 @@ class PostgresProgramsIT {
     @Test
     void aVersionThatIsAskedForIsTheOneThatRuns() throws Exception {
         String version = "13.23";
-        assumeTrue(PostgresServer.isAvailable(version), "micromamba is not there");
+        Prerequisites.require(PostgresServer.isAvailable(version), "micromamba is not there");
         try (LocalStack old = LocalStack.in(stack)
                 .postgres(settings -> settings.version(version))
                 .start()) {
@@ -54,7 +52,7 @@ class PostgresProgramsIT {
     }
 
     private void theServerIsDebians(Map<String, String> environment) throws Exception {
-        assumeTrue(Files.exists(Path.of("/usr/bin/apt-get")), "this is no Debian");
+        Prerequisites.require(Files.exists(Path.of("/usr/bin/apt-get")), "this is no Debian");
         try (ChildJvm child = ChildJvm.startIn(checkout, environment, stack, "postgres", "returning")) {
             assertThat(child.nextLine()).isEqualTo("ready");
             assertThat(checkout.resolve("local-stack/target")).isDirectoryContaining("glob:**/debian");
@@ -71,6 +69,6 @@ class PostgresProgramsIT {
     }
 
     private static void micromambaIsNotOfTheSystem() {
-        assumeFalse(Files.exists(Path.of("/usr/bin/micromamba")), "micromamba can't be taken off the path");
+        Prerequisites.require(!Files.exists(Path.of("/usr/bin/micromamba")), "micromamba can't be taken off the path");
     }
 }
