@@ -2,8 +2,8 @@ package io.effectivelyonce.sink;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
+import java.util.ListIterator;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -20,17 +20,24 @@ final class DeadLetterReporter<E> {
     private static final Logger LOG = LoggerFactory.getLogger(DeadLetterReporter.class);
 
     /** How often a report is sent if its future has completed before it is returned. */
-    private static final int ATTEMPTS = 3;
+    private static final int ATTEMPTS = 10;
 
-    /** A report that takes longer was delayed by the producer and is not sent again. */
-    private static final Duration SLOW = Duration.ofSeconds(1);
+    /** The pause between those attempts, so that one moment in which the task's thread is slow can't affect several of them. */
+    private static final Duration PAUSE = Duration.ofMillis(200);
 
     /**
      * A report in progress.
      *
-     * @param unsent whether Connect returned without having sent anything
+     * @param unconfirmed whether Connect may have returned without having sent anything
+     * @param sentAt the {@link System#nanoTime} of this attempt
      */
-    private record Report<E>(PendingRecord<E> entry, RecordException error, Future<Void> future, boolean unsent) {}
+    private record Report<E>(
+            PendingRecord<E> entry,
+            RecordException error,
+            Future<Void> future,
+            boolean unconfirmed,
+            int attempt,
+            long sentAt) {}
 
     private final ErrorTolerance tolerance;
     private final LogRateLimiter logLimiter = new LogRateLimiter();
@@ -52,7 +59,7 @@ final class DeadLetterReporter<E> {
                     where + ": " + error.getMessage() + " (the task stops here: " + tolerance.whyStopped(error) + ")");
         }
         RecordException named = error.withContext(where);
-        inProgress.add(send(entry, named));
+        inProgress.add(send(entry, named, 1));
         if (logLimiter.tryAcquire()) {
             LOG.warn("Rejected: {}", named.getMessage());
         }
@@ -61,20 +68,11 @@ final class DeadLetterReporter<E> {
     /**
      * Sends a report. If the producer refuses a record at once, for instance because it is too large, Connect drops the failed future and
      * returns a completed one, as if the record were in the queue. A report that was really sent is usually still in progress when Connect
-     * returns. So a report that is already complete is sent again to find out.
+     * returns. So a report that is already complete is sent again later to find out.
      */
-    private Report<E> send(PendingRecord<E> entry, RecordException error) {
-        long start = System.nanoTime();
-        int attempts = 0;
-        Future<Void> future;
-        do {
-            future = submit(entry, error);
-            attempts++;
-            if (!tolerance.hasQueue() || !future.isDone()) {
-                return new Report<>(entry, error, future, false);
-            }
-        } while (attempts < ATTEMPTS && System.nanoTime() - start < SLOW.toNanos());
-        return new Report<>(entry, error, future, true);
+    private Report<E> send(PendingRecord<E> entry, RecordException error, int attempt) {
+        Future<Void> future = submit(entry, error);
+        return new Report<>(entry, error, future, tolerance.hasQueue() && future.isDone(), attempt, System.nanoTime());
     }
 
     /** Connect converts and sends the record here, and may throw any exception. */
@@ -92,7 +90,7 @@ final class DeadLetterReporter<E> {
      * @throws ConnectException if a report failed: the record has no outcome, so the task must not commit an offset beyond it
      */
     void processCompleted(BiConsumer<PendingRecord<E>, RecordException> rejected) {
-        Iterator<Report<E>> reports = inProgress.iterator();
+        ListIterator<Report<E>> reports = inProgress.listIterator();
         while (reports.hasNext()) {
             Report<E> report = reports.next();
             if (!report.entry().assignment().isActive()) {
@@ -101,9 +99,21 @@ final class DeadLetterReporter<E> {
                 // Kafka's futures throw on an interrupted thread, even if they are complete
                 reports.remove();
                 requireSuccess(report);
-                rejected.accept(report.entry(), report.error());
+                if (report.unconfirmed()) {
+                    reports.add(repeatAfterPause(report));
+                } else {
+                    rejected.accept(report.entry(), report.error());
+                }
             }
         }
+    }
+
+    private Report<E> repeatAfterPause(Report<E> report) {
+        if (report.attempt() == ATTEMPTS) {
+            throw failed(report.entry(), null);
+        }
+        boolean due = System.nanoTime() - report.sentAt() >= PAUSE.toNanos();
+        return due ? send(report.entry(), report.error(), report.attempt() + 1) : report;
     }
 
     private static void requireSuccess(Report<?> report) {
@@ -116,9 +126,6 @@ final class DeadLetterReporter<E> {
             throw failed(report.entry(), e.getCause());
         } catch (CancellationException e) {
             throw failed(report.entry(), e);
-        }
-        if (report.unsent()) {
-            throw failed(report.entry(), null);
         }
     }
 

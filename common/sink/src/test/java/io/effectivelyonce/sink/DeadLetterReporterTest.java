@@ -15,6 +15,7 @@ import io.effectivelyonce.sink.testing.TaskScenario;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.RetriableException;
@@ -143,7 +144,7 @@ class DeadLetterReporterTest {
         queued.cluster.append(P0, UNREADABLE, OK);
         queued.worker.assign(P0);
 
-        assertThatThrownBy(() -> queued.worker.poll())
+        assertThatThrownBy(() -> pollUntil(queued, () -> false))
                 .isInstanceOf(ConnectException.class)
                 .hasMessageContaining("topic orders, partition 0, offset 0")
                 .hasMessageContaining("producer.override.max.request.size");
@@ -154,15 +155,16 @@ class DeadLetterReporterTest {
     }
 
     @Test
-    void aReportThatCompletesAtOnceIsSentAgain() {
+    void reportsThatCompleteAtOnceAreSentAgainWithoutStoppingTheTask() {
         TaskScenario queued = TaskScenario.withDeadLetterQueue();
-        queued.reporter.sendsAtOnce(1);
+        queued.reporter.sendsAtOnce(4);
         queued.cluster.append(P0, UNREADABLE);
         queued.worker.assign(P0);
-        queued.worker.poll();
-        assertThat(queued.reporter.reports()).hasSize(2);
+        pollUntil(queued, () -> queued.reporter.reports().size() == 5);
+        queued.worker.commit();
+        assertThat(queued.committed(P0)).isZero();
 
-        queued.reporter.reports().get(1).completes();
+        queued.reporter.reports().get(4).completes();
         queued.worker.commit();
 
         assertThat(queued.committed(P0)).isEqualTo(1);
@@ -322,5 +324,12 @@ class DeadLetterReporterTest {
         worker.assign(P0);
 
         assertThatThrownBy(worker::poll).hasMessageContaining("errors.deadletterqueue.topic.name");
+    }
+
+    private static void pollUntil(TaskScenario scenario, BooleanSupplier condition) {
+        await().pollInSameThread().until(() -> {
+            scenario.worker.poll();
+            return condition.getAsBoolean();
+        });
     }
 }
