@@ -1,5 +1,6 @@
 package io.effectivelyonce.sink;
 
+import io.effectivelyonce.core.TimedWait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -44,15 +45,6 @@ public final class ResultQueue<E> {
 
     /** See {@link SinkWriter#awaitResults(Duration)}. */
     public synchronized boolean awaitResults(Duration atMost) throws InterruptedException {
-        long until = System.nanoTime() + atMost.toNanos();
-        while (results.isEmpty() && failure == null) {
-            long left = until - System.nanoTime();
-            if (left <= 0) {
-                return false;
-            }
-            // rounded up, so that the loop doesn't spin during the last fraction of a millisecond
-            wait(left / 1_000_000 + 1);
-        }
-        return true;
+        return TimedWait.until(this, () -> !results.isEmpty() || failure != null, atMost);
     }
 }

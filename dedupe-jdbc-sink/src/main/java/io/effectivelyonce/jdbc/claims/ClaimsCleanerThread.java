@@ -1,5 +1,7 @@
 package io.effectivelyonce.jdbc.claims;
 
+import io.effectivelyonce.core.TaskThread;
+import io.effectivelyonce.core.TimedWait;
 import io.effectivelyonce.postgres.ConnectionFactory;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -20,20 +22,19 @@ public final class ClaimsCleanerThread implements AutoCloseable {
 
     private final ConnectionFactory connections;
     private final ClaimsCleaner cleaner;
-    private final Thread thread;
     private String lastProblem = "";
     private boolean closed;
 
-    private ClaimsCleanerThread(ConnectionFactory connections, ClaimsCleaner cleaner, String task) {
+    private ClaimsCleanerThread(ConnectionFactory connections, ClaimsCleaner cleaner) {
         this.connections = connections;
         this.cleaner = cleaner;
-        this.thread = new Thread(this::run, "dedupe-jdbc-sink-retention-" + task);
-        thread.setDaemon(true);
     }
 
     public static ClaimsCleanerThread start(ConnectionFactory connections, ClaimsCleaner cleaner, String task) {
-        ClaimsCleanerThread cleanerThread = new ClaimsCleanerThread(connections, cleaner, task);
-        cleanerThread.thread.start();
+        ClaimsCleanerThread cleanerThread = new ClaimsCleanerThread(connections, cleaner);
+        TaskThread.factory("dedupe-jdbc-sink-retention-" + task)
+                .newThread(cleanerThread::run)
+                .start();
         return cleanerThread;
     }
 
@@ -80,15 +81,7 @@ public final class ClaimsCleanerThread implements AutoCloseable {
     }
 
     private synchronized boolean isOpenAfter(Duration pause) throws InterruptedException {
-        long until = System.nanoTime() + pause.toNanos();
-        while (!closed) {
-            long left = until - System.nanoTime();
-            if (left <= 0) {
-                return true;
-            }
-            wait(left / 1_000_000 + 1);
-        }
-        return false;
+        return !TimedWait.until(this, () -> closed, pause);
     }
 
     /** Doesn't wait for a transaction in progress: it is short, and safe to lose. */

@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.writer;
 
+import io.effectivelyonce.core.TimedWait;
 import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PendingRecord;
 import java.time.Duration;
@@ -46,23 +47,12 @@ final class BatchQueue {
             }
             wait(left / 1_000_000 + 1);
         }
-        linger();
+        TimedWait.until(this, () -> closed || waiting.size() >= batchSize, linger);
         List<PendingRecord<JdbcEvent>> batch = new ArrayList<>();
         while (!closed && batch.size() < batchSize && !waiting.isEmpty()) {
             batch.add(waiting.removeFirst());
         }
         return batch.isEmpty() && !closed ? take(nextOffsetWrite) : batch;
-    }
-
-    private void linger() throws InterruptedException {
-        long until = System.nanoTime() + linger.toNanos();
-        while (!closed && waiting.size() < batchSize) {
-            long left = until - System.nanoTime();
-            if (left <= 0) {
-                return;
-            }
-            wait(left / 1_000_000 + 1);
-        }
     }
 
     /** Takes records of other partitions than this one before their turn, up to the size of a batch. */
@@ -106,13 +96,6 @@ final class BatchQueue {
 
     /** Waits for this time, or until the queue is closed. */
     synchronized void pause(Duration length) throws InterruptedException {
-        long until = System.nanoTime() + length.toNanos();
-        while (!closed) {
-            long left = until - System.nanoTime();
-            if (left <= 0) {
-                return;
-            }
-            wait(left / 1_000_000 + 1);
-        }
+        TimedWait.until(this, () -> closed, length);
     }
 }

@@ -1,8 +1,10 @@
 package io.effectivelyonce.jdbc.writer;
 
+import io.effectivelyonce.core.TimedWait;
 import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PendingRecord;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -57,14 +59,6 @@ final class CommitFence {
 
     /** Waits until no COMMIT with records of these partitions is in progress. Returns false if one still is. */
     synchronized boolean awaitCommits(Set<PartitionAssignment> revoked, Duration atMost) throws InterruptedException {
-        long until = System.nanoTime() + atMost.toNanos();
-        while (committing.stream().anyMatch(revoked::contains)) {
-            long left = until - System.nanoTime();
-            if (left <= 0) {
-                return false;
-            }
-            wait(left / 1_000_000 + 1);
-        }
-        return true;
+        return TimedWait.until(this, () -> Collections.disjoint(committing, revoked), atMost);
     }
 }

@@ -183,18 +183,12 @@ public final class JdbcSinkWriter implements SinkWriter<JdbcEvent> {
         queues.forEach(BatchQueue::close);
         cleaner.ifPresent(ClaimsCleanerThread::close);
         Duration half = atMost.dividedBy(2);
-        try {
-            List<WriterThread> late = stillRunningAfter(half, threads);
-            late.forEach(WriterThread::stopNow);
-            stillRunningAfter(half, late);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            threads.forEach(WriterThread::stopNow);
-        }
+        List<WriterThread> late = stillRunningAfter(half, threads);
+        late.forEach(WriterThread::stopNow);
+        stillRunningAfter(half, late);
     }
 
-    private static List<WriterThread> stillRunningAfter(Duration atMost, List<WriterThread> threads)
-            throws InterruptedException {
+    private static List<WriterThread> stillRunningAfter(Duration atMost, List<WriterThread> threads) {
         long until = System.nanoTime() + atMost.toNanos();
         List<WriterThread> running = new ArrayList<>();
         for (WriterThread thread : threads) {

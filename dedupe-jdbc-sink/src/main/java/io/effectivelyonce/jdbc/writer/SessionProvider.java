@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.writer;
 
+import io.effectivelyonce.core.TaskThread;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.postgres.DatabaseException;
 import io.effectivelyonce.postgres.RefreshableConnectionConfig;
@@ -112,9 +113,9 @@ final class SessionProvider {
     private void inBackground(Consumer<Connection> action) {
         Connection running = connection;
         if (running != null) {
-            Thread thread = new Thread(() -> action.accept(running), "dedupe-jdbc-sink-abort");
-            thread.setDaemon(true);
-            thread.start();
+            TaskThread.factory("dedupe-jdbc-sink-abort")
+                    .newThread(() -> action.accept(running))
+                    .start();
         }
     }
 

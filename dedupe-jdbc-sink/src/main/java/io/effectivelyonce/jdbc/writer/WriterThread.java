@@ -1,25 +1,21 @@
 package io.effectivelyonce.jdbc.writer;
 
+import io.effectivelyonce.core.TaskThread;
 import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.ResultQueue;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import org.apache.kafka.connect.errors.ConnectException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Takes one batch after the other from its queue and writes it. */
 final class WriterThread {
-    private static final Logger LOG = LoggerFactory.getLogger(WriterThread.class);
 
     private final BatchQueue queue;
     private final BatchWriter writer;
     private final CommitFence fence;
     private final SessionProvider sessions;
-    private final ResultQueue<JdbcEvent> results;
-    private final Thread thread;
+    private final TaskThread thread;
 
     WriterThread(
             String name,
@@ -32,33 +28,20 @@ final class WriterThread {
         this.writer = writer;
         this.fence = fence;
         this.sessions = sessions;
-        this.results = results;
-        this.thread = new Thread(this::run, name);
-        thread.setDaemon(true);
+        this.thread = new TaskThread(name, this::run, results::fail);
     }
 
     void start() {
         thread.start();
     }
 
-    private void run() {
+    private void run() throws InterruptedException {
         try {
             boolean continues = true;
             while (continues) {
                 List<PendingRecord<JdbcEvent>> batch = queue.take(writer::nextOffsetWrite);
                 continues = !queue.closed() && (batch.isEmpty() ? writer.writeOffsets() : writer.write(batch));
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            results.fail(new ConnectException("the writer was interrupted; restart the task"));
-        } catch (RuntimeException | Error e) {
-            LOG.error(
-                    "Unexpected error in the writer thread: {} at {}",
-                    e.getClass().getName(),
-                    (Object) e.getStackTrace());
-            results.fail(new ConnectException(
-                    "unexpected error in the writer thread (" + e.getClass().getName()
-                            + "; its stack is in the worker's log); restart the task: nothing is lost"));
         } finally {
             sessions.drop();
         }
@@ -92,9 +75,8 @@ final class WriterThread {
     }
 
     /** Waits for the end of the thread. Returns whether it has ended. */
-    boolean join(Duration atMost) throws InterruptedException {
-        thread.join(Math.max(1, atMost.toMillis()));
-        return !thread.isAlive();
+    boolean join(Duration atMost) {
+        return thread.join(atMost);
     }
 
     /**

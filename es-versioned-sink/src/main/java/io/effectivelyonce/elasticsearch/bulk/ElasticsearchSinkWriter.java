@@ -2,6 +2,7 @@ package io.effectivelyonce.elasticsearch.bulk;
 
 import io.effectivelyonce.core.Backoff;
 import io.effectivelyonce.core.RepeatedWarning;
+import io.effectivelyonce.core.TaskThread;
 import io.effectivelyonce.elasticsearch.client.HttpTransport;
 import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkConfig;
 import io.effectivelyonce.elasticsearch.document.BulkOperation;
@@ -17,13 +18,11 @@ import io.effectivelyonce.sink.WriteResult;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.kafka.connect.errors.ConnectException;
-import org.slf4j.MDC;
 
 /**
  * Writes operations to the server with several {@link BulkWorker}s in parallel. That is safe because each write has a version, and the queue
@@ -38,10 +37,7 @@ public final class ElasticsearchSinkWriter implements SinkWriter<BulkOperation> 
     private final OperationQueue queue;
     private final ResultQueue<BulkOperation> results = new ResultQueue<>();
     private final InFlightRequests inFlight = new InFlightRequests();
-    private final List<Thread> threads;
-
-    /** The connector and task, for the worker's log lines. */
-    private final Optional<Map<String, String>> logContext = Optional.ofNullable(MDC.getCopyOfContextMap());
+    private final List<TaskThread> threads;
 
     private ElasticsearchSinkWriter(
             HttpTransport transport,
@@ -72,7 +68,7 @@ public final class ElasticsearchSinkWriter implements SinkWriter<BulkOperation> 
         UnavailableIndices unavailableIndices = new UnavailableIndices(
                 queue, resultHandler, newBackoff, warning, retryTimeout, progress, config.unavailableIndexTimeout());
         this.threads = IntStream.range(0, config.bulksInFlight())
-                .mapToObj(number -> thread(
+                .mapToObj(number -> new TaskThread(
                         config.name() + "-bulks-" + number,
                         new BulkWorker(
                                 client,
@@ -84,14 +80,9 @@ public final class ElasticsearchSinkWriter implements SinkWriter<BulkOperation> 
                                 newBackoff.get(),
                                 warning,
                                 retryTimeout,
-                                unavailableIndices)))
+                                unavailableIndices)::run,
+                        this::fail))
                 .toList();
-    }
-
-    private Thread thread(String name, BulkWorker worker) {
-        Thread thread = new Thread(() -> run(worker), name);
-        thread.setDaemon(true);
-        return thread;
     }
 
     /** Starts the workers. The server isn't contacted before there is a record. */
@@ -102,21 +93,8 @@ public final class ElasticsearchSinkWriter implements SinkWriter<BulkOperation> 
             ErrorTolerance tolerance,
             BulkMetrics metrics) {
         ElasticsearchSinkWriter writer = new ElasticsearchSinkWriter(transport, indices, config, tolerance, metrics);
-        writer.threads.forEach(Thread::start);
+        writer.threads.forEach(TaskThread::start);
         return writer;
-    }
-
-    private void run(BulkWorker worker) {
-        logContext.ifPresent(MDC::setContextMap);
-        try {
-            worker.run();
-        } catch (ConnectException e) {
-            fail(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // interrupted by close()
-        } catch (RuntimeException | Error e) {
-            fail(new ConnectException("unexpected error while sending bulk requests; please report this", e));
-        }
     }
 
     /** Stops all workers, and with them the task. */
@@ -172,14 +150,8 @@ public final class ElasticsearchSinkWriter implements SinkWriter<BulkOperation> 
     public void close(Duration atMost) {
         queue.close();
         long until = System.nanoTime() + atMost.toNanos();
-        try {
-            for (Thread thread : threads) {
-                thread.join(Math.max(1, (until - System.nanoTime()) / 1_000_000));
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        threads.forEach(thread -> thread.join(Duration.ofNanos(until - System.nanoTime())));
         transport.close();
-        threads.forEach(Thread::interrupt);
+        threads.forEach(TaskThread::interrupt);
     }
 }

@@ -1,5 +1,6 @@
 package io.effectivelyonce.elasticsearch.bulk;
 
+import io.effectivelyonce.core.TimedWait;
 import io.effectivelyonce.sink.PartitionAssignment;
 import java.time.Duration;
 import java.util.Collections;
@@ -29,13 +30,7 @@ final class InFlightRequests {
 
     /** Waits until no request with records of these partitions is in flight, but no longer than {@code atMost}. */
     synchronized void awaitEnd(Set<PartitionAssignment> revoked, Duration atMost) throws InterruptedException {
-        long until = System.nanoTime() + atMost.toNanos();
-        while (requests.values().stream().anyMatch(assignments -> !Collections.disjoint(assignments, revoked))) {
-            long left = until - System.nanoTime();
-            if (left <= 0) {
-                return;
-            }
-            wait(left / 1_000_000 + 1);
-        }
+        TimedWait.until(
+                this, () -> requests.values().stream().allMatch(sent -> Collections.disjoint(sent, revoked)), atMost);
     }
 }

@@ -1,5 +1,6 @@
 package io.effectivelyonce.elasticsearch.queue;
 
+import io.effectivelyonce.core.TimedWait;
 import io.effectivelyonce.elasticsearch.config.BatchConfig;
 import io.effectivelyonce.elasticsearch.document.BulkOperation;
 import io.effectivelyonce.elasticsearch.queue.PausedIndices.PausedIndex;
@@ -167,11 +168,7 @@ public final class OperationQueue {
 
     /** Pauses the calling worker. Returns false if the queue is closed. */
     public synchronized boolean pause(Duration duration) throws InterruptedException {
-        long until = System.nanoTime() + duration.toNanos();
-        for (long left = millisUntil(until); !closed && left > 0; left = millisUntil(until)) {
-            wait(left);
-        }
-        return !closed;
+        return !TimedWait.until(this, () -> closed, duration);
     }
 
     private void notifyIfMoreReady(int readyBefore) {

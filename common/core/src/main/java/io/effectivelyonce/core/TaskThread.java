@@ -1,0 +1,82 @@
+package io.effectivelyonce.core;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ThreadFactory;
+import java.util.function.Consumer;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.MDC;
+
+/** A thread that works for a task. Its log lines name the connector and task, and the task learns why it has ended early. */
+public final class TaskThread {
+    private static final Logger LOG = LoggerFactory.getLogger(TaskThread.class);
+
+    /** What the thread does. It throws {@link ConnectException} to stop the task with that message. */
+    public interface Work {
+        void run() throws InterruptedException;
+    }
+
+    private final Thread thread;
+
+    /** A thread that isn't started yet. */
+    public TaskThread(String name, Work work, Consumer<ConnectException> onFailure) {
+        this.thread = factory(name).newThread(() -> run(name, work, onFailure));
+    }
+
+    /** Makes daemon threads with the caller's log context, for pools and for work whose failure doesn't stop the task. */
+    public static ThreadFactory factory(String name) {
+        Optional<Map<String, String>> logContext = Optional.ofNullable(MDC.getCopyOfContextMap());
+        return work -> {
+            Thread thread = new Thread(
+                    () -> {
+                        logContext.ifPresent(MDC::setContextMap);
+                        work.run();
+                    },
+                    name);
+            thread.setDaemon(true);
+            return thread;
+        };
+    }
+
+    private static void run(String name, Work work, Consumer<ConnectException> onFailure) {
+        try {
+            work.run();
+        } catch (ConnectException e) {
+            onFailure.accept(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            onFailure.accept(new ConnectException("thread " + name + " was interrupted; restart the task"));
+        } catch (RuntimeException | Error e) {
+            // The exception's message is left out, because it may contain values or secrets.
+            LOG.error(
+                    "Unexpected error in thread {}: {} at {}",
+                    name,
+                    e.getClass().getName(),
+                    e.getStackTrace());
+            onFailure.accept(new ConnectException(
+                    "unexpected error in thread " + name + " (" + e.getClass().getName()
+                            + "; its stack is in the worker's log); restart the task: nothing is lost"));
+        }
+    }
+
+    public void start() {
+        thread.start();
+    }
+
+    /** Waits for the end of the thread, unless the caller is interrupted. Returns whether it has ended. */
+    public boolean join(Duration atMost) {
+        try {
+            thread.join(Math.max(1, atMost.toMillis()));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return !thread.isAlive();
+    }
+
+    public void interrupt() {
+        thread.interrupt();
+    }
+}
