@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc;
 
+import io.effectivelyonce.core.RetryConfig;
 import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.jdbc.config.BatchOptions;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
@@ -47,7 +48,7 @@ public final class DedupeJdbcSinkTask extends SinkTask {
             LOG.warn(
                     "{} is ignored: retries are limited by time, see {}",
                     BatchOptions.MAX_RETRIES,
-                    BatchOptions.RETRY_TIMEOUT);
+                    RetryConfig.TIMEOUT);
         }
         Limits limits = Limits.of(BatchOptions.BATCHES_HELD * config.batchSize() * config.writers(), BYTES_HELD);
         ErrorTolerance tolerance = ErrorTolerance.of(props, context);

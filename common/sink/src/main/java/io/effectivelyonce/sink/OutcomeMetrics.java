@@ -3,6 +3,7 @@ package io.effectivelyonce.sink;
 import io.effectivelyonce.core.metrics.Metric;
 import io.effectivelyonce.core.metrics.TaggedCounter;
 import io.effectivelyonce.core.metrics.TaskMetrics;
+import io.effectivelyonce.core.metrics.WaitingMetrics;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +28,8 @@ public final class OutcomeMetrics {
             "Largest distance, over the task's partitions, from the watermark to the last delivered offset, in offsets.");
 
     /** The metrics of every sink. */
-    public static final List<Metric> METRICS = List.of(RECORDS, DEAD_LETTERS, OLDEST_PENDING, WATERMARK_LAG);
+    public static final List<Metric> METRICS =
+            List.of(RECORDS, DEAD_LETTERS, OLDEST_PENDING, WATERMARK_LAG, WaitingMetrics.WAITING, WaitingMetrics.SINCE);
 
     private final Map<Outcome, LongAdder> counts = new EnumMap<>(Outcome.class);
     private Optional<TaskMetrics> metrics = Optional.empty();

@@ -13,17 +13,13 @@ public final class BatchOptions {
     static final String BATCH_ORDER = "batch.order";
     static final String WRITERS = "writers";
     static final String LINGER = "linger.ms";
-    public static final String RETRY_TIMEOUT = "retry.timeout.ms";
     public static final String REFERENCE_WAIT = "foreign.key.wait.ms";
-    static final String BACKOFF = "retry.backoff.ms";
-    static final String BACKOFF_MAX = "retry.backoff.max.ms";
     public static final String MAX_RETRIES = "max.retries";
 
     /** For each writer, one batch that is being written and one that is being collected. */
     public static final int BATCHES_HELD = 2;
 
     private static final long HOUR = 3_600_000;
-    private static final long YEAR = 365 * 24 * HOUR;
 
     private BatchOptions() {}
 
@@ -65,14 +61,6 @@ public final class BatchOptions {
                 Importance.LOW,
                 "Milliseconds that an incomplete batch waits for more records, up to an hour.");
         group.add(
-                RETRY_TIMEOUT,
-                ConfigDef.Type.LONG,
-                -1L,
-                between(-1, YEAR),
-                Importance.MEDIUM,
-                "Milliseconds, up to a year, after which the task fails if the database can't be written to; -1 retries"
-                        + " indefinitely. The task stays in its consumer group in either case.");
-        group.add(
                 REFERENCE_WAIT,
                 ConfigDef.Type.LONG,
                 10_000L,
@@ -81,20 +69,6 @@ public final class BatchOptions {
                 "Milliseconds, up to an hour, that a record waits before it is rejected for a foreign key violation (23503),"
                         + " because the referenced row may still arrive from another topic. Records of other partitions are"
                         + " written in the meantime. 0 rejects it immediately.");
-        group.add(
-                BACKOFF,
-                ConfigDef.Type.LONG,
-                100L,
-                between(1, HOUR),
-                Importance.LOW,
-                "Milliseconds before the first retry, up to an hour; doubled with each retry, with jitter.");
-        group.add(
-                BACKOFF_MAX,
-                ConfigDef.Type.LONG,
-                30_000L,
-                between(1, HOUR),
-                Importance.LOW,
-                "Maximum milliseconds between two retries, up to an hour.");
         group.add(
                 MAX_RETRIES,
                 ConfigDef.Type.INT,

@@ -37,7 +37,6 @@ public final class ConfigValidator {
         validator.ids();
         validator.retention();
         validator.tables();
-        validator.backoff();
         validator.somewhereToReject();
         validator.polls();
         validator.references();
@@ -132,19 +131,6 @@ public final class ConfigValidator {
         String offsets = config.getOrDefault(OffsetOptions.TABLE, "processed_offsets");
         if (claims.equalsIgnoreCase(offsets)) {
             problems.put(OffsetOptions.TABLE, OffsetOptions.TABLE + " names the same table as " + DedupeOptions.TABLE);
-        }
-    }
-
-    private void backoff() {
-        try {
-            long first = Long.parseLong(config.getOrDefault(BatchOptions.BACKOFF, "100"));
-            long max = Long.parseLong(config.getOrDefault(BatchOptions.BACKOFF_MAX, "30000"));
-            if (first > max) {
-                problems.put(BatchOptions.BACKOFF, BatchOptions.BACKOFF + " is above " + BatchOptions.BACKOFF_MAX);
-            }
-        } catch (NumberFormatException e) {
-            // already reported by the option's own check
-            return;
         }
     }
 

@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.config;
 
+import io.effectivelyonce.core.RetryConfig;
 import io.effectivelyonce.jdbc.event.EventTimeExtractor;
 import io.effectivelyonce.jdbc.sql.ParsedSql;
 import io.effectivelyonce.postgres.ConnectionConfig;
@@ -36,6 +37,7 @@ import org.apache.kafka.common.config.ConfigException;
  * @param writers how many connections write at the same time
  * @param linger how long an incomplete batch waits for more records
  * @param retry how long to retry, and at which intervals
+ * @param referenceWait how long a record with a foreign key violation waits
  */
 public record JdbcSinkConfig(
         ConnectionConfig connection,
@@ -52,7 +54,8 @@ public record JdbcSinkConfig(
         BatchOrder runOrder,
         int writers,
         Duration linger,
-        RetryConfig retry) {
+        RetryConfig retry,
+        Duration referenceWait) {
 
     /**
      * Parses a configuration.
@@ -96,7 +99,8 @@ public record JdbcSinkConfig(
                 BatchOrder.of(options.getString(BatchOptions.BATCH_ORDER)),
                 options.getInt(BatchOptions.WRITERS),
                 Duration.ofMillis(options.getLong(BatchOptions.LINGER)),
-                retry(options));
+                RetryConfig.of(options),
+                Duration.ofMillis(options.getLong(BatchOptions.REFERENCE_WAIT)));
     }
 
     /** The name in {@code pg_stat_activity}: the consumer, and the connector if it has another name. */
@@ -134,7 +138,7 @@ public record JdbcSinkConfig(
                 ? Optional.empty()
                 : Optional.of(new RetentionConfig(
                         layout,
-                        keep < 0 ? Optional.empty() : Optional.of(Duration.ofMillis(keep)),
+                        RetryConfig.limit(keep),
                         RetentionConfig.TooOld.of(options.getString(RetentionOptions.ON_TOO_OLD))));
     }
 
@@ -175,14 +179,5 @@ public record JdbcSinkConfig(
 
     static Optional<Reaction> reaction(String word) {
         return word.equals("ignore") ? Optional.empty() : Optional.of(Reaction.valueOf(word.toUpperCase(Locale.ROOT)));
-    }
-
-    private static RetryConfig retry(AbstractConfig options) {
-        long timeout = options.getLong(BatchOptions.RETRY_TIMEOUT);
-        return new RetryConfig(
-                Duration.ofMillis(options.getLong(BatchOptions.BACKOFF)),
-                Duration.ofMillis(options.getLong(BatchOptions.BACKOFF_MAX)),
-                timeout < 0 ? Optional.empty() : Optional.of(Duration.ofMillis(timeout)),
-                Duration.ofMillis(options.getLong(BatchOptions.REFERENCE_WAIT)));
     }
 }

@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.config;
 
+import io.effectivelyonce.core.RetryConfig;
 import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.sink.config.RedriveOptions;
 import java.util.Map;
@@ -42,7 +43,8 @@ public final class JdbcSinkOptions {
         OffsetOptions.define(group(options, "Offsets"));
         StatementOptions.define(group(options, "Statements"));
         TableModeOptions.define(group(options, "Table mode"));
-        BatchOptions.define(group(options, "Batches and retries"));
+        BatchOptions.define(group(options, "Batches"));
+        RetryConfig.define(group(options, "Retries"));
         RedriveOptions.define(group(options, "Dead letters"));
         return options;
     }

@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.config;
 
+import io.effectivelyonce.core.RetryConfig;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -25,7 +26,7 @@ public final class PastedConfig {
             TableModeOptions.AUTO_EVOLVE,
             TableModeOptions.DELETE_ENABLED,
             BatchOptions.BATCH_SIZE,
-            BatchOptions.BACKOFF,
+            RetryConfig.BACKOFF,
             BatchOptions.MAX_RETRIES);
 
     private PastedConfig() {}

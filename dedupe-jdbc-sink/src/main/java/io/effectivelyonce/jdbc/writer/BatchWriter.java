@@ -1,8 +1,8 @@
 package io.effectivelyonce.jdbc.writer;
 
-import io.effectivelyonce.jdbc.config.BatchOptions;
+import io.effectivelyonce.core.Outage;
 import io.effectivelyonce.jdbc.config.DatabaseHints;
-import io.effectivelyonce.jdbc.config.RetryConfig;
+import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.offsets.JdbcOffsetStore;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
 import io.effectivelyonce.postgres.DatabaseException;
@@ -74,7 +74,7 @@ final class BatchWriter {
             TransactionWriter transactions,
             ResultQueue<JdbcEvent> results,
             ErrorTolerance tolerance,
-            RetryConfig retry,
+            JdbcSinkConfig config,
             WriterMetrics metrics,
             Optional<JdbcOffsetStore<JdbcEvent>> offsets,
             boolean writesOffsets) {
@@ -83,8 +83,9 @@ final class BatchWriter {
         this.transactions = transactions;
         this.results = results;
         this.tolerance = tolerance;
-        this.outage = new Outage(retry);
-        this.references = new ReferenceWait(retry, queue);
+        this.outage = new Outage("Writing to the database", config.retry());
+        metrics.waiting().add(outage::since);
+        this.references = new ReferenceWait(config, queue);
         this.metrics = metrics;
         this.offsets = offsets;
         this.writesOffsets = writesOffsets;
@@ -254,25 +255,20 @@ final class BatchWriter {
             // the offsets only had to be checked, and the next check does that
             return true;
         }
-        return pauseBeforeRetry(part, error);
+        pauseBeforeRetry(part, error);
+        return true;
     }
 
-    private boolean pauseBeforeRetry(List<PendingRecord<JdbcEvent>> part, DatabaseException error)
+    private void pauseBeforeRetry(List<PendingRecord<JdbcEvent>> part, DatabaseException error)
             throws InterruptedException {
         metrics.databaseUnavailable(error);
-        Optional<Duration> pause = outage.nextPause(
-                error,
-                part.isEmpty()
-                        ? "offsets of records that need no other write"
-                        : Coordinates.of(part.get(0).record()));
-        if (pause.isEmpty()) {
-            results.fail(new ConnectException(error.getMessage() + ". The database has not accepted the batch for "
-                    + outage.duration().toMillis() + " ms, and " + BatchOptions.RETRY_TIMEOUT
-                    + " is over. Restart the task when the database is back: nothing is lost"));
-            return false;
-        }
-        queue.pause(pause.get());
-        return true;
+        String first = part.isEmpty()
+                ? "offsets of records that need no other write"
+                : Coordinates.of(part.get(0).record());
+        queue.pause(outage.failed(
+                error.sqlState(),
+                error.getMessage() + ". First to be written: " + first + ". What to do: "
+                        + DatabaseHints.BY_SQLSTATE.of(error)));
     }
 
     private boolean splitOrReject(List<PendingRecord<JdbcEvent>> part, RecordException error) {

@@ -93,7 +93,7 @@ public final class JdbcSinkWriter implements SinkWriter<JdbcEvent> {
             });
             CommitFence fence = new CommitFence();
             SlowTransactionMonitor monitor = new SlowTransactionMonitor(InstantSource.system());
-            metrics.show(monitor);
+            metrics.waiting().add(monitor::slowSince);
             TransactionWriter transactions = new TransactionWriter(
                     config.claims().map(claims -> new EventClaimer(claims.retention())),
                     config.runOrder(),
@@ -102,7 +102,7 @@ public final class JdbcSinkWriter implements SinkWriter<JdbcEvent> {
                     monitor,
                     reusedOffsets);
             BatchWriter batches = new BatchWriter(
-                    queue, sessions, transactions, results, tolerance, config.retry(), metrics, offsets, i == 0);
+                    queue, sessions, transactions, results, tolerance, config, metrics, offsets, i == 0);
             String name = "dedupe-jdbc-sink-" + task + (i == 0 ? "" : "-" + (i + 1));
             writer.queues.add(queue);
             writer.monitors.add(monitor);

@@ -1,7 +1,7 @@
 package io.effectivelyonce.jdbc.writer;
 
 import io.effectivelyonce.core.Backoff;
-import io.effectivelyonce.jdbc.config.RetryConfig;
+import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.postgres.DatabaseException;
 import io.effectivelyonce.sink.PendingRecord;
 import java.time.Duration;
@@ -26,10 +26,9 @@ final class ReferenceWait {
     private long begin;
     private boolean progress;
 
-    ReferenceWait(RetryConfig config, BatchQueue queue) {
-        this.limit = config.reference();
-        this.backoff = new Backoff(
-                config.first().compareTo(LONGEST_PAUSE) < 0 ? config.first() : LONGEST_PAUSE, LONGEST_PAUSE);
+    ReferenceWait(JdbcSinkConfig config, BatchQueue queue) {
+        this.limit = config.referenceWait();
+        this.backoff = new Backoff(config.retry().first(), LONGEST_PAUSE);
         this.queue = queue;
     }
 

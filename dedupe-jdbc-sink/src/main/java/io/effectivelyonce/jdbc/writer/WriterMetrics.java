@@ -3,6 +3,7 @@ package io.effectivelyonce.jdbc.writer;
 import io.effectivelyonce.core.metrics.Metric;
 import io.effectivelyonce.core.metrics.TaggedCounter;
 import io.effectivelyonce.core.metrics.TaskMetrics;
+import io.effectivelyonce.core.metrics.WaitingMetrics;
 import io.effectivelyonce.core.metrics.WindowedStat;
 import io.effectivelyonce.postgres.DatabaseException;
 import io.effectivelyonce.sink.Outcome;
@@ -14,7 +15,6 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 
@@ -41,13 +41,6 @@ public final class WriterMetrics {
             "version-ties-total",
             "Records with a new event id and the same version as their row. They count as duplicate, but may"
                     + " be different changes that were given one version.");
-    private static final Metric WAITING = Metric.of(
-            "waiting",
-            "1 while the database can't accept writes, or has been working on one transaction for more than 30"
-                    + " seconds, else 0.");
-    private static final Metric WAITING_SINCE = Metric.of(
-            "waiting-since-ms",
-            "When the database stopped accepting writes, in milliseconds since 1970; 0 if it accepts them.");
     private static final Metric EVENT_TO_COMMIT_AVG = Metric.of(
             "event-to-commit-ms-avg",
             "Average milliseconds from the event (event.time.from, else the record's timestamp) to its commit,"
@@ -74,8 +67,6 @@ public final class WriterMetrics {
             RETRIES,
             DEADLOCKS,
             TIES,
-            WAITING,
-            WAITING_SINCE,
             EVENT_TO_COMMIT_AVG,
             EVENT_TO_COMMIT_MAX,
             HORIZON,
@@ -91,7 +82,7 @@ public final class WriterMetrics {
     private final WindowedStat eventToCommit = new WindowedStat();
     private final TaggedCounter retries;
     private final TaskMetrics metrics;
-    private final List<SlowTransactionMonitor> monitors = new CopyOnWriteArrayList<>();
+    private final WaitingMetrics waiting;
     private volatile long waitingSince;
 
     public WriterMetrics(TaskMetrics metrics) {
@@ -103,8 +94,8 @@ public final class WriterMetrics {
         metrics.show(BATCH_RECORDS_AVG, batchRecords::average);
         metrics.show(DEADLOCKS, deadlocks::sum);
         metrics.show(TIES, ties::sum);
-        metrics.show(WAITING, () -> waitingSince() == 0 ? 0 : 1);
-        metrics.show(WAITING_SINCE, this::waitingSince);
+        this.waiting = new WaitingMetrics(metrics);
+        waiting.add(() -> waitingSince);
         metrics.show(EVENT_TO_COMMIT_AVG, eventToCommit::average);
         metrics.show(EVENT_TO_COMMIT_MAX, eventToCommit::max);
     }
@@ -120,19 +111,8 @@ public final class WriterMetrics {
                 .orElse(0L);
     }
 
-    /** Includes a writer's transaction in progress in the metrics. */
-    void show(SlowTransactionMonitor monitor) {
-        monitors.add(monitor);
-    }
-
-    private long waitingSince() {
-        return waitingSince != 0
-                ? waitingSince
-                : monitors.stream()
-                        .mapToLong(SlowTransactionMonitor::slowSince)
-                        .filter(since -> since != 0)
-                        .min()
-                        .orElse(0);
+    WaitingMetrics waiting() {
+        return waiting;
     }
 
     /** Called after a transaction was committed. */

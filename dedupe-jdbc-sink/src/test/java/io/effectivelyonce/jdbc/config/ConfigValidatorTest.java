@@ -91,7 +91,6 @@ class ConfigValidatorTest {
                 "batch.size|0|at least 1",
                 "batch.size|100001|no more than 100000",
                 "linger.ms|3600001|no more than 3600000",
-                "retry.timeout.ms|9223372036854775807|no more than 31536000000",
                 "retry.backoff.ms|9223372036854775807|no more than 3600000",
                 "retry.backoff.max.ms|9223372036854775807|no more than 3600000",
                 "connection.url|jdbc:mysql://localhost/shop|must start with jdbc:postgresql:",
@@ -112,7 +111,6 @@ class ConfigValidatorTest {
                 "dedupe.table.name|a.b.c|schema.table",
                 "behavior.on.unmatched|skip|ignore",
                 "errors.tolerance|all|errors.deadletterqueue.topic.name",
-                "retry.backoff.ms|40000|retry.backoff.max.ms",
                 "batch.size|0|at least 1",
             })
     void anInvalidOptionIsReportedOnItsKey(String key, String value, String message) {

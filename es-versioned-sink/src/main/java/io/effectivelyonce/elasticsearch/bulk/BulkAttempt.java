@@ -1,5 +1,6 @@
 package io.effectivelyonce.elasticsearch.bulk;
 
+import io.effectivelyonce.core.Outage;
 import io.effectivelyonce.elasticsearch.bulk.BulkReply.Cause;
 import io.effectivelyonce.elasticsearch.config.ConnectionOptions;
 import io.effectivelyonce.elasticsearch.index.NotReady;
@@ -30,7 +31,8 @@ final class BulkAttempt {
     private final BulkClient client;
     private final BulkResultHandler resultHandler;
     private final OperationQueue queue;
-    private final ProgressTracker progress;
+    private final LastProgress progress;
+    private final Outage outage;
     private final AdaptiveBatchSize batchSize;
     private final PoisonPillDetector poisonPills;
     private final ShardSync sync;
@@ -53,7 +55,8 @@ final class BulkAttempt {
             BulkClient client,
             BulkResultHandler resultHandler,
             OperationQueue queue,
-            ProgressTracker progress,
+            LastProgress progress,
+            Outage outage,
             AdaptiveBatchSize batchSize,
             ShardSync sync,
             boolean searchesServerErrors) {
@@ -61,6 +64,7 @@ final class BulkAttempt {
         this.resultHandler = resultHandler;
         this.queue = queue;
         this.progress = progress;
+        this.outage = outage;
         this.batchSize = batchSize;
         this.poisonPills = new PoisonPillDetector(client, resultHandler);
         this.sync = sync;
@@ -182,7 +186,7 @@ final class BulkAttempt {
             parts.addFirst(toRepeat);
         }
         if (!items.completed().isEmpty() || !items.invalid().isEmpty()) {
-            progress.onProgress();
+            progress.update();
             progressed = true;
         }
         if (items.isOverloaded()) {
@@ -229,7 +233,7 @@ final class BulkAttempt {
             stop(part, failed.reason());
             return;
         }
-        progress.onProbeAccepted();
+        outage.restartTimeout();
         if (!split(part) && !poisonPills.checkSingle(part.get(0), failed)) {
             toRetry.add(part.get(0));
             retryReason = failed.reason();

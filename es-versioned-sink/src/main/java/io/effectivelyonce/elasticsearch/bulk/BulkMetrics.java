@@ -3,13 +3,13 @@ package io.effectivelyonce.elasticsearch.bulk;
 import io.effectivelyonce.core.metrics.Metric;
 import io.effectivelyonce.core.metrics.TaggedCounter;
 import io.effectivelyonce.core.metrics.TaskMetrics;
+import io.effectivelyonce.core.metrics.WaitingMetrics;
 import io.effectivelyonce.core.metrics.WindowedStat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.IntSupplier;
-import java.util.function.LongSupplier;
 
 /** The metrics of bulk requests. */
 public final class BulkMetrics {
@@ -42,11 +42,6 @@ public final class BulkMetrics {
             "cause",
             "retries-total",
             "Operations that had to be retried, by the status of the operation or its request; none if there was no answer.");
-    private static final Metric WAITING =
-            Metric.of("waiting", "1 while records wait because the server or an index takes no writes, else 0.");
-    private static final Metric WAITING_SINCE = Metric.of(
-            "waiting-since-ms",
-            "When the first of those records began to wait, in milliseconds since 1970; 0 if none waits.");
 
     /** The metrics that only this sink has. */
     static final List<Metric> METRICS = List.of(
@@ -58,9 +53,7 @@ public final class BulkMetrics {
             BYTES,
             IN_FLIGHT,
             SUPERSEDED,
-            RETRIES,
-            WAITING,
-            WAITING_SINCE);
+            RETRIES);
 
     private final LongAdder batches = new LongAdder();
     private final LongAdder bytes = new LongAdder();
@@ -70,9 +63,7 @@ public final class BulkMetrics {
     private final WindowedStat batchBytes = new WindowedStat();
     private final TaggedCounter retries;
     private final TaskMetrics metrics;
-    private int workersWaiting;
-    private long waitingSince;
-    private volatile LongSupplier indexPausedSince = () -> 0;
+    private final WaitingMetrics waiting;
 
     public BulkMetrics(TaskMetrics metrics) {
         this.metrics = metrics;
@@ -84,8 +75,7 @@ public final class BulkMetrics {
         metrics.show(BATCH_BYTES_AVG, batchBytes::average);
         metrics.show(BYTES, bytes::sum);
         metrics.show(SUPERSEDED, superseded::sum);
-        metrics.show(WAITING, () -> waitingSince() == 0 ? 0 : 1);
-        metrics.show(WAITING_SINCE, this::waitingSince);
+        this.waiting = new WaitingMetrics(metrics);
     }
 
     /** Publishes the number of requests in flight. */
@@ -93,9 +83,8 @@ public final class BulkMetrics {
         metrics.show(IN_FLIGHT, inFlight::getAsInt);
     }
 
-    /** Publishes since when operations wait for an index that takes no writes; 0 if none do. */
-    void showPausedSince(LongSupplier since) {
-        indexPausedSince = since;
+    WaitingMetrics waiting() {
+        return waiting;
     }
 
     /** A request is sent. */
@@ -122,28 +111,5 @@ public final class BulkMetrics {
 
     void superseded(int records) {
         superseded.add(records);
-    }
-
-    /** A worker has begun to wait for the server. */
-    synchronized void startedWaiting() {
-        workersWaiting++;
-        if (waitingSince == 0) {
-            waitingSince = System.currentTimeMillis();
-        }
-    }
-
-    /** A worker no longer waits. */
-    synchronized void stoppedWaiting() {
-        workersWaiting--;
-        if (workersWaiting == 0) {
-            waitingSince = 0;
-        }
-    }
-
-    private long waitingSince() {
-        long paused = indexPausedSince.getAsLong();
-        synchronized (this) {
-            return paused == 0 || (waitingSince != 0 && waitingSince < paused) ? waitingSince : paused;
-        }
     }
 }

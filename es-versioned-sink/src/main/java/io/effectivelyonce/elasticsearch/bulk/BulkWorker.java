@@ -1,21 +1,17 @@
 package io.effectivelyonce.elasticsearch.bulk;
 
-import io.effectivelyonce.core.Backoff;
-import io.effectivelyonce.core.RepeatedWarning;
+import io.effectivelyonce.core.Outage;
 import io.effectivelyonce.elasticsearch.queue.OperationQueue;
 import io.effectivelyonce.elasticsearch.queue.QueuedOperation;
 import java.time.Duration;
 import java.util.List;
 import org.apache.kafka.connect.errors.ConnectException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Takes batches from the queue and sends each until all of its operations have a result. Several workers run in parallel, each on its own
  * thread; the queue never gives two of them operations on the same document.
  */
 final class BulkWorker {
-    private static final Logger LOG = LoggerFactory.getLogger(BulkWorker.class);
 
     /** Fewer server errors in a row count as an outage. From then on, a single record may be the cause, and the worker searches for it. */
     private static final int SERVER_ERRORS_BEFORE_SEARCH = 3;
@@ -24,19 +20,12 @@ final class BulkWorker {
     private final ShardSync sync;
     private final BulkResultHandler resultHandler;
     private final OperationQueue queue;
-    private final BulkMetrics metrics;
-    private final ProgressTracker progress;
-    private final Backoff backoff;
-    private final RepeatedWarning warning;
-    private final RetryTimeout retryTimeout;
+    private final LastProgress progress;
+    private final Outage outage;
     private final UnavailableIndices unavailableIndices;
     private final AdaptiveBatchSize batchSize = new AdaptiveBatchSize();
 
-    /** Whether the last attempt completed nothing and left operations to retry. */
-    private boolean stuck;
-
-    /** Whether the metrics show this worker as waiting. */
-    private boolean waiting;
+    private volatile boolean hasBatch;
 
     BulkWorker(
             BulkClient client,
@@ -44,21 +33,17 @@ final class BulkWorker {
             BulkResultHandler resultHandler,
             OperationQueue queue,
             BulkMetrics metrics,
-            ProgressTracker progress,
-            Backoff backoff,
-            RepeatedWarning warning,
-            RetryTimeout retryTimeout,
+            LastProgress progress,
+            Outage outage,
             UnavailableIndices unavailableIndices) {
         this.client = client;
         this.sync = sync;
         this.resultHandler = resultHandler;
         this.queue = queue;
-        this.metrics = metrics;
         this.progress = progress;
-        this.backoff = backoff;
-        this.warning = warning;
-        this.retryTimeout = retryTimeout;
+        this.outage = outage;
         this.unavailableIndices = unavailableIndices;
+        metrics.waiting().add(() -> hasBatch ? outage.since() : 0);
     }
 
     /**
@@ -71,7 +56,7 @@ final class BulkWorker {
             List<QueuedOperation> batch = queue.take();
             if (!batch.isEmpty()) {
                 sendUntilComplete(batch);
-                stopWaiting();
+                hasBatch = false;
                 queue.batchFinished(batch);
             }
         }
@@ -82,10 +67,11 @@ final class BulkWorker {
      * because its index takes no writes, or obsolete because its partition was revoked. Also ends when the queue is closed.
      */
     private void sendUntilComplete(List<QueuedOperation> batch) throws InterruptedException {
-        if (!stuck) { // if it is stuck, this batch may only have newer versions of the same documents: the retry
-            // timeout continues
-            progress.batchStarted();
+        // An outage outlasts a batch whose operations were superseded, unless another worker has succeeded since.
+        if (progress.sinceLast().compareTo(outage.duration()) < 0) {
+            outage.end();
         }
+        hasBatch = true;
         List<QueuedOperation> toSend = batch;
         int serverErrors = 0;
         while (!toSend.isEmpty()) {
@@ -94,6 +80,7 @@ final class BulkWorker {
                     resultHandler,
                     queue,
                     progress,
+                    outage,
                     batchSize,
                     sync,
                     serverErrors >= SERVER_ERRORS_BEFORE_SEARCH);
@@ -103,12 +90,12 @@ final class BulkWorker {
             }
             serverErrors = attempt.hasServerError() ? serverErrors + 1 : 0;
             attempt.refusals().all().forEach(refusal -> unavailableIndices.refused(refusal, attempt.hasProgressed()));
-            stuck = !attempt.hasProgressed() && !attempt.toRetry().isEmpty();
             if (attempt.hasProgressed()) {
-                backoff.reset();
-                stopWaiting();
+                outage.end();
             }
-            if (!attempt.toRetry().isEmpty() && !pause(attempt.toRetry().size(), attempt.retryReason())) {
+            if (attempt.toRetry().isEmpty()) {
+                outage.reset();
+            } else if (!pauseAfter(attempt)) {
                 return;
             }
             toSend = queue.stillNeeded(attempt.toRetry());
@@ -116,26 +103,16 @@ final class BulkWorker {
     }
 
     /** Pauses before the next attempt. Returns false if the queue was closed in the meantime. */
-    private boolean pause(int operations, String reason) throws InterruptedException {
+    private boolean pauseAfter(BulkAttempt attempt) throws InterruptedException {
         if (queue.isClosed()) {
             return false; // the task stops: a request that it has given up is no outage
         }
-        retryTimeout.check(progress.sinceLast(), reason);
-        if (stuck && !waiting) {
-            waiting = true;
-            metrics.startedWaiting();
-        }
-        Duration pause = backoff.next();
-        if (warning.isDue(reason)) {
-            LOG.warn("{} operations are waiting to be retried in {} ms: {}", operations, pause.toMillis(), reason);
+        Duration pause = outage.failed(
+                attempt.retryReason(),
+                attempt.toRetry().size() + " operations are waiting to be retried: " + attempt.retryReason());
+        if (attempt.hasProgressed()) {
+            outage.reset(); // a server that takes a part of each request is only busy
         }
         return queue.pause(pause);
-    }
-
-    private void stopWaiting() {
-        if (waiting) {
-            waiting = false;
-            metrics.stoppedWaiting();
-        }
     }
 }

@@ -1,6 +1,6 @@
 package io.effectivelyonce.elasticsearch.bulk;
 
-import io.effectivelyonce.core.Backoff;
+import io.effectivelyonce.core.Outage;
 import io.effectivelyonce.core.RepeatedWarning;
 import io.effectivelyonce.core.TaskThread;
 import io.effectivelyonce.elasticsearch.client.HttpTransport;
@@ -20,7 +20,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.kafka.connect.errors.ConnectException;
 
@@ -50,7 +49,7 @@ public final class ElasticsearchSinkWriter implements SinkWriter<BulkOperation> 
         this.queue = new OperationQueue(
                 config.batching(), VersionPrecedence.of(config.versionType()), config.bulksInFlight());
         metrics.showInFlight(inFlight::size);
-        metrics.showPausedSince(queue::pausedSince);
+        metrics.waiting().add(queue::pausedSince);
         BulkClient client = new BulkClient(
                 transport,
                 indices,
@@ -63,10 +62,8 @@ public final class ElasticsearchSinkWriter implements SinkWriter<BulkOperation> 
         BulkResultHandler resultHandler = new BulkResultHandler(results, queue, tolerance, metrics);
         LastProgress progress = new LastProgress();
         RepeatedWarning warning = new RepeatedWarning(InstantSource.system());
-        RetryTimeout retryTimeout = new RetryTimeout(config.retryTimeout());
-        Supplier<Backoff> newBackoff = () -> new Backoff(config.backoff(), config.backoffMax());
         UnavailableIndices unavailableIndices = new UnavailableIndices(
-                queue, resultHandler, newBackoff, warning, retryTimeout, progress, config.unavailableIndexTimeout());
+                queue, resultHandler, config.retry(), warning, progress, config.unavailableIndexTimeout());
         this.threads = IntStream.range(0, config.bulksInFlight())
                 .mapToObj(number -> new TaskThread(
                         config.name() + "-bulks-" + number,
@@ -76,10 +73,8 @@ public final class ElasticsearchSinkWriter implements SinkWriter<BulkOperation> 
                                 resultHandler,
                                 queue,
                                 metrics,
-                                new ProgressTracker(progress),
-                                newBackoff.get(),
-                                warning,
-                                retryTimeout,
+                                progress,
+                                new Outage("Writing to the cluster", config.retry(), warning, InstantSource.system()),
                                 unavailableIndices)::run,
                         this::fail))
                 .toList();

@@ -2,6 +2,7 @@ package io.effectivelyonce.elasticsearch.bulk;
 
 import io.effectivelyonce.core.Backoff;
 import io.effectivelyonce.core.RepeatedWarning;
+import io.effectivelyonce.core.RetryConfig;
 import io.effectivelyonce.elasticsearch.bulk.IndexRefusals.Refusal;
 import io.effectivelyonce.elasticsearch.config.BatchOptions;
 import io.effectivelyonce.elasticsearch.queue.OperationQueue;
@@ -11,7 +12,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,30 +24,26 @@ final class UnavailableIndices {
 
     private final OperationQueue queue;
     private final BulkResultHandler resultHandler;
-    private final Supplier<Backoff> newBackoff;
+    private final RetryConfig retry;
     private final RepeatedWarning warning;
-    private final RetryTimeout retryTimeout;
     private final LastProgress progress;
     private final Optional<Duration> indexTimeout;
     private final Map<String, UnavailableIndex> indices = new HashMap<>();
 
     /**
-     * @param newBackoff creates the backoff for the retries of one index
      * @param indexTimeout how long records wait for such an index before they are rejected; empty to wait forever
      */
     UnavailableIndices(
             OperationQueue queue,
             BulkResultHandler resultHandler,
-            Supplier<Backoff> newBackoff,
+            RetryConfig retry,
             RepeatedWarning warning,
-            RetryTimeout retryTimeout,
             LastProgress progress,
             Optional<Duration> indexTimeout) {
         this.queue = queue;
         this.resultHandler = resultHandler;
-        this.newBackoff = newBackoff;
+        this.retry = retry;
         this.warning = warning;
-        this.retryTimeout = retryTimeout;
         this.progress = progress;
         this.indexTimeout = indexTimeout;
     }
@@ -76,7 +72,7 @@ final class UnavailableIndices {
         if (!queue.isPaused(name)) {
             indices.remove(name); // it has taken writes since the last refusal
         }
-        UnavailableIndex index = indices.computeIfAbsent(name, absent -> new UnavailableIndex(newBackoff.get()));
+        UnavailableIndex index = indices.computeIfAbsent(name, absent -> new UnavailableIndex(retry.newBackoff()));
         if (othersSucceeded) {
             index.since = System.nanoTime();
             index.backoff.reset();
@@ -87,8 +83,10 @@ final class UnavailableIndices {
             return;
         }
         Duration sinceSuccess = progress.sinceLast();
-        retryTimeout.check(
-                sinceSuccess.compareTo(index.duration()) < 0 ? sinceSuccess : index.duration(), refusal.reason());
+        retry.checkTimeout(
+                "Writing to index " + name,
+                sinceSuccess.compareTo(index.duration()) < 0 ? sinceSuccess : index.duration(),
+                refusal.reason());
         Duration pause = index.backoff.next();
         if (warning.isDue(refusal.reason())) {
             LOG.warn(

@@ -13,9 +13,6 @@ public final class BatchOptions {
     static final String IN_FLIGHT = "max.in.flight.requests";
     static final String BUFFERED = "max.buffered.records";
 
-    static final String BACKOFF = "retry.backoff.ms";
-    static final String BACKOFF_MAX = "retry.backoff.max.ms";
-    public static final String RETRY_TIMEOUT = "retry.timeout.ms";
     public static final String UNAVAILABLE_INDEX_TIMEOUT = "unavailable.index.timeout.ms";
 
     private BatchOptions() {}
@@ -73,35 +70,13 @@ public final class BatchOptions {
 
     private static void retries(OptionGroup group) {
         group.add(
-                        BACKOFF,
-                        ConfigDef.Type.LONG,
-                        100L,
-                        Range.between(1, 3_600_000),
-                        Importance.LOW,
-                        "The pause before the first retry, in milliseconds. It doubles with each retry, with jitter.")
-                .add(
-                        BACKOFF_MAX,
-                        ConfigDef.Type.LONG,
-                        30_000L,
-                        Range.between(1, 3_600_000),
-                        Importance.LOW,
-                        "The longest pause between two attempts, in milliseconds.")
-                .add(
-                        RETRY_TIMEOUT,
-                        ConfigDef.Type.LONG,
-                        -1L,
-                        Range.atLeast(-1),
-                        Importance.LOW,
-                        "How long to retry while no write succeeds before the task fails, in milliseconds; -1 retries forever. No"
-                                + " record is lost in either case.")
-                .add(
-                        UNAVAILABLE_INDEX_TIMEOUT,
-                        ConfigDef.Type.LONG,
-                        -1L,
-                        Range.atLeast(-1),
-                        Importance.LOW,
-                        "How long records wait for an index that takes no writes while others do, in milliseconds: one that is"
-                                + " blocked or closed, lacks a shard or can't be created. After that they are rejected, and errors.tolerance"
-                                + " decides. -1: forever. Once these records take half of max.buffered.records, their partitions are paused.");
+                UNAVAILABLE_INDEX_TIMEOUT,
+                ConfigDef.Type.LONG,
+                -1L,
+                Range.atLeast(-1),
+                Importance.LOW,
+                "How long records wait for an index that takes no writes while others do, in milliseconds: one that is"
+                        + " blocked or closed, lacks a shard or can't be created. After that they are rejected, and errors.tolerance"
+                        + " decides. -1: forever. Once these records take half of max.buffered.records, their partitions are paused.");
     }
 }

@@ -1,5 +1,6 @@
 package io.effectivelyonce.elasticsearch.config;
 
+import io.effectivelyonce.core.RetryConfig;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +20,7 @@ public final class ConfluentKeys {
 
     /** Options that don't affect documents, each with the reason: they tune a different implementation, or their feature no longer exists. */
     private static final Map<String, String> WITHOUT_EFFECT = Map.of(
-            "max.retries", "writes are retried until " + BatchOptions.RETRY_TIMEOUT + " has passed",
+            "max.retries", "writes are retried until " + RetryConfig.TIMEOUT + " has passed",
             "flush.timeout.ms", "nothing here blocks on a flush",
             "flush.synchronously", "nothing here blocks on a flush",
             "max.connection.idle.time.ms", "the sink itself decides how long a connection may be idle",

@@ -1,5 +1,6 @@
 package io.effectivelyonce.elasticsearch.config;
 
+import io.effectivelyonce.core.RetryConfig;
 import io.effectivelyonce.elasticsearch.client.ConnectionConfig;
 import io.effectivelyonce.elasticsearch.index.IndexOptions;
 import io.effectivelyonce.elasticsearch.index.IndexRequirements;
@@ -193,24 +194,13 @@ public final class ElasticsearchSinkConfig {
         return values.getInt(BatchOptions.IN_FLIGHT);
     }
 
-    public Duration backoff() {
-        return Duration.ofMillis(values.getLong(BatchOptions.BACKOFF));
-    }
-
-    public Duration backoffMax() {
-        return Duration.ofMillis(values.getLong(BatchOptions.BACKOFF_MAX));
-    }
-
-    /** How long to retry while no write succeeds; empty to retry forever. */
-    public Optional<Duration> retryTimeout() {
-        long millis = values.getLong(BatchOptions.RETRY_TIMEOUT);
-        return millis < 0 ? Optional.empty() : Optional.of(Duration.ofMillis(millis));
+    public RetryConfig retry() {
+        return RetryConfig.of(values);
     }
 
     /** How long records wait for an index that takes no writes; empty to wait forever. */
     public Optional<Duration> unavailableIndexTimeout() {
-        long millis = values.getLong(BatchOptions.UNAVAILABLE_INDEX_TIMEOUT);
-        return millis < 0 ? Optional.empty() : Optional.of(Duration.ofMillis(millis));
+        return RetryConfig.limit(values.getLong(BatchOptions.UNAVAILABLE_INDEX_TIMEOUT));
     }
 
     /**

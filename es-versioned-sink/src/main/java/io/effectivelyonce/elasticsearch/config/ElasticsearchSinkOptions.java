@@ -1,5 +1,6 @@
 package io.effectivelyonce.elasticsearch.config;
 
+import io.effectivelyonce.core.RetryConfig;
 import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.elasticsearch.client.AwsOptions;
 import io.effectivelyonce.elasticsearch.client.SecurityOptions;
@@ -20,6 +21,7 @@ public final class ElasticsearchSinkOptions {
         DocumentOptions.addTo(DEFINITIONS);
         IndexOptions.addTo(DEFINITIONS);
         BatchOptions.addTo(DEFINITIONS);
+        RetryConfig.define(new OptionGroup(DEFINITIONS, "Retries"));
         RedriveOptions.define(new OptionGroup(DEFINITIONS, "Dead letters"));
     }
 

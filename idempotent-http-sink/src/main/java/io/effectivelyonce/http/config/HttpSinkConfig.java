@@ -191,12 +191,16 @@ public final class HttpSinkConfig {
         return values.getString(option).toUpperCase(Locale.ROOT);
     }
 
+    public io.effectivelyonce.core.RetryConfig retry() {
+        return io.effectivelyonce.core.RetryConfig.of(values);
+    }
+
     public RetryConfig retries() {
         return new RetryConfig(
-                Duration.ofMillis(values.getLong(RetryOptions.BACKOFF)),
-                Duration.ofMillis(values.getLong(RetryOptions.BACKOFF_MAX)),
+                retry().first(),
+                retry().longest(),
                 Duration.ofMillis(values.getLong(RetryOptions.RETRY_AFTER_MAX)),
-                duration(RetryOptions.RETRY_TIMEOUT),
+                retry().timeout(),
                 duration(RetryOptions.RECORD_TIMEOUT));
     }
 

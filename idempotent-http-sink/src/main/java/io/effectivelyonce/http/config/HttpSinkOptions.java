@@ -19,6 +19,7 @@ public final class HttpSinkOptions {
         CredentialOptions.define(DEFINITIONS);
         ClientOptions.define(DEFINITIONS);
         ReceiverOptions.define(new OptionGroup(DEFINITIONS, "Connection"));
+        io.effectivelyonce.core.RetryConfig.define(new OptionGroup(DEFINITIONS, "Retries"));
         RedriveOptions.define(new OptionGroup(DEFINITIONS, "Dead letters"));
     }
 

@@ -31,7 +31,7 @@ final class LensesKeys {
                     ReceiverOptions.CONNECT_TIMEOUT + " and " + ReceiverOptions.REQUEST_TIMEOUT),
             Map.entry("retries.max.timeout.ms", RetryOptions.RETRY_TIMEOUT),
             Map.entry("retries.on.status.codes", RetryOptions.RETRY),
-            Map.entry("retry.fixed.interval.ms", RetryOptions.BACKOFF),
+            Map.entry("retry.fixed.interval.ms", io.effectivelyonce.core.RetryConfig.BACKOFF),
             Map.entry("null.payload.handler", RequestOptions.ON_NULL));
 
     private LensesKeys() {}

@@ -11,8 +11,6 @@ public final class RetryOptions {
     static final String SUCCESS = "success.status.codes";
     public static final String RETRY = "retry.on.status.codes";
     public static final String RULES = "response.rules";
-    static final String BACKOFF = "retry.backoff.ms";
-    static final String BACKOFF_MAX = "retry.backoff.max.ms";
     static final String RETRY_AFTER_MAX = "retry.after.max.ms";
     public static final String RETRY_TIMEOUT = "retry.timeout.ms";
     public static final String RECORD_TIMEOUT = "record.retry.timeout.ms";
@@ -51,34 +49,12 @@ public final class RetryOptions {
                                 + " or earlier. retry: it wasn't, and is sent again. reject: the record is invalid. wait: the record isn't the"
                                 + " problem, and all records wait. unknown: it is unknown whether the request was processed.")
                 .add(
-                        BACKOFF,
-                        ConfigDef.Type.LONG,
-                        100L,
-                        Range.between(1, HOUR),
-                        Importance.LOW,
-                        "The pause before the first retry, in milliseconds. It doubles with each retry, with jitter.")
-                .add(
-                        BACKOFF_MAX,
-                        ConfigDef.Type.LONG,
-                        30_000L,
-                        Range.between(1, HOUR),
-                        Importance.LOW,
-                        "The longest pause between two attempts, in milliseconds, unless the receiver requests a longer one.")
-                .add(
                         RETRY_AFTER_MAX,
                         ConfigDef.Type.LONG,
                         600_000L,
                         Range.between(1, 24 * HOUR),
                         Importance.LOW,
                         "The longest pause that the receiver can request with Retry-After or RateLimit, in milliseconds.")
-                .add(
-                        RETRY_TIMEOUT,
-                        ConfigDef.Type.LONG,
-                        -1L,
-                        Range.atLeast(-1),
-                        Importance.LOW,
-                        "How long to retry while no request succeeds before the task fails, in milliseconds; -1 retries forever. No"
-                                + " record is lost in either case.")
                 .add(
                         RECORD_TIMEOUT,
                         ConfigDef.Type.LONG,

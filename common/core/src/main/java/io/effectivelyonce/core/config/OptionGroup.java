@@ -27,6 +27,9 @@ public final class OptionGroup {
         this.definitions = definitions;
         this.name = name;
         this.width = width;
+        this.order = (int) definitions.configKeys().values().stream()
+                .filter(key -> name.equals(key.group))
+                .count();
     }
 
     /**

@@ -1,0 +1,101 @@
+package io.effectivelyonce.core;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The time from a failed attempt to the next progress: how long to pause, when to warn, and when to give up. The caller decides what
+ * progress is. One thread uses it, and any may read {@link #since}.
+ */
+public final class Outage {
+    private static final Logger LOG = LoggerFactory.getLogger(Outage.class);
+
+    private final String activity;
+    private final RetryConfig retry;
+    private final Backoff backoff;
+    private final RepeatedWarning warning;
+    private final InstantSource clock;
+
+    private volatile long since;
+    private long timeoutStart;
+    private int attempts;
+    private boolean logged;
+
+    /** The activity is the subject of the messages, such as "Writing to the database". */
+    public Outage(String activity, RetryConfig retry) {
+        this(activity, retry, new RepeatedWarning(InstantSource.system()), InstantSource.system());
+    }
+
+    /** For threads that use the same server and share a warning, so that only one of them logs it. */
+    public Outage(String activity, RetryConfig retry, RepeatedWarning warning, InstantSource clock) {
+        this.activity = activity;
+        this.retry = retry;
+        this.backoff = retry.newBackoff();
+        this.warning = warning;
+        this.clock = clock;
+    }
+
+    /**
+     * Counts a failed attempt, and returns the pause before the next one.
+     *
+     * @param cause a code of the failure; a new one is logged sooner
+     * @param reason what was found and what to do
+     * @throws ConnectException if the time for retries is over
+     */
+    public Duration failed(String cause, String reason) {
+        if (attempts++ == 0) {
+            since = clock.millis();
+            timeoutStart = since;
+        }
+        retry.checkTimeout(activity, Duration.ofMillis(clock.millis() - timeoutStart), reason);
+        if (warning.isDue(cause)) {
+            logged = true;
+            LOG.warn(
+                    "{} has failed since {} (attempt {}). The task waits and tries again; nothing is lost. The reason: {}",
+                    activity,
+                    Instant.ofEpochSecond(since / 1000),
+                    attempts,
+                    reason);
+        }
+        return backoff.next();
+    }
+
+    /** To be called after progress. */
+    public void end() {
+        if (logged) {
+            LOG.info(
+                    "{} works again after {} ms and {} attempts.",
+                    activity,
+                    duration().toMillis(),
+                    attempts);
+        }
+        reset();
+    }
+
+    /** To be called when nothing waits any longer, so that the next failure begins a new outage. */
+    public void reset() {
+        since = 0;
+        attempts = 0;
+        logged = false;
+        backoff.reset();
+    }
+
+    /** To be called when the server has shown that it works, although the caller still waits. */
+    public void restartTimeout() {
+        timeoutStart = clock.millis();
+    }
+
+    /** When the outage began, in milliseconds since 1970; 0 if there is none. */
+    public long since() {
+        return since;
+    }
+
+    /** How long the outage has lasted; zero if there is none. */
+    public Duration duration() {
+        return Duration.ofMillis(attempts == 0 ? 0 : clock.millis() - since);
+    }
+}

@@ -1,0 +1,78 @@
+package io.effectivelyonce.core;
+
+import io.effectivelyonce.core.config.OptionGroup;
+import java.time.Duration;
+import java.util.Optional;
+import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigDef.Importance;
+import org.apache.kafka.connect.errors.ConnectException;
+
+/**
+ * How long a task retries, and at which intervals. Every connector has these options.
+ *
+ * @param first the pause before the first retry
+ * @param longest the longest pause between two attempts
+ * @param timeout how long to retry without progress before the task fails; empty to retry forever
+ */
+public record RetryConfig(Duration first, Duration longest, Optional<Duration> timeout) {
+    public static final String BACKOFF = "retry.backoff.ms";
+    public static final String BACKOFF_MAX = "retry.backoff.max.ms";
+    public static final String TIMEOUT = "retry.timeout.ms";
+
+    private static final ConfigDef.Range UP_TO_AN_HOUR = ConfigDef.Range.between(1, 3_600_000);
+
+    public static void define(OptionGroup group) {
+        group.add(
+                BACKOFF,
+                ConfigDef.Type.LONG,
+                100L,
+                UP_TO_AN_HOUR,
+                Importance.LOW,
+                "The pause before the first retry, in milliseconds. It doubles with each retry, with jitter.");
+        group.add(
+                BACKOFF_MAX,
+                ConfigDef.Type.LONG,
+                30_000L,
+                UP_TO_AN_HOUR,
+                Importance.LOW,
+                "The length at which the pause between two attempts stops doubling, in milliseconds.");
+        group.add(
+                TIMEOUT,
+                ConfigDef.Type.LONG,
+                -1L,
+                ConfigDef.Range.atLeast(-1),
+                Importance.MEDIUM,
+                "How long to retry while nothing succeeds before the task fails, in milliseconds; -1 retries forever. No"
+                        + " record is lost in either case.");
+    }
+
+    public static RetryConfig of(AbstractConfig values) {
+        return new RetryConfig(
+                Duration.ofMillis(values.getLong(BACKOFF)),
+                Duration.ofMillis(values.getLong(BACKOFF_MAX)),
+                limit(values.getLong(TIMEOUT)));
+    }
+
+    /** The value of an option in which -1 means no limit. */
+    public static Optional<Duration> limit(long millis) {
+        return millis < 0 ? Optional.empty() : Optional.of(Duration.ofMillis(millis));
+    }
+
+    public Backoff newBackoff() {
+        return new Backoff(first, longest);
+    }
+
+    /**
+     * Checks how long an activity, such as "Writing to the database", has made no progress.
+     *
+     * @throws ConnectException if the time for retries is over
+     */
+    public void checkTimeout(String activity, Duration failing, String reason) {
+        if (timeout.isPresent() && failing.compareTo(timeout.get()) >= 0) {
+            throw new ConnectException(activity + " has failed for " + failing.toMillis() + " ms, and " + TIMEOUT
+                    + " is over; the last reason: " + reason
+                    + ". Nothing is lost: restart the task when the server is available, or set -1 to retry forever");
+        }
+    }
+}

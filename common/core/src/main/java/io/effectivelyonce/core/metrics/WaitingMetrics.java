@@ -1,0 +1,36 @@
+package io.effectivelyonce.core.metrics;
+
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.LongSupplier;
+
+/** Shows whether any part of a task waits for a server, and since when. Thread-safe. */
+public final class WaitingMetrics {
+    public static final Metric WAITING = Metric.of(
+            "waiting",
+            "1 while records wait because a server, an index or a request fails, or because a transaction has taken more"
+                    + " than 30 seconds, else 0.");
+    public static final Metric SINCE = Metric.of(
+            "waiting-since-ms",
+            "When the first of those records began to wait, in milliseconds since 1970; 0 if none waits.");
+
+    private final List<LongSupplier> parts = new CopyOnWriteArrayList<>();
+
+    public WaitingMetrics(TaskMetrics metrics) {
+        metrics.show(WAITING, () -> since() == 0 ? 0 : 1);
+        metrics.show(SINCE, this::since);
+    }
+
+    /** Adds a part, which tells when it began to wait, in milliseconds since 1970; 0 while it doesn't */
+    public void add(LongSupplier since) {
+        parts.add(since);
+    }
+
+    private long since() {
+        return parts.stream()
+                .mapToLong(LongSupplier::getAsLong)
+                .filter(since -> since != 0)
+                .min()
+                .orElse(0);
+    }
+}
