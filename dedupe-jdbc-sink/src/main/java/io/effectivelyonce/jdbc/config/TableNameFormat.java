@@ -1,6 +1,7 @@
 package io.effectivelyonce.jdbc.config;
 
 import io.effectivelyonce.postgres.TableName;
+import io.effectivelyonce.sink.selector.RecordTemplate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -9,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Maps topics to tables, with a name that may contain {@code ${topic}}. Dots separate schema and table, including those in the
+ * Maps topics to tables, with a name that may contain {@code ${topic}} or {@code ${topic.table}}. Dots separate schema and table, including those in the
  * topic, unless they are inside double quotes. If a topic has more parts than that, such as Debezium's {@code
  * prefix.schema.table}, only the last ones are used.
  */
@@ -37,7 +38,7 @@ public final class TableNameFormat {
 
     /** Whether all topics are written to one table. */
     public boolean constant() {
-        return !format.contains(TOPIC);
+        return !format.contains("${");
     }
 
     /**
@@ -61,10 +62,7 @@ public final class TableNameFormat {
     }
 
     private TableName parse(String topic) {
-        if (format.replace(TOPIC, "").contains("${")) {
-            throw new IllegalArgumentException(TableModeOptions.TABLE_NAME_FORMAT + " '" + format
-                    + "' has a placeholder other than " + TOPIC + "; use that one, or name the table");
-        }
+
         String rest = topic;
         List<String> parts = parts(topic, rest);
         while (parts.size() > SCHEMA_AND_TABLE) {
@@ -77,7 +75,8 @@ public final class TableNameFormat {
         }
         TableName named = new TableName(List.copyOf(parts));
         TableName table = named.asStored();
-        demandOneTopic(topic, table, !rest.equals(topic) || !(constant() || table.equals(named)));
+        boolean hasWholeTopic = format.contains(TOPIC) && rest.equals(topic) && table.equals(named);
+        demandOneTopic(topic, table, !constant() && !hasWholeTopic);
         return table;
     }
 
@@ -103,7 +102,8 @@ public final class TableNameFormat {
     }
 
     private List<String> parts(String topic, String named) {
-        String text = format.replace(TOPIC, named);
+        String text =
+                RecordTemplate.parse(format).fill(each -> each.ofTopic(named).orElseThrow(this::otherPlaceholder));
         List<String> parts = new ArrayList<>();
         int at = 0;
         while (at <= text.length()) {
@@ -120,6 +120,12 @@ public final class TableNameFormat {
         boolean namesDatabase = parts.size() == SCHEMA_AND_TABLE + 1
                 && database.filter(parts.get(0)::equals).isPresent();
         return namesDatabase ? parts.subList(1, parts.size()) : parts;
+    }
+
+    private IllegalArgumentException otherPlaceholder() {
+        return new IllegalArgumentException(
+                TableModeOptions.TABLE_NAME_FORMAT + " '" + format + "' has a placeholder other than " + TOPIC
+                        + " and ${topic.table}; use one of these, or name the table");
     }
 
     private static int dotOrEnd(String text, int from) {

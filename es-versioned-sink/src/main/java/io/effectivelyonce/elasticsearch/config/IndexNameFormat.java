@@ -2,15 +2,14 @@ package io.effectivelyonce.elasticsearch.config;
 
 import io.effectivelyonce.core.Surrogates;
 import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.selector.IdText;
+import io.effectivelyonce.sink.selector.Placeholder;
 import io.effectivelyonce.sink.selector.RecordTemplate;
 import io.effectivelyonce.sink.selector.RecordTemplate.Part;
-import io.effectivelyonce.sink.selector.RecordTemplate.Place;
-import io.effectivelyonce.sink.selector.RecordTemplate.TableOfTopic;
 import io.effectivelyonce.sink.selector.RecordTemplate.Text;
-import io.effectivelyonce.sink.selector.RecordTemplate.Time;
-import io.effectivelyonce.sink.selector.SelectorRoot;
+import io.effectivelyonce.sink.selector.SelectedValue;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
+import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
 import org.apache.kafka.common.config.ConfigDef;
@@ -23,7 +22,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
  */
 public final class IndexNameFormat {
     private static final int MAX_BYTES = 255;
-    private static final List<String> ROOTS = List.of("topic", "header", "value", "key", "partition");
+
     private static final String NOT_FIRST = "-_+";
     private static final String FORBIDDEN = "\\/*?\"<>| ,#:";
 
@@ -42,7 +41,7 @@ public final class IndexNameFormat {
      * @throws IllegalArgumentException if it can't be parsed, or never gives a legal name
      */
     static IndexNameFormat parse(String format) {
-        IndexNameFormat name = new IndexNameFormat(RecordTemplate.parse(DocumentOptions.INDEX, format, ROOTS));
+        IndexNameFormat name = new IndexNameFormat(RecordTemplate.parse(format));
         name.checkText();
         return name;
     }
@@ -56,27 +55,25 @@ public final class IndexNameFormat {
             throw new IllegalArgumentException(
                     "date math is not supported; write the record's time as in my-index-${timestamp.yyyy-MM-dd}");
         }
-        StringBuilder sample = new StringBuilder();
-        for (Part part : template.parts()) {
-            if (part instanceof Time time) {
-                sample.append(time.of(0));
-            } else {
-                sample.append(part instanceof Text text ? text.text() : "x");
-            }
-        }
-        illegal(sample.toString()).ifPresent(why -> {
+        illegal(template.fill(IndexNameFormat::sample)).ifPresent(why -> {
             throw new IllegalArgumentException("the index name " + why);
         });
+    }
+
+    private static String sample(Placeholder placeholder) {
+        if (placeholder.name().equals("offset") || placeholder.name().equals("timestamp")) {
+            throw new IllegalArgumentException(placeholder
+                    + " would give each record an index of its own; write a time as in ${timestamp.yyyy-MM}");
+        }
+        return placeholder.timeFormat().map(time -> time.format(Instant.EPOCH)).orElse("x");
     }
 
     /** The index of a record. */
     public String of(SinkRecord record) {
         StringBuilder name = new StringBuilder();
         for (Part part : template.parts()) {
-            if (ofTopic(part)) {
-                appendTopic(part, record.topic(), name);
-            } else {
-                name.append(template.valueOf(part, record));
+            if (!appendForTopic(part, record.topic(), name)) {
+                name.append(valueOf((Placeholder) part, record));
             }
         }
         if (previous.isPresent() && previous.get().contentEquals(name)) {
@@ -91,14 +88,28 @@ public final class IndexNameFormat {
         return index;
     }
 
-    private static boolean ofTopic(Part part) {
-        return part instanceof TableOfTopic
-                || (part instanceof Place place && place.selector().root() == SelectorRoot.TOPIC);
+    private static String valueOf(Placeholder placeholder, SinkRecord record) {
+        SelectedValue found = placeholder.select(record);
+        if (!found.hasValue() && placeholder.isRequired()) {
+            throw new RecordException(
+                    placeholder.selector() + ", which " + DocumentOptions.INDEX + " needs, is missing or null");
+        }
+        return found.hasValue() ? IdText.of(placeholder.selector(), found) : "";
+    }
+
+    /** Appends a part that is the same for all records of a topic. Returns whether it is one. */
+    private static boolean appendForTopic(Part part, String topic, StringBuilder name) {
+        if (part instanceof Text text) {
+            name.append(text.text());
+            return true;
+        }
+        Optional<String> ofTopic = ((Placeholder) part).ofTopic(topic);
+        ofTopic.ifPresent(text -> appendTopic(text, name));
+        return ofTopic.isPresent();
     }
 
     /** In lower case, and without '-', '_' or '+' at the beginning of the name, as in other connectors. */
-    private static void appendTopic(Part part, String topic, StringBuilder name) {
-        String text = part instanceof TableOfTopic table ? table.of(topic) : topic;
+    private static void appendTopic(String text, StringBuilder name) {
         int begin = 0;
         while (name.isEmpty() && begin < text.length() && NOT_FIRST.indexOf(text.charAt(begin)) >= 0) {
             begin++;
@@ -110,11 +121,7 @@ public final class IndexNameFormat {
     public Optional<String> forTopic(String topic) {
         StringBuilder name = new StringBuilder();
         for (Part part : template.parts()) {
-            if (part instanceof Text text) {
-                name.append(text.text());
-            } else if (ofTopic(part)) {
-                appendTopic(part, topic, name);
-            } else {
+            if (!appendForTopic(part, topic, name)) {
                 return Optional.empty();
             }
         }

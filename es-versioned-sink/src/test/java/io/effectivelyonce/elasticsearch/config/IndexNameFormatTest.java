@@ -68,9 +68,16 @@ class IndexNameFormatTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"a-${timestamp.qqqqqqq}", "a-${timestamp.MMM}", "a-${body.x}", "a-${offset}"})
+    @ValueSource(strings = {"a-${timestamp.qqqqqqq}", "a-${timestamp.MMM}", "a-${timestamp}", "a-${offset}"})
     void formatsWithAnInvalidTimeOrSelectorAreRefused(String format) {
         assertThatThrownBy(() -> IndexNameFormat.parse(format)).isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @Test
+    void shortNamesOptionalValuesAndDefaultsWorkAsInOtherTemplates() {
+        assertThat(IndexNameFormat.parse("${region}${floor?}-${header.tenant ?? all}")
+                        .of(record("t", "berlin")))
+                .isEqualTo("berlin-all");
     }
 
     @Test

@@ -4,7 +4,7 @@ import io.effectivelyonce.http.config.RequestConfig.BodyFormat;
 import io.effectivelyonce.http.template.BodyTemplate;
 import io.effectivelyonce.http.template.FormTemplate;
 import io.effectivelyonce.http.template.JsonTemplate;
-import io.effectivelyonce.http.template.TextTemplate;
+import io.effectivelyonce.sink.selector.RecordTemplate;
 
 /** Parses the template of a body according to the body's format. */
 final class BodyTemplates {
@@ -20,8 +20,8 @@ final class BodyTemplates {
             case JSON -> JsonTemplate.parse(template);
             case FORM -> FormTemplate.parse(template);
             case STRING -> {
-                TextTemplate text = TextTemplate.parse(template);
-                yield (record, values) -> text.render(record, values).orElse("");
+                RecordTemplate text = RecordTemplate.parse(template);
+                yield (record, values) -> values.render(text, record).orElse("");
             }
         };
     }

@@ -3,13 +3,13 @@ package io.effectivelyonce.http.config;
 import io.effectivelyonce.http.auth.CredentialOptions;
 import io.effectivelyonce.http.auth.CredentialsValidator;
 import io.effectivelyonce.http.config.RequestConfig.BodyFormat;
-import io.effectivelyonce.http.template.TextTemplate;
 import io.effectivelyonce.http.template.UrlTemplate;
 import io.effectivelyonce.httpcommon.HeaderSyntax;
 import io.effectivelyonce.httpcommon.HttpSettings;
 import io.effectivelyonce.httpcommon.HttpSettingsValidator;
 import io.effectivelyonce.postgres.DriverSettingsValidator;
 import io.effectivelyonce.postgres.TableName;
+import io.effectivelyonce.sink.selector.RecordTemplate;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -172,7 +172,7 @@ public final class ConfigValidator {
                     "must be reconcile for " + DeliveryOptions.RECONCILE_URL + " to have an effect");
         }
         try {
-            TextTemplate.parse(text(DeliveryOptions.RECONCILE_TEXT));
+            RecordTemplate.parse(text(DeliveryOptions.RECONCILE_TEXT));
         } catch (IllegalArgumentException e) {
             problems.put(DeliveryOptions.RECONCILE_TEXT, e.getMessage());
         }

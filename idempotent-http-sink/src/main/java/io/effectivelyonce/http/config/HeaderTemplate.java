@@ -1,6 +1,6 @@
 package io.effectivelyonce.http.config;
 
-import io.effectivelyonce.http.template.TextTemplate;
+import io.effectivelyonce.sink.selector.RecordTemplate;
 
 /** A header whose value is rendered for each record. */
-public record HeaderTemplate(String name, TextTemplate value) {}
+public record HeaderTemplate(String name, RecordTemplate value) {}

@@ -1,7 +1,7 @@
 package io.effectivelyonce.http.config;
 
-import io.effectivelyonce.http.template.TextTemplate;
 import io.effectivelyonce.httpcommon.HeaderSyntax;
+import io.effectivelyonce.sink.selector.RecordTemplate;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -106,8 +106,8 @@ final class HeaderTemplates {
             problems.put(key, "has the header " + name + " twice; remove one of the two");
         } else {
             try {
-                TextTemplate template = TextTemplate.parse(value.trim());
-                if (!template.hasOnlyText(HeaderSyntax::isValue)) {
+                RecordTemplate template = RecordTemplate.parse(value.trim());
+                if (!HeaderSyntax.isValue(template.fill(placeholder -> ""))) {
                     problems.put(
                             key,
                             "has a line break or a non-ASCII character in the header " + name

@@ -3,7 +3,6 @@ package io.effectivelyonce.http.config;
 import io.effectivelyonce.http.auth.CredentialsConfig;
 import io.effectivelyonce.http.config.RequestConfig.BodyFormat;
 import io.effectivelyonce.http.config.RequestConfig.NullValues;
-import io.effectivelyonce.http.template.TextTemplate;
 import io.effectivelyonce.http.template.UrlTemplate;
 import io.effectivelyonce.httpcommon.HttpClientConfig;
 import io.effectivelyonce.httpcommon.HttpSettings;
@@ -15,6 +14,7 @@ import io.effectivelyonce.sink.event.EventIdExtractor;
 import io.effectivelyonce.sink.event.EventIdType;
 import io.effectivelyonce.sink.json.UnavailableValue;
 import io.effectivelyonce.sink.json.ValueFormat;
+import io.effectivelyonce.sink.selector.RecordTemplate;
 import io.effectivelyonce.sink.selector.Selector;
 import java.time.Duration;
 import java.util.List;
@@ -147,7 +147,7 @@ public final class HttpSinkConfig {
                 ? Optional.of(new ReconcileConfig(
                         url(DeliveryOptions.RECONCILE_URL),
                         StatusCodes.parse(values.getString(DeliveryOptions.RECONCILE_STATUSES)),
-                        TextTemplate.parse(values.getString(DeliveryOptions.RECONCILE_TEXT))))
+                        RecordTemplate.parse(values.getString(DeliveryOptions.RECONCILE_TEXT))))
                 : Optional.empty();
     }
 

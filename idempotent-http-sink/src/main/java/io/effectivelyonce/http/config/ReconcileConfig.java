@@ -1,8 +1,8 @@
 package io.effectivelyonce.http.config;
 
-import io.effectivelyonce.http.template.TextTemplate;
 import io.effectivelyonce.http.template.UrlTemplate;
 import io.effectivelyonce.httpcommon.StatusCodes;
+import io.effectivelyonce.sink.selector.RecordTemplate;
 
 /**
  * How to ask the receiver whether it has processed a request.
@@ -10,4 +10,4 @@ import io.effectivelyonce.httpcommon.StatusCodes;
  * @param done the statuses that mean that it has
  * @param text the text that the response contains only if it has; empty if only the status counts
  */
-public record ReconcileConfig(UrlTemplate url, StatusCodes done, TextTemplate text) {}
+public record ReconcileConfig(UrlTemplate url, StatusCodes done, RecordTemplate text) {}

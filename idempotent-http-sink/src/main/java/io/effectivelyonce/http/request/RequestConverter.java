@@ -86,7 +86,7 @@ public final class RequestConverter implements RecordConverter<DeliveryRequest> 
                 .map(query -> new OutcomeQuery(
                         query.url().render(record, values),
                         query.done(),
-                        query.text().render(record, values).orElse("")));
+                        values.render(query.text(), record).orElse("")));
     }
 
     /** A byte array is wrapped, because arrays with the same content aren't equal. */

@@ -41,7 +41,7 @@ final class RequestHeaders {
     List<Map.Entry<String, String>> of(SinkRecord record, String type, Optional<String> key) {
         List<Map.Entry<String, String>> headers = new ArrayList<>();
         for (HeaderTemplate header : config.headers()) {
-            header.value().render(record, values).ifPresent(value -> add(headers, header.name(), value));
+            values.render(header.value(), record).ifPresent(value -> add(headers, header.name(), value));
         }
         if (!hasContentType && !type.isEmpty()) {
             headers.add(Map.entry(CONTENT_TYPE, type));

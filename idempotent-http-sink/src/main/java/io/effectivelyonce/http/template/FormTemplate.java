@@ -1,5 +1,6 @@
 package io.effectivelyonce.http.template;
 
+import io.effectivelyonce.sink.selector.RecordTemplate;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -10,7 +11,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 
 /** The fields of a form in their order, as in {@code to=${value.to}&amount=${value.amount}}. Names and literal values are URL-encoded. */
 public final class FormTemplate implements BodyTemplate {
-    private record Field(String name, TextTemplate value) {}
+    private record Field(String name, RecordTemplate value) {}
 
     private final List<Field> fields;
 
@@ -32,7 +33,7 @@ public final class FormTemplate implements BodyTemplate {
                         "has a field without a name or without '='; write it as in to=${value.to}&amount=${value.amount}");
             }
             fields.add(new Field(
-                    decoded(field.substring(0, equals)), TextTemplate.parse(decoded(field.substring(equals + 1)))));
+                    decoded(field.substring(0, equals)), RecordTemplate.parse(decoded(field.substring(equals + 1)))));
         }
         return new FormTemplate(fields);
     }
@@ -53,7 +54,7 @@ public final class FormTemplate implements BodyTemplate {
     public String render(SinkRecord record, ValueWriter values) {
         StringJoiner form = new StringJoiner("&");
         for (Field field : fields) {
-            Optional<String> value = field.value().render(record, values);
+            Optional<String> value = values.render(field.value(), record);
             value.ifPresent(
                     text -> form.add(PercentEncoding.ofForm(field.name()) + "=" + PercentEncoding.ofForm(text)));
         }

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.effectivelyonce.sink.selector.Placeholder;
+import io.effectivelyonce.sink.selector.RecordTemplate;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -25,7 +27,7 @@ public final class JsonTemplate implements BodyTemplate {
         void write(SinkRecord record, ValueWriter values, JsonGenerator json) throws IOException;
 
         /** Whether the member or element that holds it is left out for a record. */
-        default boolean isAbsent(SinkRecord record) {
+        default boolean isAbsent(SinkRecord record, ValueWriter values) {
             return false;
         }
     }
@@ -99,7 +101,7 @@ public final class JsonTemplate implements BodyTemplate {
         return (record, values, out) -> {
             out.writeStartObject();
             for (Member member : members) {
-                if (!member.value().isAbsent(record)) {
+                if (!member.value().isAbsent(record, values)) {
                     out.writeFieldName(member.name());
                     member.value().write(record, values, out);
                 }
@@ -116,7 +118,7 @@ public final class JsonTemplate implements BodyTemplate {
         return (record, values, out) -> {
             out.writeStartArray();
             for (Node element : elements) {
-                if (!element.isAbsent(record)) {
+                if (!element.isAbsent(record, values)) {
                     element.write(record, values, out);
                 }
             }
@@ -125,26 +127,26 @@ public final class JsonTemplate implements BodyTemplate {
     }
 
     private static Node string(String text) {
-        TextTemplate template = TextTemplate.parse(text);
+        RecordTemplate template = RecordTemplate.parse(text);
         Optional<Placeholder> single = template.single();
         if (single.isPresent()) {
             return new Value(single.get());
         }
         return (record, values, out) ->
-                out.writeString(template.render(record, values).orElseThrow());
+                out.writeString(values.render(template, record).orElseThrow());
     }
 
     /** A value of the record with its type. */
     private record Value(Placeholder placeholder) implements Node {
         @Override
         public void write(SinkRecord record, ValueWriter values, JsonGenerator json) throws IOException {
-            SelectedValue found = placeholder.select(record);
+            SelectedValue found = values.select(placeholder, record);
             values.write(found.schema(), found.value(), json);
         }
 
         @Override
-        public boolean isAbsent(SinkRecord record) {
-            return placeholder.optional() && !placeholder.select(record).hasValue();
+        public boolean isAbsent(SinkRecord record, ValueWriter values) {
+            return values.isLeftOut(placeholder, record);
         }
     }
 

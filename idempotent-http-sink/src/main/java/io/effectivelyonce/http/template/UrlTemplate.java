@@ -1,14 +1,17 @@
 package io.effectivelyonce.http.template;
 
-import io.effectivelyonce.http.template.TextTemplate.Place;
-import io.effectivelyonce.http.template.TextTemplate.Text;
 import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.selector.Placeholder;
+import io.effectivelyonce.sink.selector.RecordTemplate;
+import io.effectivelyonce.sink.selector.SelectorRoot;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
@@ -17,13 +20,14 @@ import org.apache.kafka.connect.sink.SinkRecord;
  */
 public final class UrlTemplate {
     private static final Pattern BEGINNING = Pattern.compile("(?i)(https?)://([^/?#]*)(.*)", Pattern.DOTALL);
+    private static final Pattern PLACEHOLDER_OR_QUERY = Pattern.compile("\\$\\{[^}]*}|\\?");
     private static final List<String> DOT_SEGMENTS = List.of(".", "..");
 
     private final URI target;
-    private final TextTemplate path;
-    private final TextTemplate query;
+    private final RecordTemplate path;
+    private final RecordTemplate query;
 
-    private UrlTemplate(URI target, TextTemplate path, TextTemplate query) {
+    private UrlTemplate(URI target, RecordTemplate path, RecordTemplate query) {
         this.target = target;
         this.path = path;
         this.query = query;
@@ -41,10 +45,23 @@ public final class UrlTemplate {
                     "must start with http:// or https:// and a host, as in https://api.example.com/mails");
         }
         URI target = target(parts.group(1), parts.group(2));
-        List<TextTemplate> rest = TextTemplate.parse(parts.group(3)).splitBefore('?');
-        UrlTemplate template = new UrlTemplate(target, rest.get(0), rest.get(1));
+        String rest = parts.group(3);
+        int query = startOfQuery(rest);
+        UrlTemplate template = new UrlTemplate(
+                target, RecordTemplate.parse(rest.substring(0, query)), RecordTemplate.parse(rest.substring(query)));
         template.requireValid();
         return template;
+    }
+
+    /** The position of the first question mark outside of placeholders, or the end. */
+    private static int startOfQuery(String pathAndQuery) {
+        return PLACEHOLDER_OR_QUERY
+                .matcher(pathAndQuery)
+                .results()
+                .filter(found -> found.group().equals("?"))
+                .mapToInt(MatchResult::start)
+                .findFirst()
+                .orElse(pathAndQuery.length());
     }
 
     private static URI target(String scheme, String authority) {
@@ -77,8 +94,8 @@ public final class UrlTemplate {
 
     /** Checks the literal text as if each selector were a single letter. */
     private void requireValid() {
-        String samplePath = sample(path);
-        String sampleQuery = sample(query);
+        String samplePath = path.fill(placeholder -> "x");
+        String sampleQuery = query.fill(placeholder -> "x");
         if ((samplePath + sampleQuery).indexOf('#') >= 0) {
             throw new IllegalArgumentException("must not have a fragment (#), which is never sent");
         }
@@ -91,9 +108,7 @@ public final class UrlTemplate {
         if (hasDotSegments(samplePath)) {
             throw new IllegalArgumentException("must not have '.' or '..' as a part of its path");
         }
-        if (path.parts().stream()
-                .anyMatch(part ->
-                        part instanceof Place place && place.placeholder().optional())) {
+        if (path.placeholders().anyMatch(Placeholder::isOptional)) {
             throw new IllegalArgumentException(
                     "has a selector with '?' in its path; without a value the path would be a different one");
         }
@@ -101,14 +116,6 @@ public final class UrlTemplate {
 
     private static boolean hasDotSegments(String path) {
         return List.of(path.split("/", -1)).stream().anyMatch(DOT_SEGMENTS::contains);
-    }
-
-    private static String sample(TextTemplate template) {
-        StringBuilder sample = new StringBuilder();
-        for (TextTemplate.Part part : template.parts()) {
-            sample.append(part instanceof Text text ? text.text() : "x");
-        }
-        return sample.toString();
     }
 
     /** Scheme, host and port: the only parts of the URL that may be logged. */
@@ -123,7 +130,8 @@ public final class UrlTemplate {
 
     /** Whether it can't be rendered for a record without a value. */
     public boolean needsValue() {
-        return path.needsValue() || query.needsValue();
+        return Stream.concat(path.placeholders(), query.placeholders())
+                .anyMatch(each -> !each.isOptional() && each.selector().root() == SelectorRoot.VALUE);
     }
 
     /**
@@ -132,13 +140,11 @@ public final class UrlTemplate {
      * @throws RecordException if a value is missing, or can't be a part of a path
      */
     public URI render(SinkRecord record, ValueWriter values) {
-        String rendered = path.render(record, values, UrlTemplate::segment).orElseThrow();
+        String rendered = values.render(path, record, UrlTemplate::segment);
         if (hasDotSegments(rendered)) {
             throw new RecordException("a part of the path would be '.' or '..', which leads to a different path");
         }
-        return URI.create(target
-                + rendered
-                + query.render(record, values, PercentEncoding::ofUrl).orElseThrow());
+        return URI.create(target + rendered + values.render(query, record, PercentEncoding::ofUrl));
     }
 
     /** Refuses an empty value, because the path would then mean the parent resource, often a whole collection. */

@@ -6,13 +6,19 @@ import com.fasterxml.jackson.core.JsonParser;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.json.ConnectJsonWriter;
 import io.effectivelyonce.sink.json.ValueFormat;
+import io.effectivelyonce.sink.selector.Placeholder;
+import io.effectivelyonce.sink.selector.RecordTemplate;
 import io.effectivelyonce.sink.selector.SelectedValue;
+import io.effectivelyonce.sink.selector.SelectorRoot;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.sink.SinkRecord;
 
 /** Writes values of records as JSON or text. */
 public final class ValueWriter {
@@ -61,12 +67,57 @@ public final class ValueWriter {
     }
 
     /**
+     * The value of a placeholder, which may be null.
+     *
+     * @throws RecordException if it is required and missing, or a header that isn't text
+     */
+    SelectedValue select(Placeholder placeholder, SinkRecord record) {
+        SelectedValue found = placeholder.select(record);
+        if (!found.present() && placeholder.isRequired()) {
+            throw new RecordException(placeholder + " is missing; let the producer write it, or write ${"
+                    + placeholder.selector() + "?} if it may be missing");
+        }
+        if (placeholder.selector().root() == SelectorRoot.HEADER
+                && found.hasValue()
+                && !(found.value() instanceof String)) {
+            throw new RecordException(
+                    placeholder + " is not text: the header converter has converted it, and its text may be"
+                            + " lost. Set header.converter=org.apache.kafka.connect.storage.StringConverter on the connector");
+        }
+        return found;
+    }
+
+    /**
+     * The text of a template for a record.
+     *
+     * @return empty if the template is a single optional placeholder, and the record has no value for it
+     * @throws RecordException if another value is missing, null, or can't be written as text
+     */
+    public Optional<String> render(RecordTemplate template, SinkRecord record) {
+        return template.single().filter(only -> isLeftOut(only, record)).isPresent()
+                ? Optional.empty()
+                : Optional.of(render(template, record, UnaryOperator.identity()));
+    }
+
+    /** @param encoding applied to each value before it is inserted */
+    String render(RecordTemplate template, SinkRecord record, UnaryOperator<String> encoding) {
+        return template.fill(each -> isLeftOut(each, record) ? "" : encoding.apply(text(each, select(each, record))));
+    }
+
+    boolean isLeftOut(Placeholder placeholder, SinkRecord record) {
+        return placeholder.isOptional() && !select(placeholder, record).hasValue();
+    }
+
+    /**
      * A value within text: as in JSON, without quotes.
      *
-     * @throws RecordException if it is an object or a list
+     * @throws RecordException if it is null, an object or a list
      */
     String text(Placeholder placeholder, SelectedValue found) {
         Object value = found.value();
+        if (value == null) {
+            throw new RecordException(placeholder + " is null, which can't be written as text");
+        }
         boolean plain = (found.schema() == null || found.schema().name() == null)
                 && !format.unavailable().is(value);
         if (plain && (value instanceof String || value instanceof Boolean || isWhole(value))) {

@@ -11,7 +11,8 @@ import java.util.regex.Pattern;
  * worker has no provider of that name or the provider doesn't know the key. Any other message about the value would mislead.
  */
 public final class UnresolvedReferences {
-    private static final Pattern REFERENCE = Pattern.compile("\\$\\{([^}:]+):[^}]*}");
+    /** A colon in the time pattern or the default of a template's placeholder doesn't make it a reference. */
+    private static final Pattern REFERENCE = Pattern.compile("\\$\\{(?!timestamp\\.)([^}:?]+):[^}]*}");
 
     private UnresolvedReferences() {}
 

@@ -1,125 +1,74 @@
 package io.effectivelyonce.sink.selector;
 
-import io.effectivelyonce.sink.RecordException;
-import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.function.UnaryOperator;
-import org.apache.kafka.connect.sink.SinkRecord;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
- * Text with placeholders that are filled from each record, as in {@code orders-${value.region}-${timestamp.yyyy-MM}}. A placeholder is a
- * selector, {@code topic.table} (what follows the last dot of the topic), or {@code timestamp.} and a pattern of Java's
- * {@link DateTimeFormatter}.
+ * Text with {@linkplain Placeholder placeholders}, as in {@code orders-${region}-${timestamp.yyyy-MM}}. The syntax is the same in all sinks;
+ * each says how values are written.
  */
-public final class RecordTemplate {
-    private static final String TIME = "timestamp.";
-    private static final String TABLE = "topic.table";
-
+public record RecordTemplate(List<Part> parts) {
     /** Text, or a placeholder. */
-    public sealed interface Part {}
+    public sealed interface Part permits Text, Placeholder {}
 
     /** Text that is the same for all records. */
     public record Text(String text) implements Part {}
 
-    /** A value from the record. */
-    public record Place(Selector selector) implements Part {}
-
-    /** What follows the last dot of the topic: Debezium names topics prefix.schema.table. */
-    public record TableOfTopic() implements Part {
-        public String of(String topic) {
-            return topic.substring(topic.lastIndexOf('.') + 1);
-        }
-    }
-
-    /** The record's timestamp, in UTC. */
-    public record Time(DateTimeFormatter format) implements Part {
-        public String of(long millis) {
-            return format.format(Instant.ofEpochMilli(millis));
-        }
-    }
-
-    private final String option;
-    private final List<Part> parts;
-
-    private RecordTemplate(String option, List<Part> parts) {
-        this.option = option;
-        this.parts = List.copyOf(parts);
+    public RecordTemplate {
+        parts = List.copyOf(parts);
     }
 
     /**
      * Parses a template.
      *
-     * @param option the option that it comes from, for messages
-     * @param roots what selectors may start with, such as value and key
-     * @throws IllegalArgumentException if it can't be parsed
+     * @throws IllegalArgumentException if it can't be parsed; the message contains only its placeholders
      */
-    public static RecordTemplate parse(String option, String template, List<String> roots) {
-        List<Part> parts = Placeholders.split(template, Text::new, text -> placeholder(text, roots));
-        return new RecordTemplate(option, parts);
-    }
-
-    private static Part placeholder(String text, List<String> roots) {
-        if (text.startsWith(TIME)) {
-            return new Time(time(text.substring(TIME.length())));
+    public static RecordTemplate parse(String template) {
+        List<Part> parts = new ArrayList<>();
+        int at = 0;
+        for (int open = template.indexOf("${"); open >= 0; open = template.indexOf("${", at)) {
+            int close = template.indexOf('}', open);
+            if (close < 0) {
+                throw new IllegalArgumentException("'${' at position " + (open + 1) + " is not closed");
+            }
+            parts.add(new Text(template.substring(at, open)));
+            parts.add(Placeholder.parse(template.substring(open + 2, close)));
+            at = close + 1;
         }
-        if (text.equals(TABLE)) {
-            return new TableOfTopic();
-        }
-        if (!roots.contains(text.split("\\.", 2)[0])) {
-            throw new IllegalArgumentException("'${" + text + "}' must start with " + String.join(", ", roots)
-                    + ", or be as in ${timestamp.yyyy-MM}");
-        }
-        return new Place(Selector.parse(text));
+        parts.add(new Text(template.substring(at)));
+        parts.removeIf(new Text("")::equals);
+        return new RecordTemplate(parts);
     }
 
-    /**
-     * Reads {@code YYYY} as the calendar year, as Logstash does in {@code YYYY.MM.dd}. In Java it is the week-based year, which is already
-     * the next one on some of the last days of a year.
-     */
-    private static DateTimeFormatter time(String pattern) {
-        String calendarYear = pattern.contains("w") ? pattern : pattern.replace('Y', 'y');
-        return DateTimeFormatter.ofPattern(calendarYear, Locale.ROOT).withZone(ZoneOffset.UTC);
+    public Stream<Placeholder> placeholders() {
+        return parts.stream().filter(Placeholder.class::isInstance).map(Placeholder.class::cast);
     }
 
-    public List<Part> parts() {
-        return parts;
+    /** Whether the text is the same for every record. */
+    public boolean isLiteral() {
+        return placeholders().findAny().isEmpty();
     }
 
-    /**
-     * The text for a record.
-     *
-     * @param encode applied to the values from the record, not to the text around them; for a URL, the percent-encoding
-     * @throws RecordException if a value that a placeholder names is missing, or is neither text nor a whole number
-     */
-    public String fill(SinkRecord record, UnaryOperator<String> encode) {
+    /** The placeholder, if there is nothing else. */
+    public Optional<Placeholder> single() {
+        return parts.size() == 1 && parts.get(0) instanceof Placeholder only ? Optional.of(only) : Optional.empty();
+    }
+
+    /** The text with each placeholder replaced. */
+    public String fill(Function<Placeholder, String> values) {
         StringBuilder filled = new StringBuilder();
         for (Part part : parts) {
-            filled.append(part instanceof Text text ? text.text() : encode.apply(valueOf(part, record)));
+            filled.append(part instanceof Text text ? text.text() : values.apply((Placeholder) part));
         }
         return filled.toString();
     }
 
-    /** The text of one part for a record. */
-    public String valueOf(Part part, SinkRecord record) {
-        if (part instanceof Text text) {
-            return text.text();
-        }
-        if (part instanceof TableOfTopic table) {
-            return table.of(record.topic());
-        }
-        if (part instanceof Place place) {
-            SelectedValue found = place.selector().select(record);
-            if (!found.hasValue()) {
-                throw new RecordException(place.selector() + ", which " + option + " needs, is missing or null");
-            }
-            return IdText.of(place.selector(), found);
-        }
-        if (record.timestamp() == null) {
-            throw new RecordException("the record has no timestamp, which " + option + " needs");
-        }
-        return ((Time) part).of(record.timestamp());
+    /** Leaves out the text, which may be a secret. */
+    @Override
+    public String toString() {
+        return "template with " + placeholders().toList();
     }
 }

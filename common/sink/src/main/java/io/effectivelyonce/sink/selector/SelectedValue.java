@@ -21,6 +21,10 @@ public record SelectedValue(boolean present, Schema schema, Object value) {
         return new SelectedValue(true, schema, value);
     }
 
+    public static SelectedValue ofText(String text) {
+        return of(Schema.STRING_SCHEMA, text);
+    }
+
     /** Whether there is a value to work with. */
     public boolean hasValue() {
         return value != null;
