@@ -39,6 +39,12 @@
       <version>${jackson.version}</version>
     </dependency>
     <dependency>
+      <!-- loops and escaping in the bodies of requests -->
+      <groupId>com.samskivert</groupId>
+      <artifactId>jmustache</artifactId>
+      <version>1.16</version>
+    </dependency>
+    <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>connect-api</artifactId>
       <version>${connect-api.version}</version>

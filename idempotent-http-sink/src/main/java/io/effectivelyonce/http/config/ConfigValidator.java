@@ -39,6 +39,7 @@ public final class ConfigValidator {
             validator.url(DeliveryOptions.RECONCILE_URL);
         }
         validator.body();
+        validator.problems.putAll(TemplateOptions.problems(props));
         validator.headers();
         validator.idempotencyKey();
         validator.successes();

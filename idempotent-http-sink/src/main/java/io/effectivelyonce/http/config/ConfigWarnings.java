@@ -54,6 +54,7 @@ public final class ConfigWarnings {
                     + " has a value that begins with +, which means a space in a form; write %2B for"
                     + " a plus sign, as in phone numbers");
         }
+        TemplateOptions.warning(props).ifPresent(warnings::add);
         return warnings;
     }
 

@@ -125,6 +125,7 @@ public final class HttpSinkConfig {
                 HeaderTemplates.of(props).headers(),
                 format,
                 template.isEmpty() ? Optional.empty() : Optional.of(BodyTemplates.parse(format, template)),
+                TemplateOptions.templates(values),
                 values.getString(RequestOptions.PREFIX) + (array ? "[" : ""),
                 (array ? "]" : "") + values.getString(RequestOptions.SUFFIX),
                 new ValueFormat(

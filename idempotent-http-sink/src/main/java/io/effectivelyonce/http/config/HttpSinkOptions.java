@@ -13,6 +13,7 @@ public final class HttpSinkOptions {
 
     static {
         RequestOptions.define(new OptionGroup(DEFINITIONS, "Requests"));
+        TemplateOptions.define(new OptionGroup(DEFINITIONS, "Templates"));
         IdempotencyOptions.define(new OptionGroup(DEFINITIONS, "Idempotency keys"));
         DeliveryOptions.define(new OptionGroup(DEFINITIONS, "Receivers without keys"));
         RetryOptions.define(new OptionGroup(DEFINITIONS, "Answers and retries"));

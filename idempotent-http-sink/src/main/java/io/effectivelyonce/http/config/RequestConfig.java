@@ -1,15 +1,18 @@
 package io.effectivelyonce.http.config;
 
 import io.effectivelyonce.http.template.BodyTemplate;
+import io.effectivelyonce.http.template.MustacheTemplate;
 import io.effectivelyonce.http.template.UrlTemplate;
 import io.effectivelyonce.sink.json.ValueFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
  * How the request for a record is built.
  *
  * @param template the template of the body; empty if the body is the record's value
+ * @param templates the Mustache templates, by the names of their placeholders
  * @param prefix text before the body
  * @param suffix text after the body
  * @param values how values are written in JSON and text
@@ -21,6 +24,7 @@ public record RequestConfig(
         List<HeaderTemplate> headers,
         BodyFormat format,
         Optional<BodyTemplate> template,
+        Map<String, MustacheTemplate> templates,
         String prefix,
         String suffix,
         ValueFormat values,

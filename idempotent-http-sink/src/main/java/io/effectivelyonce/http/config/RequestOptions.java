@@ -76,7 +76,8 @@ public final class RequestOptions {
                         "A template for the body. For JSON, such as {\"to\": \"${value.to}\", \"text\": \"Order ${value.id}\"}: a string that is"
                                 + " only a selector becomes the value with its type, a selector within other text becomes text, and the"
                                 + " result is always valid JSON. ${name} is short for ${value.name}, and a field that is only"
-                                + " ${value.cc?} is left out if there is no value. For a form: to=${value.to}&amount=${value.amount}, sent in this order."
+                                + " ${value.cc?} is left out if there is no value. ${value.name ?? customer} has a default, and ${event.id}"
+                                + " is the event id. For a form: to=${value.to}&amount=${value.amount}, sent in this order."
                                 + " Empty: the record's value is the body.")
                 .add(
                         AS_ARRAY,

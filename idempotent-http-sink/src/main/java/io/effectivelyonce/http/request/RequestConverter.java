@@ -33,8 +33,8 @@ public final class RequestConverter implements RecordConverter<DeliveryRequest> 
 
     public RequestConverter(HttpSinkConfig config) {
         this.config = config.request();
-        this.values = new ValueWriter(this.config.values());
         this.identity = new RequestIdentity(config);
+        this.values = new ValueWriter(this.config.values(), this.config.templates(), identity::requiredEventId);
         this.body = new RequestBody(this.config, config.idempotency().bodyField(), values);
         this.headers = new RequestHeaders(this.config, config.idempotency(), config.credentials(), values);
     }

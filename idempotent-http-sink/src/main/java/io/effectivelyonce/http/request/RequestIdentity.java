@@ -28,13 +28,17 @@ final class RequestIdentity {
         if (!idempotency.enabled() && !signed && config.deliveryTable().isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(config.eventId()
+        return Optional.of(requiredEventId(record));
+    }
+
+    String requiredEventId(SinkRecord record) {
+        return config.eventId()
                 .read(record)
                 .orElseThrow(() -> new RecordException(
                         config.onMissingId(),
                         "the record has no event id at " + config.eventId().places() + "; set "
                                 + IdempotencyOptions.ID_FROM + " to where it is in the records"))
-                .text());
+                .text();
     }
 
     /**

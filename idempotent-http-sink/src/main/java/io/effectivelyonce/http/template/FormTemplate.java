@@ -5,8 +5,10 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
+import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /** The fields of a form in their order, as in {@code to=${value.to}&amount=${value.amount}}. Names and literal values are URL-encoded. */
@@ -54,10 +56,26 @@ public final class FormTemplate implements BodyTemplate {
     public String render(SinkRecord record, ValueWriter values) {
         StringJoiner form = new StringJoiner("&");
         for (Field field : fields) {
-            Optional<String> value = values.render(field.value(), record);
-            value.ifPresent(
-                    text -> form.add(PercentEncoding.ofForm(field.name()) + "=" + PercentEncoding.ofForm(text)));
+            encoded(field, record, values).filter(text -> !text.isEmpty()).ifPresent(form::add);
         }
         return form.toString();
+    }
+
+    /** A list or an object becomes one field for each value in it, with brackets in its name. */
+    private static Optional<String> encoded(Field field, SinkRecord record, ValueWriter values) {
+        return field.value()
+                .single()
+                .map(only -> values.select(only, record))
+                .filter(found -> found.value() instanceof List
+                        || found.value() instanceof Map
+                        || found.value() instanceof Struct)
+                .map(found -> FormFields.of(values.json(json -> {
+                    json.writeStartObject();
+                    json.writeFieldName(field.name());
+                    values.write(found.schema(), found.value(), json);
+                    json.writeEndObject();
+                })))
+                .or(() -> values.render(field.value(), record)
+                        .map(text -> PercentEncoding.ofForm(field.name()) + "=" + PercentEncoding.ofForm(text)));
     }
 }

@@ -15,13 +15,18 @@ import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.sink.SinkRecord;
 
-/** Writes values of records as JSON or text. */
+/** Finds the values of placeholders, and writes them as JSON or text. */
 public final class ValueWriter {
+    static final String EVENT_ID = "event.id";
+
     private static final JsonFactory JSON = new JsonFactory();
 
     /** Writes JSON with a generator. */
@@ -30,9 +35,15 @@ public final class ValueWriter {
     }
 
     private final ValueFormat format;
+    private final Map<String, MustacheTemplate> templates;
+    private final Function<SinkRecord, String> eventIds;
 
-    public ValueWriter(ValueFormat format) {
+    /** @param templates by the names of their placeholders */
+    public ValueWriter(
+            ValueFormat format, Map<String, MustacheTemplate> templates, Function<SinkRecord, String> eventIds) {
         this.format = format;
+        this.templates = Map.copyOf(templates);
+        this.eventIds = eventIds;
     }
 
     /**
@@ -72,10 +83,20 @@ public final class ValueWriter {
      * @throws RecordException if it is required and missing, or a header that isn't text
      */
     SelectedValue select(Placeholder placeholder, SinkRecord record) {
-        SelectedValue found = placeholder.select(record);
+        MustacheTemplate template = templates.get(placeholder.name());
+        SelectedValue found = template == null ? find(placeholder, record) : template.render(record, this);
         if (!found.present() && placeholder.isRequired()) {
             throw new RecordException(placeholder + " is missing; let the producer write it, or write ${"
                     + placeholder.selector() + "?} if it may be missing");
+        }
+        return found;
+    }
+
+    /** The value in the record. A field {@code event.id} of the value comes before the event id, because released templates mean that. */
+    SelectedValue find(Placeholder placeholder, SinkRecord record) {
+        SelectedValue found = placeholder.select(record);
+        if (!found.present() && placeholder.isRequired() && placeholder.name().equals(EVENT_ID)) {
+            return SelectedValue.ofText(eventIds.apply(record));
         }
         if (placeholder.selector().root() == SelectorRoot.HEADER
                 && found.hasValue()
@@ -101,7 +122,8 @@ public final class ValueWriter {
 
     /** @param encoding applied to each value before it is inserted */
     String render(RecordTemplate template, SinkRecord record, UnaryOperator<String> encoding) {
-        return template.fill(each -> isLeftOut(each, record) ? "" : encoding.apply(text(each, select(each, record))));
+        return template.fill(
+                each -> isLeftOut(each, record) ? "" : encoding.apply(text(each::toString, select(each, record))));
     }
 
     boolean isLeftOut(Placeholder placeholder, SinkRecord record) {
@@ -113,10 +135,10 @@ public final class ValueWriter {
      *
      * @throws RecordException if it is null, an object or a list
      */
-    String text(Placeholder placeholder, SelectedValue found) {
+    String text(Supplier<String> placeholder, SelectedValue found) {
         Object value = found.value();
         if (value == null) {
-            throw new RecordException(placeholder + " is null, which can't be written as text");
+            throw new RecordException(placeholder.get() + " is null, which can't be written as text");
         }
         boolean plain = (found.schema() == null || found.schema().name() == null)
                 && !format.unavailable().is(value);
@@ -126,7 +148,7 @@ public final class ValueWriter {
         String json = json(found.schema(), value);
         return switch (json.charAt(0)) {
             case '{', '[' ->
-                throw new RecordException(placeholder + " is an object or a list, which can't be part of text");
+                throw new RecordException(placeholder.get() + " is an object or a list, which can't be part of text");
             case '"' -> unquoted(json);
             case 't', 'f' -> json;
             default -> new BigDecimal(json).toPlainString();

@@ -4,6 +4,7 @@ import io.effectivelyonce.http.template.ValueWriter;
 import io.effectivelyonce.sink.json.UnavailableValue;
 import io.effectivelyonce.sink.json.ValueFormat;
 import io.effectivelyonce.sink.testing.SinkRecords;
+import java.util.Map;
 import java.util.UUID;
 import org.apache.kafka.connect.sink.SinkRecord;
 
@@ -12,7 +13,9 @@ public final class Records {
     public static final String ID = "0197a3f0-7c1e-7d2a-9b44-3f5a6b7c8d9e";
     public static final long OFFSET = 42;
     public static final ValueWriter VALUES = new ValueWriter(
-            new ValueFormat(true, false, new UnavailableValue("", "unavailable.value.placeholder"), false, true));
+            new ValueFormat(true, false, new UnavailableValue("", "unavailable.value.placeholder"), false, true),
+            Map.of(),
+            record -> ID);
 
     private Records() {}
 

@@ -59,6 +59,20 @@ public final class JsonObjects {
         return members;
     }
 
+    /** Reads one value of any type. */
+    public static Object value(String text) throws IOException {
+        try (JsonParser json = JSON.createParser(text)) {
+            if (json.nextToken() == null) {
+                throw new IOException("no JSON value");
+            }
+            Object value = value(json);
+            if (json.nextToken() != null) {
+                throw new IOException("more data after the JSON value");
+            }
+            return value;
+        }
+    }
+
     private static Object value(JsonParser json) throws IOException {
         return switch (json.currentToken()) {
             case START_OBJECT -> members(json);

@@ -1,0 +1,91 @@
+package io.effectivelyonce.http.config;
+
+import io.effectivelyonce.core.config.OptionGroup;
+import io.effectivelyonce.http.template.Markup;
+import io.effectivelyonce.http.template.MustacheTemplate;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigDef.Importance;
+
+/** Options for Mustache templates, whose results are placed in the body. */
+final class TemplateOptions {
+    /** A tag, which a mail address in angle brackets is not, or a field for HTML with text before a placeholder. */
+    private static final Pattern MARKUP =
+            Pattern.compile("(?i)</?[a-z][a-z0-9]*(\\s[^<>]*)?/?>|html\\w*(\"\\s*:\\s*\"|=)[^\"&]+\\$\\{");
+
+    private static final Pattern UNESCAPED = Pattern.compile("\\$\\{(?!template\\.html})");
+
+    private TemplateOptions() {}
+
+    static void define(OptionGroup group) {
+        add(
+                group,
+                Markup.HTML,
+                "A Mustache template for HTML or XML, in which values are escaped. It can repeat text for the elements"
+                        + " of a list, as in {{#lines}}{{quantity}} x {{sku}}{{/lines}}.");
+        add(group, Markup.TEXT, "A Mustache template for plain text, in which values stay as they are.");
+        add(
+                group,
+                Markup.JSON,
+                "A Mustache template for a JSON value, such as a list whose fields have other names than in the record.");
+    }
+
+    private static void add(OptionGroup group, Markup markup, String documentation) {
+        group.add(
+                markup.option(),
+                ConfigDef.Type.STRING,
+                "",
+                null,
+                Importance.MEDIUM,
+                documentation + " Its result is placed where request.body has ${" + markup.option() + "}.");
+    }
+
+    /** The templates that are set, by their options. */
+    static Map<String, MustacheTemplate> templates(AbstractConfig values) {
+        return Arrays.stream(Markup.values())
+                .filter(markup -> !values.getString(markup.option()).isEmpty())
+                .collect(Collectors.toMap(
+                        Markup::option, markup -> MustacheTemplate.parse(markup, values.getString(markup.option()))));
+    }
+
+    static Map<String, String> problems(Map<String, String> props) {
+        Map<String, String> problems = new TreeMap<>();
+        for (Markup markup : Markup.values()) {
+            String option = markup.option();
+            String template = props.getOrDefault(option, "");
+            if (template.isBlank()) {
+                continue;
+            }
+            if (!props.getOrDefault(RequestOptions.BODY, "").contains("${" + option)) {
+                problems.put(
+                        option,
+                        "has no effect; write ${" + option + "} in " + RequestOptions.BODY
+                                + " where its result belongs");
+            }
+            try {
+                MustacheTemplate.parse(markup, template);
+            } catch (IllegalArgumentException e) {
+                problems.put(option, e.getMessage());
+            }
+        }
+        return problems;
+    }
+
+    /** A warning if the body puts values into markup. */
+    static Optional<String> warning(Map<String, String> props) {
+        String body = props.getOrDefault(RequestOptions.BODY, "");
+        if (!MARKUP.matcher(body).find() || !UNESCAPED.matcher(body).find()) {
+            return Optional.empty();
+        }
+        return Optional.of(RequestOptions.BODY
+                + " has HTML or XML, and its values are not escaped for that, so a customer's text can"
+                + " become markup. Move the markup to template.html, with {{value.name}} for ${value.name}, and write"
+                + " ${template.html} in its place");
+    }
+}
