@@ -22,6 +22,7 @@ import org.slf4j.LoggerFactory;
 public final class HttpClientConfig {
     private static final Logger LOG = LoggerFactory.getLogger(HttpClientConfig.class);
     private static final int UNAUTHORIZED = 401;
+    private static final int FORBIDDEN = 403;
     private static final int PROXY_UNAUTHORIZED = 407;
 
     private final Map<String, String> customHeaders;
@@ -127,7 +128,7 @@ public final class HttpClientConfig {
 
     /** To be called with the status of each response. */
     void answered(int status) {
-        if ((status == UNAUTHORIZED && headers.containsKey("Authorization"))
+        if (((status == UNAUTHORIZED || status == FORBIDDEN) && headers.containsKey("Authorization"))
                 || (status == PROXY_UNAUTHORIZED && headers.containsKey("Proxy-Authorization"))) {
             refresher.refused();
         }

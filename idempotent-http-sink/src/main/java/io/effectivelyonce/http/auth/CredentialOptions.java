@@ -33,8 +33,8 @@ public final class CredentialOptions {
     public static final String WEBHOOK_PREFIX = "webhook.header.prefix";
 
     /** The options that the credentials file can contain. */
-    public static final List<String> IN_FILE =
-            List.of(USER, PASSWORD, BEARER_TOKEN, API_KEY, CLIENT_ID, CLIENT_SECRET, WEBHOOK_SECRETS);
+    public static final List<String> IN_FILE = List.of(
+            USER, PASSWORD, BEARER_TOKEN, API_KEY, CLIENT_ID, CLIENT_SECRET, WEBHOOK_SECRETS, HmacConfig.SECRET);
 
     private CredentialOptions() {}
 
@@ -42,6 +42,7 @@ public final class CredentialOptions {
         credentials(new OptionGroup(definitions, "Credentials"));
         oauth(new OptionGroup(definitions, "OAuth 2"));
         webhooks(new OptionGroup(definitions, "Webhook signatures"));
+        HmacConfig.define(new OptionGroup(definitions, "HMAC of the body"));
     }
 
     private static void credentials(OptionGroup group) {
@@ -86,7 +87,7 @@ public final class CredentialOptions {
                         Importance.MEDIUM,
                         "A properties file on every worker whose entries override the options with the same names:"
                                 + " connection.user, connection.password, bearer.token, api.key.value, oauth2.client.id,"
-                                + " oauth2.client.secret and webhook.secrets. It is read again when it changes, so credentials can be"
+                                + " oauth2.client.secret, webhook.secrets and hmac.secret. It is read again when it changes, so credentials can be"
                                 + " replaced without a restart.");
     }
 

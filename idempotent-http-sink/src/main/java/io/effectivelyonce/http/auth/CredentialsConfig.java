@@ -20,6 +20,7 @@ import org.apache.kafka.common.config.types.Password;
  * @param apiKeyName the header of an API key
  * @param oauth how tokens are fetched
  * @param webhookPrefix the prefix of the signature headers; empty if requests aren't signed
+ * @param hmac how the body alone is signed
  */
 public record CredentialsConfig(
         AuthType type,
@@ -27,7 +28,8 @@ public record CredentialsConfig(
         Optional<Path> file,
         String apiKeyName,
         Optional<OAuthConfig> oauth,
-        Optional<String> webhookPrefix) {
+        Optional<String> webhookPrefix,
+        Optional<HmacConfig> hmac) {
 
     public static CredentialsConfig of(AbstractConfig values) {
         AuthType type =
@@ -46,7 +48,8 @@ public record CredentialsConfig(
                 type == AuthType.OAUTH2 ? Optional.of(oauth(values)) : Optional.empty(),
                 signs(secrets, file)
                         ? Optional.of(values.getString(CredentialOptions.WEBHOOK_PREFIX))
-                        : Optional.empty());
+                        : Optional.empty(),
+                HmacConfig.of(values));
     }
 
     private static boolean signs(Map<String, String> secrets, String file) {

@@ -36,6 +36,7 @@ public final class CredentialsValidator {
             validator.type();
             validator.headers();
             validator.webhooks();
+            validator.hmac();
         }
         return validator.problems;
     }
@@ -124,6 +125,20 @@ public final class CredentialsValidator {
             } catch (IllegalArgumentException e) {
                 problems.put(CredentialOptions.WEBHOOK_SECRETS, e.getMessage());
             }
+        }
+    }
+
+    private void hmac() {
+        if (isSet(HmacConfig.SECRET) && !HeaderSyntax.isName(text(HmacConfig.HEADER))) {
+            problems.put(
+                    HmacConfig.HEADER,
+                    "must name the header for the signature with " + HmacConfig.SECRET + ", as in X-Hub-Signature-256");
+        }
+        if (isSet(HmacConfig.HEADER) && !isSet(HmacConfig.SECRET)) {
+            problems.put(HmacConfig.SECRET, "is required with " + HmacConfig.HEADER);
+        }
+        if (!HeaderSyntax.isValue(text(HmacConfig.PREFIX))) {
+            problems.put(HmacConfig.PREFIX, "must be printable ASCII, as in sha256=");
         }
     }
 

@@ -3,6 +3,7 @@ package io.effectivelyonce.http.credentials;
 import io.effectivelyonce.http.auth.AuthType;
 import io.effectivelyonce.http.auth.CredentialOptions;
 import io.effectivelyonce.http.auth.CredentialsConfig;
+import io.effectivelyonce.http.auth.HmacConfig;
 import io.effectivelyonce.http.request.DeliveryRequest;
 import io.effectivelyonce.httpcommon.HttpSender;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +21,9 @@ import java.util.regex.Pattern;
 
 /** The configured credentials, and the signatures of webhooks. */
 public final class ConfiguredCredentials implements RequestCredentials {
+    private static final int BAD_REQUEST = 400;
     private static final int UNAUTHORIZED = 401;
+    private static final int FORBIDDEN = 403;
     private static final String BEARER = "Bearer ";
     private static final Pattern SENDABLE = Pattern.compile("[ -~]+");
 
@@ -76,6 +79,9 @@ public final class ConfiguredCredentials implements RequestCredentials {
             String id = request.idempotencyKey().orElseThrow();
             headers.add(Map.entry(prefix + "timestamp", Long.toString(now)));
             headers.add(Map.entry(prefix + "signature", signature().of(id, now, request.body())));
+        }
+        if (config.hmac().isPresent()) {
+            headers.add(Hmac.header(config.hmac().get(), secret(HmacConfig.SECRET), request.body()));
         }
         return headers;
     }
@@ -136,6 +142,9 @@ public final class ConfiguredCredentials implements RequestCredentials {
 
     @Override
     public boolean refused(int status, List<Map.Entry<String, String>> headers) {
+        if (mayRefuseSecret(status)) {
+            secrets.refuse();
+        }
         if (config.type() == AuthType.OAUTH2) {
             return config.oauth().orElseThrow().renewOn().contains(status)
                     && headers.stream()
@@ -143,14 +152,19 @@ public final class ConfiguredCredentials implements RequestCredentials {
                             .allMatch(header -> tokens.orElseThrow()
                                     .refused(header.getValue().substring(BEARER.length())));
         }
-        if (status != UNAUTHORIZED) {
+        if (!mayRefuseSecret(status)) {
             return false;
         }
-        secrets.refuse();
         try {
             return authorization().filter(header -> !headers.contains(header)).isPresent();
         } catch (NoCredentialsException e) {
             return false;
         }
+    }
+
+    /** Many receivers of webhooks answer a wrong signature with 400. */
+    private boolean mayRefuseSecret(int status) {
+        boolean signs = config.webhookPrefix().isPresent() || config.hmac().isPresent();
+        return status == UNAUTHORIZED || status == FORBIDDEN || (signs && status == BAD_REQUEST);
     }
 }

@@ -2,11 +2,9 @@ package io.effectivelyonce.http.credentials;
 
 import io.effectivelyonce.http.auth.WebhookSecrets;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.Collectors;
-import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /** Signatures of Standard Webhooks 1.0, version {@code v1}: HMAC-SHA256 over id, time and body. */
@@ -35,18 +33,7 @@ public final class WebhookSignature {
     String of(String id, long seconds, byte[] body) {
         byte[] before = (id + "." + seconds + ".").getBytes(StandardCharsets.UTF_8);
         return secrets.stream()
-                .map(secret -> "v1," + sign(secret, before, body))
+                .map(secret -> "v1," + Base64.getEncoder().encodeToString(Hmac.of(secret, before, body)))
                 .collect(Collectors.joining(" "));
-    }
-
-    private static String sign(SecretKeySpec secret, byte[] before, byte[] body) {
-        try {
-            Mac mac = Mac.getInstance(ALGORITHM);
-            mac.init(secret);
-            mac.update(before);
-            return Base64.getEncoder().encodeToString(mac.doFinal(body));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JVM has " + ALGORITHM, e);
-        }
     }
 }

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Uses a token server with the responses that a test sets. */
 class ConfiguredCredentialsTest {
@@ -146,14 +147,53 @@ class ConfiguredCredentialsTest {
         assertThat(headers(credentials, request())).containsExactly(Map.entry("Authorization", "Bearer new"));
     }
 
-    @Test
-    void refusedCredentialsAreReadFromTheConfigProviderAgain() throws Exception {
+    /** The second test case of RFC 4231 and RFC 2202. */
+    @ParameterizedTest
+    @CsvSource({
+        "sha256, hex, sha256=, sha256=5bdcc146bf60754e6a042426089575c75a003f089d2739839dec58b964ec3843",
+        "sha1, base64, '', 7/zfauXrL6LSdBbV8YTfnCWafHk="
+    })
+    void theBodyIsSignedWithAnHmac(String algorithm, String encoding, String prefix, String signature)
+            throws Exception {
+        ConfiguredCredentials credentials = credentials(
+                "hmac.header",
+                "X-Signature",
+                "hmac.secret",
+                "Jefe",
+                "hmac.algorithm",
+                algorithm,
+                "hmac.encoding",
+                encoding,
+                "hmac.prefix",
+                prefix);
+        DeliveryRequest request =
+                request("request.body.format", "string", "request.body", "what do ya want for nothing?");
+
+        assertThat(headers(credentials, request)).containsExactly(Map.entry("X-Signature", signature));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"400, true", "401, true", "403, true", "500, false"})
+    void theSecretOfASignatureIsReadAgainAfterARefusal(int status, boolean readAgain) throws Exception {
+        ConfiguredCredentials credentials = credentials("hmac.header", "X-Signature", "hmac.secret", "old");
+        List<Map.Entry<String, String>> old = headers(credentials, request());
+
+        credentials.refused(status, old);
+        credentials.refreshIfRefused(
+                () -> config("hmac.header", "X-Signature", "hmac.secret", "new").credentials());
+
+        assertThat(headers(credentials, request()).equals(old)).isNotEqualTo(readAgain);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {401, 403})
+    void refusedCredentialsAreReadFromTheConfigProviderAgain(int status) throws Exception {
         ConfiguredCredentials credentials = credentials("auth.type", "BEARER", "bearer.token", "old");
         var current = config("auth.type", "BEARER", "bearer.token", "new").credentials();
         credentials.refreshIfRefused(() -> current);
         var old = headers(credentials, request());
         assertThat(old).containsExactly(Map.entry("Authorization", "Bearer old"));
-        assertThat(credentials.refused(401, old)).isFalse();
+        assertThat(credentials.refused(status, old)).isFalse();
         credentials.refreshIfRefused(() -> current);
         assertThat(headers(credentials, request())).containsExactly(Map.entry("Authorization", "Bearer new"));
     }

@@ -1,0 +1,65 @@
+package io.effectivelyonce.http.auth;
+
+import io.effectivelyonce.core.config.ChoiceValidator;
+import io.effectivelyonce.core.config.OptionGroup;
+import java.util.Locale;
+import java.util.Optional;
+import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigDef.Importance;
+
+/**
+ * How the body is signed for receivers that expect its HMAC in a header.
+ *
+ * @param algorithm its name in Java
+ * @param prefix the text before the signature
+ */
+public record HmacConfig(String header, String algorithm, String prefix, boolean base64) {
+    public static final String SECRET = "hmac.secret";
+    static final String HEADER = "hmac.header";
+    static final String PREFIX = "hmac.prefix";
+    private static final String ALGORITHM = "hmac.algorithm";
+    private static final String ENCODING = "hmac.encoding";
+
+    static void define(OptionGroup group) {
+        group.add(
+                        HEADER,
+                        ConfigDef.Type.STRING,
+                        "",
+                        null,
+                        Importance.LOW,
+                        "The header for an HMAC of the body, such as X-Hub-Signature-256. Empty: none is sent.")
+                .add(SECRET, ConfigDef.Type.PASSWORD, "", null, Importance.LOW, "The key of that HMAC, as text.")
+                .add(
+                        PREFIX,
+                        ConfigDef.Type.STRING,
+                        "",
+                        null,
+                        Importance.LOW,
+                        "Text before the HMAC in its header, such as sha256= for X-Hub-Signature-256.")
+                .add(
+                        ALGORITHM,
+                        ConfigDef.Type.STRING,
+                        "sha256",
+                        ChoiceValidator.of("sha256", "sha512", "sha1"),
+                        Importance.LOW,
+                        "The hash function of the HMAC.")
+                .add(
+                        ENCODING,
+                        ConfigDef.Type.STRING,
+                        "hex",
+                        ChoiceValidator.of("hex", "base64"),
+                        Importance.LOW,
+                        "How the HMAC is written in its header.");
+    }
+
+    static Optional<HmacConfig> of(AbstractConfig values) {
+        return Optional.of(values.getString(HEADER))
+                .filter(header -> !header.isEmpty())
+                .map(header -> new HmacConfig(
+                        header,
+                        "Hmac" + values.getString(ALGORITHM).toUpperCase(Locale.ROOT),
+                        values.getString(PREFIX),
+                        values.getString(ENCODING).equalsIgnoreCase("base64")));
+    }
+}
