@@ -22,6 +22,7 @@ class TableNameFormatTest {
                 "${topic}|my.rep.public.people|\"public\".\"people\"",
                 "app.${topic}|rep.public.people|\"app\".\"people\"",
                 "${topic}_copy|rep.public.people|\"public\".\"people_copy\"",
+                "${topic.table}|rep.public.people|\"people\"",
                 "db.shop.orders|any|\"shop\".\"orders\"",
                 "db.${topic}|shop.orders|\"shop\".\"orders\"",
                 "app.\"${topic}\"|shop.orders|\"app\".\"shop.orders\"",

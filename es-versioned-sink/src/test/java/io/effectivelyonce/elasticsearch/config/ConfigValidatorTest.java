@@ -193,7 +193,7 @@ class ConfigValidatorTest {
         assertThat(problems(with("topics", "_"))).containsOnlyKeys("index.name.format");
         assertThat(problems(with("index.name.format", "Products"))).containsOnlyKeys("index.name.format");
         assertThat(problems(with("index.name.format", "a-${topic"))).containsOnlyKeys("index.name.format");
-        assertThat(problems(with("index.name.format", "a-${nowhere}"))).containsOnlyKeys("index.name.format");
+        assertThat(problems(with("index.name.format", "a-${offset}"))).containsOnlyKeys("index.name.format");
         assertThat(problems(with("index.name.format", "shop-${header.tenant}-${topic}")))
                 .isEmpty();
     }
