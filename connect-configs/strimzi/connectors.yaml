@@ -35,6 +35,7 @@ spec:
     transforms.outbox.type: io.effectivelyonce.outbox.OutboxEventRouter
     transforms.outbox.table.include.list: public.outbox
     transforms.outbox.event.type.header: eventType
+    transforms.outbox.binary.id.handling.mode: text
     transforms.outbox.table.field.event.version: version
     key.converter: org.apache.kafka.connect.storage.StringConverter
     value.converter: org.apache.kafka.connect.storage.StringConverter
@@ -76,6 +77,7 @@ spec:
     transforms.outbox.type: io.effectivelyonce.outbox.OutboxEventRouter
     transforms.outbox.table.include.list: public.email_outbox
     transforms.outbox.event.type.header: eventType
+    transforms.outbox.binary.id.handling.mode: text
     key.converter: org.apache.kafka.connect.storage.StringConverter
     value.converter: org.apache.kafka.connect.storage.StringConverter
     topic.creation.default.partitions: 4

@@ -2,6 +2,7 @@ package io.effectivelyonce.outbox;
 
 import io.effectivelyonce.outbox.header.EventHeaders;
 import io.effectivelyonce.outbox.partition.EventPartitioner;
+import io.effectivelyonce.outbox.row.BinaryIds;
 import io.effectivelyonce.outbox.row.OutboxRow;
 import io.effectivelyonce.outbox.row.ValueValidator;
 import java.nio.ByteBuffer;
@@ -12,6 +13,7 @@ import org.apache.kafka.connect.header.Headers;
 /**
  * Builds the event from an outbox row, or throws an {@link io.effectivelyonce.outbox.row.InvalidRowException}. Doesn't change the record.
  *
+ * @param binaryKeys decides what becomes of a key of bytes
  * @param payload reads the payload of a row
  * @param route determines the topic
  * @param time determines the timestamp
@@ -22,6 +24,7 @@ import org.apache.kafka.connect.header.Headers;
  * @param limits checks for events that the producer may refuse or wait for
  */
 record EventBuilder(
+        BinaryIds binaryKeys,
         PayloadConverter payload,
         TopicRouter route,
         EventTimestamp time,
@@ -32,7 +35,8 @@ record EventBuilder(
         ProducerLimits limits) {
     <R extends ConnectRecord<R>> R event(R record, OutboxRow row) {
         String routeValue = row.text(row.names().route());
-        SchemaAndValue key = ValueValidator.required(row, row.names().key(), row.key());
+        SchemaAndValue key = binaryKeys.of(
+                row.names().key(), ValueValidator.required(row, row.names().key(), row.key()));
         SchemaAndValue value = value(row, routeValue);
         Long timestamp = time.of(row);
         Headers eventHeaders = headers.of(row, timestamp, record.headers());

@@ -25,6 +25,7 @@ import io.effectivelyonce.outbox.message.LogicalMessageOutbox;
 import io.effectivelyonce.outbox.partition.ColumnPartitioner;
 import io.effectivelyonce.outbox.partition.EventPartitioner;
 import io.effectivelyonce.outbox.partition.HashPartitioner;
+import io.effectivelyonce.outbox.row.BinaryIds;
 import io.effectivelyonce.outbox.row.ColumnPlacement;
 import io.effectivelyonce.outbox.row.EventIdReader;
 import io.effectivelyonce.outbox.row.MissingColumnBehavior;
@@ -123,6 +124,7 @@ final class OutboxConfig {
 
     EventBuilder events() {
         return new EventBuilder(
+                binaryIds(),
                 payload(),
                 route(),
                 time(),
@@ -131,6 +133,10 @@ final class OutboxConfig {
                 partitioning(),
                 options.getBoolean(OutboxOptions.TOMBSTONE),
                 limits());
+    }
+
+    private BinaryIds binaryIds() {
+        return new BinaryIds(choice(BinaryIds.OPTION, OutboxOptions.BINARY_IDS));
     }
 
     private ProducerLimits limits() {
@@ -178,7 +184,7 @@ final class OutboxConfig {
 
     private EventHeaders headers() {
         return new EventHeaders(
-                new EventIdReader(choice(OutboxOptions.ID_FORMAT, OutboxOptions.FORMAT)), headerParts());
+                new EventIdReader(choice(OutboxOptions.ID_FORMAT, OutboxOptions.FORMAT)), binaryIds(), headerParts());
     }
 
     private List<HeaderWriter> headerParts() {

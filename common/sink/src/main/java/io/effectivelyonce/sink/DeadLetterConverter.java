@@ -1,5 +1,6 @@
 package io.effectivelyonce.sink;
 
+import java.util.Iterator;
 import org.apache.kafka.connect.header.Header;
 import org.apache.kafka.connect.sink.SinkRecord;
 
@@ -45,7 +46,9 @@ public final class DeadLetterConverter<E> implements RecordConverter<E> {
 
     /** Accepts any type, because a header converter may have turned a topic name that consists of digits into a number. */
     private static String text(SinkRecord record, String name) {
-        Header header = record.headers().lastWithName(PREFIX + name);
+        // Connect adds its headers at each failure, and only the first ones name the original topic
+        Iterator<Header> headers = record.headers().allWithName(PREFIX + name);
+        Header header = headers.hasNext() ? headers.next() : null;
         if (header == null || header.value() == null) {
             throw new RecordException(
                     "the record has no header " + PREFIX + name + ", so its original topic, partition and offset are"

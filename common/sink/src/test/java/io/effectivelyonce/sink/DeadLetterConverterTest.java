@@ -28,6 +28,17 @@ class DeadLetterConverterTest {
         assertThat(converted.get().timestamp()).isEqualTo(17L);
     }
 
+    @Test
+    void aRecordThatHasFailedTwiceKeepsThePlaceOfItsFirstFailure() {
+        ConnectHeaders both = headers("orders", "3", "4711");
+        headers("first-queue", "0", "2").forEach(both::add);
+
+        converter.convert(deadLetter("dead-letters", both));
+
+        assertThat(converted.get().topic()).isEqualTo("orders");
+        assertThat(Coordinates.of(converted.get())).isEqualTo("topic orders, partition 3, offset 4711");
+    }
+
     /** Connect's default header converter converts strings of digits to numbers. */
     @Test
     void headersMayBeNumbers() {

@@ -5,6 +5,7 @@ import io.effectivelyonce.jdbc.config.TableConfig.KeyMode;
 import io.effectivelyonce.jdbc.config.TableModeOptions;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.RecordException.Reaction;
+import io.effectivelyonce.sink.selector.IdText;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import io.effectivelyonce.sink.selector.Selector;
 import java.util.ArrayList;
@@ -94,6 +95,9 @@ final class RowKeyExtractor {
     }
 
     private ColumnValue column(String name, SelectedValue value) {
+        if (value.value() instanceof String text) {
+            IdText.requireNoLostBytes("the key of the row", text);
+        }
         return new ColumnValue(config.tables().column(name), value);
     }
 }

@@ -3,6 +3,7 @@ package io.effectivelyonce.outbox.config;
 import io.effectivelyonce.outbox.header.CloudEventsHeaders;
 import io.effectivelyonce.outbox.header.ConstantHeaders;
 import io.effectivelyonce.outbox.header.SourceHeaders;
+import io.effectivelyonce.outbox.row.BinaryIds;
 import io.effectivelyonce.outbox.row.EventIdReader;
 import io.effectivelyonce.outbox.row.MissingColumnBehavior;
 import java.util.List;
@@ -29,6 +30,13 @@ final class HeaderOptions {
                         "The required format of event ids: any (text, a number or bytes) or uuid. A worker whose"
                                 + " header.converter guesses types would convert an id such as 007 or 2024-01-02; uuid"
                                 + " refuses such ids.")
+                .choice(
+                        BinaryIds.OPTION,
+                        OutboxOptions.BINARY_IDS,
+                        BinaryIds.Mode.BYTES,
+                        Importance.MEDIUM,
+                        "What the header 'id' and the record key are if their column is binary, such as binary(16) or bytea. bytes: they stay bytes, which"
+                                + " StringConverter can't write. text: a UUID for 16 bytes, otherwise hexadecimal digits.")
                 .text(
                         OutboxOptions.TYPE_HEADER,
                         null,

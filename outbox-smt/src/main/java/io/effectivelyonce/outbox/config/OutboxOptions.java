@@ -4,6 +4,7 @@ import io.effectivelyonce.outbox.json.FieldNameAdjuster;
 import io.effectivelyonce.outbox.json.JsonExpansion;
 import io.effectivelyonce.outbox.json.JsonSchemaBuilder;
 import io.effectivelyonce.outbox.message.LogicalMessageOutbox;
+import io.effectivelyonce.outbox.row.BinaryIds;
 import io.effectivelyonce.outbox.row.EventIdReader;
 import io.effectivelyonce.outbox.row.MissingColumnBehavior;
 import java.util.regex.Pattern;
@@ -69,6 +70,7 @@ public final class OutboxOptions {
             new EnumOption<>(LogicalMessageOutbox.OnNonTransactional.class);
     public static final EnumOption<FieldNameAdjuster> ON_FIELD_NAMES = new EnumOption<>(FieldNameAdjuster.class);
     public static final EnumOption<EventIdReader.Format> FORMAT = new EnumOption<>(EventIdReader.Format.class);
+    public static final EnumOption<BinaryIds.Mode> BINARY_IDS = new EnumOption<>(BinaryIds.Mode.class);
 
     /** For {@link org.apache.kafka.connect.transforms.Transformation#config()}. */
     public static final ConfigDef DEFINITION = definition();

@@ -1,5 +1,6 @@
 package io.effectivelyonce.outbox.header;
 
+import io.effectivelyonce.outbox.row.BinaryIds;
 import io.effectivelyonce.outbox.row.EventIdReader;
 import io.effectivelyonce.outbox.row.OutboxRow;
 import io.effectivelyonce.outbox.row.ValueValidator;
@@ -12,10 +13,12 @@ public final class EventHeaders {
     public static final String ID = "id";
 
     private final EventIdReader eventId;
+    private final BinaryIds binaryIds;
     private final List<HeaderWriter> parts;
 
-    public EventHeaders(EventIdReader eventId, List<HeaderWriter> parts) {
+    public EventHeaders(EventIdReader eventId, BinaryIds binaryIds, List<HeaderWriter> parts) {
         this.eventId = eventId;
+        this.binaryIds = binaryIds;
         this.parts = parts;
     }
 
@@ -23,7 +26,11 @@ public final class EventHeaders {
     public Headers of(OutboxRow row, Long timestamp, Headers ofChange) {
         HeaderContext event = new HeaderContext(row, eventId.of(row), timestamp);
         Headers headers = ofChange.duplicate();
-        headers.add(ID, ValueValidator.required(row, row.names().id(), row.id()));
+        headers.add(
+                ID,
+                binaryIds.of(
+                        row.names().id(),
+                        ValueValidator.required(row, row.names().id(), row.id())));
         for (HeaderWriter part : parts) {
             part.write(event, headers);
         }

@@ -61,6 +61,20 @@ class EventMetadataHeadersTest {
         assertThat(headers(event)).containsExactly("id=" + DebeziumRecords.ID, "version=7");
     }
 
+    @Test
+    void aBinaryIdAndKeyBecomeTextOnlyOnRequest() {
+        DebeziumRecords row = DebeziumRecords.row()
+                .with("id", Schema.BYTES_SCHEMA, ByteBuffer.wrap(UUID_BYTES))
+                .with("aggregateid", Schema.BYTES_SCHEMA, new byte[] {1, -1});
+
+        SourceRecord event = route(row, "binary.id.handling.mode", "text");
+
+        assertThat(headers(event)).containsExactly("id=00010203-0405-0607-0809-0a0b0c0d0e0f");
+        assertThat(event.key()).isEqualTo("01ff");
+        assertThat(event.keySchema()).isEqualTo(Schema.STRING_SCHEMA);
+        assertThat(route(row).key()).isEqualTo(new byte[] {1, -1});
+    }
+
     static Stream<Arguments> idsAndTheirText() {
         return Stream.of(
                 Arguments.of(Schema.STRING_SCHEMA, "69203120e780", "69203120e780"),

@@ -21,11 +21,13 @@ public final class EventIdExtractor {
     private final EventIdType type;
 
     private final Optional<CoordinateIdValidator> ofCoordinates;
+    private final SharedIdWarning sharedIds;
 
     public EventIdExtractor(List<Selector> selectors, EventIdType type) {
         this.selectors = List.copyOf(selectors);
         this.type = type;
         this.ofCoordinates = CoordinateIdValidator.of(selectors, REMEDY);
+        this.sharedIds = new SharedIdWarning(places());
     }
 
     /** The selectors of the id, as they were configured. */
@@ -45,7 +47,11 @@ public final class EventIdExtractor {
      */
     public Optional<EventId> read(SinkRecord record) {
         ofCoordinates.ifPresent(ids -> ids.validate(record));
-        return select(record);
+        Optional<EventId> id = select(record);
+        if (id.isPresent() && ofCoordinates.isEmpty()) {
+            sharedIds.check(id.get(), record);
+        }
+        return id;
     }
 
     /** Reads the id without that check, for a sink that doesn't recognise events by their ids, so that several may have the same one. */

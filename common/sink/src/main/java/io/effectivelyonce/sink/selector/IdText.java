@@ -3,6 +3,7 @@ package io.effectivelyonce.sink.selector;
 import io.effectivelyonce.sink.RecordException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.util.regex.Pattern;
 import org.apache.kafka.connect.data.Schema;
 
 /**
@@ -11,7 +12,26 @@ import org.apache.kafka.connect.data.Schema;
  * than one way.
  */
 public final class IdText {
+    /** What {@code toString()} makes of a ByteBuffer, which is the same for all ids, and of an array, which is never the same twice. */
+    private static final Pattern LOST_BYTES =
+            Pattern.compile("java\\.nio\\.\\w*ByteBufferR?\\[pos=.*]|\\[B@\\p{XDigit}{1,8}");
+
     private IdText() {}
+
+    /**
+     * Refuses the text that StringConverter writes in place of bytes.
+     *
+     * @param place where the text came from
+     */
+    public static void requireNoLostBytes(Object place, String text) {
+        if ((text.startsWith("java.nio.") || text.startsWith("[B@"))
+                && LOST_BYTES.matcher(text).matches()) {
+            throw new RecordException(place
+                    + " is the name of a Java object, not an id: the producer's StringConverter was given bytes, and they"
+                    + " are lost. Set binary.id.handling.mode=text on the outbox transform, or binary.handling.mode=hex on Debezium's connector, and"
+                    + " publish the events again");
+        }
+    }
 
     /**
      * The id as text, without any change of case or blanks.
@@ -23,6 +43,7 @@ public final class IdText {
     public static String of(Selector selector, SelectedValue found) {
         Object value = found.value();
         if (value instanceof String text) {
+            requireNoLostBytes(selector, text);
             return text;
         }
         if (selector.root() == SelectorRoot.HEADER) {

@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.effectivelyonce.sink.RecordException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.util.List;
 import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.storage.StringConverter;
 import org.junit.jupiter.api.Test;
 
 class IdTextTest {
@@ -58,5 +61,22 @@ class IdTextTest {
                 .hasMessageNotContaining("1.50");
         assertThatThrownBy(() -> IdText.of(FIELD, SelectedValue.of(null, 1.0))).hasMessageContaining("Double");
         assertThatThrownBy(() -> IdText.of(FIELD, SelectedValue.of(null, true))).hasMessageContaining("Boolean");
+    }
+
+    @Test
+    void whatStringConverterMakesOfBytesIsRefusedWithTheRemedy() {
+        try (StringConverter converter = new StringConverter()) {
+            for (Object bytes : List.of(
+                    new byte[16],
+                    ByteBuffer.allocate(16),
+                    ByteBuffer.allocate(3).asReadOnlyBuffer())) {
+                Object text = converter
+                        .toConnectData("orders", converter.fromConnectData("orders", Schema.BYTES_SCHEMA, bytes))
+                        .value();
+                assertThatThrownBy(() -> IdText.of(HEADER, SelectedValue.of(null, text)))
+                        .hasMessageContaining("binary.id.handling.mode=text");
+            }
+        }
+        assertThat(IdText.of(HEADER, SelectedValue.of(null, "java.nio.file"))).isEqualTo("java.nio.file");
     }
 }

@@ -1,0 +1,71 @@
+package io.effectivelyonce.sink.event;
+
+import io.effectivelyonce.core.RepeatedWarning;
+import io.effectivelyonce.sink.Coordinates;
+import java.time.InstantSource;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.header.Header;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Warns if records with different contents have one id, as when the id of an order is taken for that of its events. All but the first count
+ * as duplicates then.
+ *
+ * <p>It compares hashes of recent records. Such a mistake concerns most ids, so a sample is enough once a topic has proved busy. Used only
+ * by the task thread.
+ */
+final class SharedIdWarning {
+    private static final Logger LOG = LoggerFactory.getLogger(SharedIdWarning.class);
+    private static final int REMEMBERED = 4_096;
+    private static final int ONE_ID_IN = 251;
+
+    private final String places;
+    private final Map<EventId, Integer> contents = new LinkedHashMap<>();
+    private final RepeatedWarning warning = new RepeatedWarning(InstantSource.system());
+
+    SharedIdWarning(String places) {
+        this.places = places;
+    }
+
+    void check(EventId id, SinkRecord record) {
+        if (contents.size() == REMEMBERED && id.hashCode() % ONE_ID_IN != 0) {
+            return;
+        }
+        Header type = record.headers().lastWithName("eventType");
+        int content = 31 * hash(record.value()) + (type == null ? 0 : hash(type.value()));
+        Integer first = contents.putIfAbsent(id, content);
+        if (contents.size() > REMEMBERED) {
+            contents.remove(contents.keySet().iterator().next());
+        }
+        if (first != null && first != content && warning.isDue("")) {
+            LOG.warn(
+                    "{}: an earlier record had the same event id in {}, but other contents. Only one of them has an effect. Unless this one"
+                            + " repairs a rejected record, set event.id.from to an id that each event has for itself; that of an order or a customer is not one.",
+                    Coordinates.of(record),
+                    places);
+        }
+    }
+
+    /** Unlike {@code hashCode()}, it reads the bytes of arrays and leaves schemas out. */
+    private static int hash(Object value) {
+        if (value instanceof Struct struct) {
+            return hash(struct.schema().fields().stream().map(struct::get).toList());
+        }
+        if (value instanceof Map<?, ?> map) {
+            return map.entrySet().stream()
+                    .mapToInt(entry -> (hash(entry.getKey()) | 1) * (hash(entry.getValue()) + 1))
+                    .sum();
+        }
+        if (value instanceof List<?> list) {
+            return list.stream().mapToInt(SharedIdWarning::hash).reduce(1, (sum, item) -> 31 * sum + item);
+        }
+        return value instanceof byte[] bytes ? Arrays.hashCode(bytes) : Objects.hashCode(value);
+    }
+}
