@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc;
 
+import io.effectivelyonce.core.connector.ServerCheck;
 import io.effectivelyonce.jdbc.claims.ClaimsTable;
 import io.effectivelyonce.jdbc.config.ClaimsConfig;
 import io.effectivelyonce.jdbc.config.ConnectionOptions;
@@ -27,24 +28,16 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.sql.Types;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Checks a configuration against the database, and reports each problem for the option that causes it. */
 final class DatabaseValidator {
     private static final Logger LOG = LoggerFactory.getLogger(DatabaseValidator.class);
-
-    /** Connect's REST API times out if a validation takes too long. */
-    private static final Duration AT_MOST = Duration.ofSeconds(10);
 
     /** Short enough to report which step took too long. */
     private static final int STEP_SECONDS = 4;
@@ -66,9 +59,6 @@ final class DatabaseValidator {
     /** A check took too long, or a table was locked for too long. */
     private static final Set<String> TIMEOUTS = Set.of("57014", "55P03");
 
-    private static final String WITHOUT_DATABASE =
-            "; " + ConnectionOptions.VALIDATE + "=false applies a configuration without connecting to the database";
-
     private static final String READ_ONLY =
             "SELECT pg_is_in_recovery() OR current_setting('transaction_read_only')::boolean";
 
@@ -79,38 +69,9 @@ final class DatabaseValidator {
         this.config = config;
     }
 
-    static boolean wanted(Map<String, String> config) {
-        return Boolean.parseBoolean(config.getOrDefault(ConnectionOptions.VALIDATE, "true"));
-    }
-
     /** The problems, by key, within 10 seconds. */
     static Map<String, String> problems(JdbcSinkConfig config) {
-        CompletableFuture<Map<String, String>> result = new CompletableFuture<>();
-        Thread checking = new Thread(
-                () -> {
-                    try {
-                        result.complete(new DatabaseValidator(config).check());
-                    } catch (RuntimeException e) {
-                        result.completeExceptionally(e);
-                    }
-                },
-                "dedupe-jdbc-sink-validate");
-        checking.setDaemon(true);
-        checking.start();
-        try {
-            return result.get(AT_MOST.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (TimeoutException e) {
-            return unanswered("the database did not answer within " + AT_MOST.toSeconds() + " seconds");
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return unanswered("the check was interrupted");
-        } catch (ExecutionException e) {
-            return unanswered("the check failed (" + e.getCause().getClass().getSimpleName() + ")");
-        }
-    }
-
-    private static Map<String, String> unanswered(String problem) {
-        return Map.of(ConnectionOptions.URL, problem + WITHOUT_DATABASE);
+        return ServerCheck.run(ConnectionOptions.URL, new DatabaseValidator(config)::check);
     }
 
     private Map<String, String> check() {
@@ -254,7 +215,7 @@ final class DatabaseValidator {
             check.problem().ifPresent(problem -> problems.put(key, problem));
         } catch (SQLException e) {
             DatabaseException error = SqlStateClassifier.beforeAnyRecord(doing, e);
-            problems.put(key, error.getMessage() + (TIMEOUTS.contains(error.sqlState()) ? WITHOUT_DATABASE : ""));
+            problems.put(key, error.getMessage() + (TIMEOUTS.contains(error.sqlState()) ? ServerCheck.REMEDY : ""));
         } finally {
             if (!connection.isClosed()) {
                 connection.rollback();
@@ -275,8 +236,8 @@ final class DatabaseValidator {
                     ConnectionOptions.PASSWORD + " is missing, and the server asks for one: " + error.getMessage());
         } else {
             boolean ofPooler = error.sqlState().equals("08P01");
-            problems.putAll(
-                    unanswered(error.getMessage() + (ofPooler ? "; " + DatabaseHints.BY_SQLSTATE.of(error) : "")));
+            String hint = ofPooler ? "; " + DatabaseHints.BY_SQLSTATE.of(error) : "";
+            problems.put(ConnectionOptions.URL, error.getMessage() + hint + ServerCheck.REMEDY);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.effectivelyonce.elasticsearch;
 
+import io.effectivelyonce.core.connector.ServerCheck;
 import io.effectivelyonce.elasticsearch.client.ConnectionConfig;
 import io.effectivelyonce.elasticsearch.client.HttpTransport;
 import io.effectivelyonce.elasticsearch.client.NodeResponse;
@@ -19,17 +20,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /** Checks the configuration with requests to the server, which take at most ten seconds. */
 final class ClusterValidator {
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(3);
-    private static final Duration TOTAL_TIMEOUT = Duration.ofSeconds(9);
 
     private final ElasticsearchSinkConfig config;
     private final ConnectionConfig connection;
@@ -42,19 +36,9 @@ final class ClusterValidator {
     /** The problems found, each on the key that causes it. */
     Map<String, String> problems(List<String> topics) {
         HttpTransport transport = new HttpTransport(config.nodes(), connection, REQUEST_TIMEOUT, REQUEST_TIMEOUT);
-        ExecutorService thread = Executors.newSingleThreadExecutor();
-        Future<Map<String, String>> problems = thread.submit(() -> check(transport, topics));
         try {
-            return problems.get(TOTAL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (TimeoutException e) {
-            return unreachable("no answer within " + TOTAL_TIMEOUT.toSeconds() + " s");
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return unreachable("interrupted");
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("the check of the server has failed, which is a defect of this plugin", e);
+            return ServerCheck.run(ConnectionOptions.URL, () -> check(transport, topics));
         } finally {
-            thread.shutdownNow();
             transport.close();
         }
     }
@@ -64,7 +48,7 @@ final class ClusterValidator {
         if (reply instanceof NodeResponse.NoResponse none) {
             return none.failure() == Failure.UNTRUSTED
                     ? Map.of(connection.trustKey(), none.message())
-                    : unreachable(none.message());
+                    : Map.of(ConnectionOptions.URL, "can't be reached: " + none.message() + ServerCheck.REMEDY);
         }
         NodeResponse.Response response = (NodeResponse.Response) reply;
         if (response.status() == 401) {
@@ -131,12 +115,5 @@ final class ClusterValidator {
         } catch (IOException e) {
             throw new UncheckedIOException("the response is in memory", e);
         }
-    }
-
-    private static Map<String, String> unreachable(String why) {
-        return Map.of(
-                ConnectionOptions.URL,
-                "can't be reached: " + why + ". To register the connector before the server exists set "
-                        + ConnectionOptions.VALIDATE + "=false");
     }
 }

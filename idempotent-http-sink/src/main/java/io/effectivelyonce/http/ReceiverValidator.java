@@ -1,9 +1,9 @@
 package io.effectivelyonce.http;
 
+import io.effectivelyonce.core.connector.ServerCheck;
 import io.effectivelyonce.http.auth.AuthType;
 import io.effectivelyonce.http.auth.CredentialOptions;
 import io.effectivelyonce.http.config.HttpSinkConfig;
-import io.effectivelyonce.http.config.ReceiverOptions;
 import io.effectivelyonce.http.config.RequestOptions;
 import io.effectivelyonce.http.credentials.ConfiguredCredentials;
 import io.effectivelyonce.http.credentials.NoCredentialsException;
@@ -17,20 +17,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /**
  * Connects to the receiver without sending a request, fetches a token if one is needed, and checks the delivery table, all within ten seconds.
  */
 final class ReceiverValidator {
     private static final Duration STEP_TIMEOUT = Duration.ofSeconds(3);
-    private static final Duration TOTAL_TIMEOUT = Duration.ofSeconds(9);
-    private static final String REMEDY =
-            ". To register the connector before this works, set " + ReceiverOptions.VALIDATE + "=false";
 
     private final HttpSinkConfig config;
 
@@ -40,21 +32,7 @@ final class ReceiverValidator {
 
     /** The problems found, each on the key that causes it. */
     Map<String, String> problems() {
-        ExecutorService thread = Executors.newSingleThreadExecutor();
-        Future<Map<String, String>> problems = thread.submit(this::check);
-        try {
-            return problems.get(TOTAL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (TimeoutException e) {
-            return Map.of(RequestOptions.URL, "can't be reached within " + TOTAL_TIMEOUT.toSeconds() + " s" + REMEDY);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return Map.of(RequestOptions.URL, "could not be checked because the worker is stopping");
-        } catch (ExecutionException e) {
-            throw new IllegalStateException(
-                    "the check of the receiver has failed, which is a defect of this plugin", e);
-        } finally {
-            thread.shutdownNow();
-        }
+        return ServerCheck.run(RequestOptions.URL, this::check);
     }
 
     private Map<String, String> check() throws InterruptedException, ExecutionException {
@@ -68,7 +46,7 @@ final class ReceiverValidator {
         Optional<Problem> problem = new ConnectionProbe(client, STEP_TIMEOUT)
                 .problem(config.request().url().target(), RequestOptions.URL);
         if (problem.isPresent()) {
-            return Map.of(problem.get().option(), problem.get().message() + REMEDY);
+            return Map.of(problem.get().option(), problem.get().message() + ServerCheck.REMEDY);
         }
         if (config.credentials().type() != AuthType.OAUTH2) {
             return Map.of();
@@ -77,7 +55,7 @@ final class ReceiverValidator {
             CompletableFuture<Optional<NoCredentialsException>> fetched = new CompletableFuture<>();
             ConfiguredCredentials.of(config.credentials(), sender).prepare(Runnable::run, fetched::complete);
             return fetched.get()
-                    .map(missing -> Map.of(CredentialOptions.TOKEN_URL, missing.getMessage() + REMEDY))
+                    .map(missing -> Map.of(CredentialOptions.TOKEN_URL, missing.getMessage() + ServerCheck.REMEDY))
                     .orElse(Map.of());
         }
     }

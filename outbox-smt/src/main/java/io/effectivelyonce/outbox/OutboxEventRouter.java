@@ -1,5 +1,6 @@
 package io.effectivelyonce.outbox;
 
+import io.effectivelyonce.core.PluginVersion;
 import io.effectivelyonce.outbox.config.BehaviorOptions.OnOtherTable;
 import io.effectivelyonce.outbox.config.OutboxOptions;
 import io.effectivelyonce.outbox.message.LogicalMessageOutbox;
@@ -10,7 +11,6 @@ import io.effectivelyonce.outbox.row.OutboxColumns;
 import io.effectivelyonce.outbox.row.OutboxRow;
 import io.effectivelyonce.outbox.row.RowIdentity;
 import java.util.Map;
-import java.util.Objects;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.components.Versioned;
 import org.apache.kafka.connect.connector.ConnectRecord;
@@ -37,7 +37,7 @@ public final class OutboxEventRouter<R extends ConnectRecord<R>> implements Tran
 
     @Override
     public String version() {
-        return Objects.requireNonNullElse(getClass().getPackage().getImplementationVersion(), "unknown");
+        return PluginVersion.of(getClass());
     }
 
     @Override

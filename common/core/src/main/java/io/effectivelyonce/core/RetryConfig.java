@@ -59,6 +59,12 @@ public record RetryConfig(Duration first, Duration longest, Optional<Duration> t
         return millis < 0 ? Optional.empty() : Optional.of(Duration.ofMillis(millis));
     }
 
+    public Optional<String> warning() {
+        return first.compareTo(longest) > 0
+                ? Optional.of(BACKOFF + " is above " + BACKOFF_MAX + ", which limits every pause; raise that too")
+                : Optional.empty();
+    }
+
     public Backoff newBackoff() {
         return new Backoff(first, longest);
     }

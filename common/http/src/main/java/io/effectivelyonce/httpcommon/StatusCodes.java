@@ -1,14 +1,17 @@
 package io.effectivelyonce.httpcommon;
 
+import io.effectivelyonce.core.config.ParsingValidator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.config.ConfigDef;
-import org.apache.kafka.common.config.ConfigException;
 
 /** Status codes and ranges of them, in the syntax of Confluent's sink: {@code 404,408,500-}; also {@code 200-299}. */
 public final class StatusCodes {
+    public static final ConfigDef.Validator VALIDATOR =
+            ParsingValidator.of("status codes and ranges, as in 404,408,500-", StatusCodes::parse);
+
     private static final Pattern RANGE = Pattern.compile("([1-5]\\d\\d)(?:(-)([1-5]\\d\\d)?)?");
     private static final int LAST = 599;
 
@@ -45,22 +48,5 @@ public final class StatusCodes {
 
     public boolean contains(int status) {
         return ranges.stream().anyMatch(range -> range.first() <= status && status <= range.last());
-    }
-
-    /** Accepts lists that can be parsed. */
-    public static final class Validator implements ConfigDef.Validator {
-        @Override
-        public void ensureValid(String name, Object value) {
-            try {
-                parse((String) value);
-            } catch (IllegalArgumentException e) {
-                throw new ConfigException(name, value, e.getMessage());
-            }
-        }
-
-        @Override
-        public String toString() {
-            return "status codes and ranges, as in 404,408,500-";
-        }
     }
 }

@@ -1,6 +1,7 @@
 package io.effectivelyonce.sink;
 
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.connect.sink.ErrantRecordReporter;
 import org.apache.kafka.connect.sink.SinkTaskContext;
 
@@ -11,6 +12,7 @@ import org.apache.kafka.connect.sink.SinkTaskContext;
  * <p>Writers use it too: records after one that stops the task must not be written, or they would overtake it when the task is restarted.
  */
 public final class ErrorTolerance {
+    private static final String TOLERANCE = "errors.tolerance";
     private static final String QUEUE = "errors.deadletterqueue.topic.name";
 
     private final ErrantRecordReporter reporter;
@@ -25,7 +27,7 @@ public final class ErrorTolerance {
 
     /** Reads the options from the connector's configuration as the task got it. */
     public static ErrorTolerance of(Map<String, String> config, SinkTaskContext context) {
-        if (!"all".equalsIgnoreCase(config.getOrDefault("errors.tolerance", "none"))) {
+        if (!tolerates(config)) {
             return stopping("errors.tolerance is none; to reject such records set errors.tolerance=all and"
                     + " errors.deadletterqueue.topic.name");
         }
@@ -35,7 +37,36 @@ public final class ErrorTolerance {
                     + " errors.deadletterqueue.topic.name (or errors.log.enable=true to log such records and drop"
                     + " them)");
         }
-        return new ErrorTolerance(reporter, "", !config.getOrDefault(QUEUE, "").isBlank());
+        return new ErrorTolerance(reporter, "", namesQueue(config));
+    }
+
+    /** Refuses to tolerate records that would have nowhere to go. */
+    public static Map<String, String> problems(Map<String, String> config) {
+        boolean logged = Boolean.parseBoolean(
+                config.getOrDefault("errors.log.enable", "").trim());
+        return tolerates(config) && !namesQueue(config) && !logged
+                ? Map.of(
+                        TOLERANCE,
+                        "all without a dead letter queue or a log would lose records silently: set " + QUEUE
+                                + ", or errors.log.enable=true to only log them")
+                : Map.of();
+    }
+
+    /** The warning about a queue that the sink would never use. */
+    public static Optional<String> warning(Map<String, String> config) {
+        return namesQueue(config) && !tolerates(config)
+                ? Optional.of(
+                        QUEUE + " is set, but the task stops at the first invalid record; set " + TOLERANCE + "=all")
+                : Optional.empty();
+    }
+
+    private static boolean tolerates(Map<String, String> config) {
+        return config.getOrDefault(TOLERANCE, "").trim().equalsIgnoreCase("all");
+    }
+
+    /** Whether a configuration names a dead letter queue. */
+    public static boolean namesQueue(Map<String, String> config) {
+        return !config.getOrDefault(QUEUE, "").isBlank();
     }
 
     private static ErrorTolerance stopping(String why) {

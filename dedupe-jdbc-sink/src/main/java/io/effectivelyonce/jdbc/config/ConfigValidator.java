@@ -1,25 +1,15 @@
 package io.effectivelyonce.jdbc.config;
 
 import io.effectivelyonce.core.config.Misspellings;
-import io.effectivelyonce.core.config.UnresolvedReferences;
 import io.effectivelyonce.jdbc.event.EventTimeExtractor;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /** Finds options that are wrong in combination, although each is valid on its own. Needs no database. */
 public final class ConfigValidator {
-    /** The first words of keys that only this sink has. */
-    private static final Set<String> FAMILIES =
-            Set.of("dedupe", "event", "behavior", "offsets", "guard", "batch", "retry", "linger");
-
-    /** The first words of keys that this sink reads. */
-    private static final Set<String> OWN = Set.of(
-            "dedupe", "event", "behavior", "offsets", "guard", "batch", "retry", "linger", "connection", "statements");
 
     private final Map<String, String> config;
     private final Map<String, String> problems = new LinkedHashMap<>();
@@ -31,37 +21,23 @@ public final class ConfigValidator {
     /** The problems, by the key that causes each. */
     public static Map<String, String> problems(Map<String, String> config) {
         ConfigValidator validator = new ConfigValidator(config);
-        validator.unknownKeys();
+        if (config.containsKey(StatementOptions.STATEMENTS)) {
+            validator.unknownKeysOfStatements();
+        }
         validator.problems.putAll(DriverPropertyValidator.problems(config));
         validator.problems.putAll(TableModeValidator.problems(config));
         validator.ids();
         validator.retention();
         validator.tables();
-        validator.somewhereToReject();
         validator.polls();
-        validator.references();
         validator.problems.putAll(StatementValidator.problems(config));
         return validator.problems;
     }
 
-    private void unknownKeys() {
-        List<String> names = StatementOptions.names(config);
-        Set<String> ours = new HashSet<>(JdbcSinkOptions.fixed().names());
-        names.forEach(name -> StatementOptions.keysOf(name).forEach(ours::add));
-        problems.putAll(new Misspellings(
-                        ours,
-                        key -> key.startsWith(ConnectionOptions.PREFIX)
-                                || key.startsWith(StatementOptions.STATEMENTS + ".")
-                                || OtherSinkKeys.know(key),
-                        FAMILIES)
-                .in(config));
-        if (config.containsKey(StatementOptions.STATEMENTS)) {
-            unknownKeysOfStatements(names, ours);
-        }
-    }
-
     /** Not called without {@code statements}: errors on each key of a statement would hide that this option is missing. */
-    private void unknownKeysOfStatements(List<String> names, Set<String> ours) {
+    private void unknownKeysOfStatements() {
+        List<String> names = StatementOptions.names(config);
+        Set<String> ours = JdbcSinkOptions.of(config).names();
         Map<String, String> misspelt = new Misspellings(ours, key -> false).in(config);
         for (String key : new TreeSet<>(config.keySet())) {
             if (key.startsWith(StatementOptions.STATEMENTS + ".") && !ours.contains(key)) {
@@ -73,11 +49,6 @@ public final class ConfigValidator {
                                         + ", and each has " + StatementOptions.SUFFIXES));
             }
         }
-    }
-
-    private void references() {
-        UnresolvedReferences.in(config, key -> OWN.contains(key.split("\\.", 2)[0]))
-                .forEach((key, problem) -> problems.put(key, key + " " + problem));
     }
 
     private void ids() {
@@ -134,26 +105,6 @@ public final class ConfigValidator {
         }
     }
 
-    private void somewhereToReject() {
-        boolean tolerant = "all".equalsIgnoreCase(config.getOrDefault("errors.tolerance", "none"));
-        boolean letters =
-                !config.getOrDefault("errors.deadletterqueue.topic.name", "").isBlank();
-        boolean logged = Boolean.parseBoolean(config.getOrDefault("errors.log.enable", "false"));
-        if (!tolerant && letters) {
-            problems.put(
-                    "errors.tolerance",
-                    "errors.tolerance is none, so nothing would ever reach the dead letter queue that"
-                            + " errors.deadletterqueue.topic.name names; set errors.tolerance=all, or remove the queue to"
-                            + " stop the task at the first invalid record");
-        }
-        if (tolerant && !letters && !logged) {
-            problems.put(
-                    "errors.tolerance",
-                    "errors.tolerance is all, but rejected records would have nowhere to go: set"
-                            + " errors.deadletterqueue.topic.name (or errors.log.enable=true to keep a log line of each)");
-        }
-    }
-
     private void polls() {
         String key = "consumer.override.max.poll.records";
         if (!config.containsKey(key)) {
@@ -177,10 +128,5 @@ public final class ConfigValidator {
             // already reported by the check of batch.size, or by the consumer's own
             return;
         }
-    }
-
-    /** All problems in one message, for a task that can't start. */
-    static String text(Map<String, String> problems) {
-        return problems.values().stream().collect(Collectors.joining("; "));
     }
 }

@@ -3,7 +3,9 @@ package io.effectivelyonce.jdbc.config;
 import static org.apache.kafka.common.config.ConfigDef.NO_DEFAULT_VALUE;
 
 import io.effectivelyonce.core.config.OptionGroup;
+import io.effectivelyonce.core.connector.ServerCheck;
 import io.effectivelyonce.postgres.ConnectionOptionNames;
+import java.net.URL;
 import java.time.ZoneId;
 import java.util.Locale;
 import org.apache.kafka.common.config.ConfigDef;
@@ -15,7 +17,6 @@ public final class ConnectionOptions {
     public static final String URL = "connection.url";
     public static final String USER = "connection.user";
     public static final String PASSWORD = "connection.password";
-    public static final String VALIDATE = "connection.validate";
     static final String TIME_ZONE = "db.timezone";
 
     /** Other options with this prefix are properties of the driver. */
@@ -51,7 +52,7 @@ public final class ConnectionOptions {
                 Importance.HIGH,
                 "Password of the role. Preferably a reference to a config provider.");
         group.add(
-                VALIDATE,
+                ServerCheck.ENABLED,
                 ConfigDef.Type.BOOLEAN,
                 true,
                 null,

@@ -29,7 +29,7 @@ final class DriverPropertyValidator {
         config.forEach((key, value) -> {
             if (key.startsWith(ConnectionOptions.PREFIX)
                     && !JdbcSinkOptions.fixed().names().contains(key)
-                    && !OtherSinkKeys.know(key)
+                    && !OtherSinkKeys.TABLE.knows(key)
                     && value != null) {
                 properties.put(key.substring(ConnectionOptions.PREFIX.length()), value);
             }

@@ -62,15 +62,9 @@ public record JdbcSinkConfig(
      *
      * @throws ConfigException that names the invalid options and their problems
      */
-    public static JdbcSinkConfig of(Map<String, String> config) {
-        Map<String, String> problems = ConfigValidator.problems(config);
-        if (!problems.isEmpty()) {
-            throw new ConfigException(ConfigValidator.text(problems));
-        }
-        return of(config, new AbstractConfig(JdbcSinkOptions.of(config), config, false));
-    }
-
-    private static JdbcSinkConfig of(Map<String, String> config, AbstractConfig options) {
+    public static JdbcSinkConfig of(Map<String, String> configured) {
+        AbstractConfig options = JdbcSinkOptions.INSTANCE.parse(configured);
+        Map<String, String> config = options.originalsStrings();
         EventIdType type = EventIdType.of(options.getString(DedupeOptions.ID_TYPE));
         String consumer = consumer(config, options);
         return new JdbcSinkConfig(

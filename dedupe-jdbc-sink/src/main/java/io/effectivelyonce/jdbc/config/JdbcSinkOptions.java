@@ -1,37 +1,28 @@
 package io.effectivelyonce.jdbc.config;
 
-import io.effectivelyonce.core.RetryConfig;
+import io.effectivelyonce.core.config.ForeignOptions;
 import io.effectivelyonce.core.config.OptionGroup;
-import io.effectivelyonce.sink.config.RedriveOptions;
+import io.effectivelyonce.sink.task.SinkOptions;
+import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Set;
 import org.apache.kafka.common.config.ConfigDef;
 
 /** All options, each with its default, validator and documentation. */
-public final class JdbcSinkOptions {
-    private JdbcSinkOptions() {}
+public final class JdbcSinkOptions extends SinkOptions {
+    public static final JdbcSinkOptions INSTANCE = new JdbcSinkOptions();
 
-    /** The configuration without options that are null in JSON, which has the same meaning as not setting them. */
-    public static Map<String, String> set(Map<String, String> config) {
-        return config.entrySet().stream()
-                .filter(entry -> entry.getValue() != null)
-                .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
-    }
+    private JdbcSinkOptions() {}
 
     /** The options of a configuration, including the repeated {@code statements.NAME.*} and {@code connection.*}. */
     public static ConfigDef of(Map<String, String> config) {
         ConfigDef options = fixed();
-        addRepeated(options, config);
-        return options;
-    }
-
-    /** Adds the options whose names depend on the configuration. */
-    public static void addRepeated(ConfigDef options, Map<String, String> config) {
         StatementOptions.names(config).forEach(name -> StatementOptions.define(options, name));
         config.keySet().stream()
                 .filter(key -> key.startsWith(ConnectionOptions.PREFIX)
                         && !options.names().contains(key))
                 .forEach(key -> ConnectionOptions.defineDriverProperty(options, key));
+        return options;
     }
 
     /** The options that are in every configuration. */
@@ -44,8 +35,7 @@ public final class JdbcSinkOptions {
         StatementOptions.define(group(options, "Statements"));
         TableModeOptions.define(group(options, "Table mode"));
         BatchOptions.define(group(options, "Batches"));
-        RetryConfig.define(group(options, "Retries"));
-        RedriveOptions.define(group(options, "Dead letters"));
+        defineShared(options);
         return options;
     }
 
@@ -56,5 +46,41 @@ public final class JdbcSinkOptions {
                 name,
                 (type, validator) ->
                         validator instanceof ConfigDef.Recommender ? ConfigDef.Width.MEDIUM : ConfigDef.Width.LONG);
+    }
+
+    @Override
+    public ConfigDef definitions(Map<String, String> props) {
+        return of(props);
+    }
+
+    @Override
+    public ForeignOptions foreign() {
+        return OtherSinkKeys.TABLE;
+    }
+
+    @Override
+    protected Map<String, String> ownProblems(Map<String, String> props) {
+        return ConfigValidator.problems(props);
+    }
+
+    @Override
+    protected Map<String, String> validationProblems(Map<String, String> props) {
+        return MergedTopicsValidator.problems(props);
+    }
+
+    @Override
+    protected List<String> ownWarnings(Map<String, String> props) {
+        return ConfigWarnings.of(props);
+    }
+
+    @Override
+    protected boolean reads(String key) {
+        return key.startsWith(StatementOptions.STATEMENTS + ".");
+    }
+
+    /** Other JDBC sinks have more options that begin like those of table mode. */
+    @Override
+    protected Set<String> reservedWords() {
+        return Set.of("dedupe", "event", "behavior", "offsets", "guard", "batch", "retry", "linger");
     }
 }

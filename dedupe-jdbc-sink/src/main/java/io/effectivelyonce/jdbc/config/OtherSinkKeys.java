@@ -1,10 +1,9 @@
 package io.effectivelyonce.jdbc.config;
 
-import java.util.Locale;
+import io.effectivelyonce.core.RetryConfig;
+import io.effectivelyonce.core.config.ForeignOptions;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * The options of Confluent's, Aiven's and Debezium's JDBC sinks that this sink doesn't have. Those that change what is written are refused
@@ -16,138 +15,91 @@ final class OtherSinkKeys {
             "use " + TableModeOptions.TABLE_NAME_FORMAT + ", or a transform that renames topics";
     private static final String CONVERT = "times are written with the type and precision of the column; convert others"
             + " with the transform TimestampConverter";
+    private static final String RETRIES = "writes are retried until " + RetryConfig.TIMEOUT + " has passed";
     private static final String QUOTING = "use " + TableModeOptions.QUOTE + "=always or never";
 
-    private static final Map<String, String> REFUSED = Map.ofEntries(
-            Map.entry("connection.username", "use " + ConnectionOptions.USER),
-            Map.entry("connection.provider", "the sink always uses the PostgreSQL driver; leave it out"),
-            Map.entry("primary.key.mode", "use " + TableModeOptions.PK_MODE),
-            Map.entry("primary.key.fields", "use " + TableModeOptions.PK_FIELDS),
-            Map.entry("collection.name.format", "use " + TableModeOptions.TABLE_NAME_FORMAT),
-            Map.entry("collection.table.format", "use " + TableModeOptions.TABLE_NAME_FORMAT),
-            Map.entry("collection.naming.strategy", RENAME),
-            Map.entry("table.naming.strategy", RENAME),
-            Map.entry("column.naming.strategy", "use the transform ReplaceField, which renames fields"),
-            Map.entry("table.name.normalize", RENAME),
-            Map.entry("topics.to.tables.mapping", RENAME),
-            Map.entry("field.include.list", "use " + TableModeOptions.FIELDS_WHITELIST),
-            Map.entry(
+    static final ForeignOptions TABLE = new ForeignOptions(
+                    JdbcSinkOptions.fixed().names())
+            .checked("connection.username", sameAs(ConnectionOptions.USER, ""))
+            .refused("connection.provider", "the sink always uses the PostgreSQL driver")
+            .checked("primary.key.mode", sameAs(TableModeOptions.PK_MODE, ""))
+            .checked("primary.key.fields", sameAs(TableModeOptions.PK_FIELDS, ""))
+            .checked("collection.name.format", sameAs(TableModeOptions.TABLE_NAME_FORMAT, ""))
+            .refused("collection.table.format", "use " + TableModeOptions.TABLE_NAME_FORMAT)
+            .refused("collection.naming.strategy", RENAME)
+            .refused("table.naming.strategy", RENAME)
+            .refused(
+                    "column.naming.strategy",
+                    "use the transform ReplaceField, which renames fields",
+                    "io.debezium.connector.jdbc.naming.defaultcolumnnamingstrategy")
+            .refused("table.name.normalize", RENAME, "false")
+            .refused("topics.to.tables.mapping", RENAME)
+            .checked("field.include.list", sameAs(TableModeOptions.FIELDS_WHITELIST, ""))
+            .refused(
                     "field.exclude.list",
-                    "use " + TableModeOptions.FIELDS_WHITELIST + ", or the transform ReplaceField"),
-            Map.entry("truncate.enabled", "tables are never truncated"),
-            Map.entry(
-                    "schema.evolution", "use " + TableModeOptions.AUTO_CREATE + " and " + TableModeOptions.AUTO_EVOLVE),
-            Map.entry("quote.identifiers", QUOTING),
-            Map.entry("sql.quote.identifiers", QUOTING),
-            Map.entry("use.time.zone", "use " + ConnectionOptions.TIME_ZONE),
-            Map.entry("database.time_zone", "use " + ConnectionOptions.TIME_ZONE),
-            Map.entry("date.timezone", "dates have no time zone here; leave it out"),
-            Map.entry(
+                    "use " + TableModeOptions.FIELDS_WHITELIST + ", or the transform ReplaceField")
+            .refused("truncate.enabled", "tables are never truncated", "false")
+            .refused(
+                    "schema.evolution",
+                    "use " + TableModeOptions.AUTO_CREATE + " and " + TableModeOptions.AUTO_EVOLVE,
+                    "none")
+            .checked("quote.identifiers", OtherSinkKeys::quoting)
+            .checked("sql.quote.identifiers", OtherSinkKeys::quoting)
+            .checked("use.time.zone", sameAs(ConnectionOptions.TIME_ZONE, "UTC"))
+            .checked("database.time_zone", sameAs(ConnectionOptions.TIME_ZONE, "UTC"))
+            .refused("date.timezone", "dates have no time zone here", "utc")
+            .refused(
                     "date.calendar.system",
-                    "dates use the Gregorian calendar, as in Java and PostgreSQL; leave it out"),
-            Map.entry("timestamp.fields.list", CONVERT),
-            Map.entry("timestamp.precision.mode", CONVERT),
-            Map.entry(
+                    "dates use the Gregorian calendar, as in Java and PostgreSQL",
+                    "proleptic_gregorian")
+            .refused("timestamp.fields.list", CONVERT)
+            .refused("timestamp.precision.mode", CONVERT, "microseconds")
+            .refused(
                     "replace.null.with.default",
-                    "null stays null here; let the converter insert defaults (value.converter.replace.null.with.default)"),
-            Map.entry(
+                    "null stays null here; let the converter insert defaults (value.converter.replace.null.with.default)",
+                    "false")
+            .refused(
                     "string.output.value.column.name",
-                    "a value that is a string has no fields; use a statement with the parameter :value"),
-            Map.entry(
+                    "a value that is a string has no fields; use a statement with the parameter :value")
+            .refused(
                     "jdbc.credentials.provider.class",
-                    "use a config provider of the worker for " + ConnectionOptions.PASSWORD),
-            Map.entry("use.reduction.buffer", "the last change of a row in a batch wins anyway; leave it out"),
-            Map.entry("keyed.message.batch.mode", "the order per key is always kept here; leave it out"),
-            Map.entry("cloud.events.schema.name.pattern", "unwrap CloudEvents with their converter or a transform"),
-            Map.entry("insert.mode.databaselevel", "use " + TableModeOptions.INSERT_MODE));
-
-    /** Values of refused keys that are accepted, because the sink does the same anyway. */
-    private static final Map<String, Set<String>> FULFILLED = Map.ofEntries(
-            Map.entry("truncate.enabled", Set.of("false")),
-            Map.entry("use.reduction.buffer", Set.of("false")),
-            Map.entry("table.name.normalize", Set.of("false")),
-            Map.entry("replace.null.with.default", Set.of("false")),
-            Map.entry("insert.mode.databaselevel", Set.of("false")),
-            Map.entry("schema.evolution", Set.of("none")),
-            Map.entry("date.timezone", Set.of("utc")),
-            Map.entry("date.calendar.system", Set.of("proleptic_gregorian")),
-            Map.entry("timestamp.precision.mode", Set.of("microseconds")),
-            Map.entry(
-                    "column.naming.strategy", Set.of("io.debezium.connector.jdbc.naming.defaultcolumnnamingstrategy")),
-            Map.entry(
-                    "jdbc.credentials.provider.class",
-                    Set.of("io.confluent.connect.jdbc.util.defaultjdbccredentialsprovider")),
-            Map.entry("cloud.events.schema.name.pattern", Set.of(".*cloudevents\\.envelope$")));
-
-    /** Keys that have an equivalent option here, with the same or other values. */
-    private static final Map<String, String> ALIASES = Map.of(
-            "quote.identifiers", TableModeOptions.QUOTE,
-            "sql.quote.identifiers", TableModeOptions.QUOTE,
-            "use.time.zone", ConnectionOptions.TIME_ZONE,
-            "database.time_zone", ConnectionOptions.TIME_ZONE,
-            "connection.username", ConnectionOptions.USER,
-            "primary.key.mode", TableModeOptions.PK_MODE,
-            "primary.key.fields", TableModeOptions.PK_FIELDS,
-            "collection.name.format", TableModeOptions.TABLE_NAME_FORMAT,
-            "field.include.list", TableModeOptions.FIELDS_WHITELIST);
-
-    private static final Map<String, String> DEFAULTS =
-            Map.of(TableModeOptions.QUOTE, "always", ConnectionOptions.TIME_ZONE, "utc");
-
-    private static final Map<String, String> QUOTES = Map.of("true", "always", "false", "never");
-
-    private static final Set<String> WITHOUT_EFFECT = Set.of(
-            "connection.attempts",
-            "connection.backoff.ms",
-            "connection.ds.pool.size",
-            "connection.pool.acquire_increment",
-            "connection.pool.max_size",
-            "connection.pool.min_size",
-            "connection.pool.timeout",
-            "connection.restart.on.errors",
-            "dialect.name",
-            "dialect.postgres.postgis.schema",
-            "dialect.postgres.unnest.insert.enabled",
-            "dialect.sqlserver.identity.insert",
-            "dialect.starrocks.catalog.name",
-            "flush.max.retries",
-            "flush.retry.delay.ms",
-            "handle.tombstone",
-            "internal.enable.sces",
-            "mssql.use.merge.holdlock",
-            "table.types",
-            "trim.sensitive.log");
+                    "use a config provider of the worker for " + ConnectionOptions.PASSWORD,
+                    "io.confluent.connect.jdbc.util.defaultjdbccredentialsprovider")
+            .refused("use.reduction.buffer", "the last change of a row in a batch wins anyway", "false")
+            .refused("keyed.message.batch.mode", "the order per key is always kept here")
+            .refused(
+                    "cloud.events.schema.name.pattern",
+                    "unwrap CloudEvents with their converter or a transform",
+                    ".*cloudevents\\.envelope$")
+            .refused("insert.mode.databaselevel", "use " + TableModeOptions.INSERT_MODE, "false")
+            .ignored(RETRIES, BatchOptions.MAX_RETRIES, "flush.max.retries", "flush.retry.delay.ms")
+            .ignored(RETRIES, "connection.attempts", "connection.backoff.ms", "connection.restart.on.errors")
+            .ignored(
+                    BatchOptions.WRITERS + " sets the number of connections",
+                    "connection.ds.pool.size",
+                    "connection.pool.*")
+            .ignored(
+                    "the sink writes to any table of PostgreSQL",
+                    "dialect.*",
+                    "mssql.use.merge.holdlock",
+                    "table.types")
+            .ignored("a tombstone that deletes nothing is skipped", "handle.tombstone")
+            .ignored("an invalid record is always isolated", "internal.enable.sces")
+            .ignored("no log shows the values of a row", "trim.sensitive.log");
 
     private OtherSinkKeys() {}
 
-    /** The alternative to a refused key; empty if it isn't refused, or if its value has the same effect here. */
-    static Optional<String> insteadOf(String key, Map<String, String> config) {
-        return Optional.ofNullable(REFUSED.get(key)).filter(instead -> !isFulfilled(key, config));
-    }
-
-    private static boolean isFulfilled(String key, Map<String, String> config) {
-        String value = config.get(key).trim().toLowerCase(Locale.ROOT);
-        String equivalent = ALIASES.get(key);
-        if (value.isEmpty() || FULFILLED.getOrDefault(key, Set.of()).contains(value)) {
-            return true;
-        }
-        String configured = equivalent == null ? null : config.getOrDefault(equivalent, DEFAULTS.get(equivalent));
-        return configured != null
-                && configured
+    /** Accepts a key only with the value that the equivalent option has. */
+    private static ForeignOptions.Check sameAs(String option, String byDefault) {
+        return (key, props) -> props.get(key)
                         .trim()
-                        .equalsIgnoreCase(
-                                equivalent.equals(TableModeOptions.QUOTE) ? QUOTES.getOrDefault(value, value) : value);
+                        .equalsIgnoreCase(props.getOrDefault(option, byDefault).trim())
+                ? Optional.empty()
+                : ForeignOptions.refusal(props.get(key), "use " + option);
     }
 
-    /** Whether the key is an option of another sink. */
-    static boolean know(String key) {
-        return REFUSED.containsKey(key) || WITHOUT_EFFECT.contains(key);
-    }
-
-    /** All options of other sinks. */
-    static Set<String> keys() {
-        Set<String> keys = new TreeSet<>(REFUSED.keySet());
-        keys.addAll(WITHOUT_EFFECT);
-        return keys;
+    private static Optional<String> quoting(String key, Map<String, String> props) {
+        String ours = props.getOrDefault(TableModeOptions.QUOTE, "always").trim();
+        return ForeignOptions.refusal(props.get(key), QUOTING, String.valueOf(ours.equalsIgnoreCase("always")), ours);
     }
 }

@@ -11,7 +11,6 @@ import io.effectivelyonce.sink.selector.SelectorRoot;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigException;
@@ -166,17 +165,6 @@ public final class StatementOptions {
 
     static String orderByOf(String statement) {
         return STATEMENTS + "." + statement + ".order.by";
-    }
-
-    static Stream<String> keysOf(String statement) {
-        return Stream.of(
-                sqlOf(statement),
-                whenFromOf(statement),
-                whenInOf(statement),
-                forEachOf(statement),
-                mayBeMissingOf(statement),
-                rowsOf(statement),
-                orderByOf(statement));
     }
 
     private static void demandNames(String key, Object value) {

@@ -19,9 +19,6 @@ final class TableModeValidator {
     /** The problems, by the key that causes each. */
     static Map<String, String> problems(Map<String, String> config) {
         TableModeValidator validator = new TableModeValidator(config);
-        config.keySet()
-                .forEach(key -> OtherSinkKeys.insteadOf(key, config)
-                        .ifPresent(instead -> validator.problem(key, "belongs to another sink: " + instead)));
         if (TableModeOptions.chosen(config)) {
             validator.keys();
             validator.format();

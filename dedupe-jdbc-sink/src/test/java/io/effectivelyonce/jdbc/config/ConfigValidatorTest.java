@@ -50,8 +50,6 @@ class ConfigValidatorTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "statemnts|one|did you mean 'statements'",
-                "batch.sise|1|did you mean 'batch.size'",
                 "statements.one.wen.in|a|did you mean",
                 "statements.one.sqk|SELECT 1|did you mean 'statements.one.sql'",
                 "statements.one.rows|two|at-least-one",
@@ -63,10 +61,6 @@ class ConfigValidatorTest {
                 "statements.two.sql|SELECT 1|unknown key",
                 "statements.one.when.in|''|every record",
                 "statements.one.may.be.missing|b|no parameter :b",
-                "dedupe.ttl.days|7|did you mean 'dedupe",
-                "event.identifier.header|id|did you mean 'event.",
-                "behavior.on.malformed.documents|ignore|did you mean 'behavior.",
-                "offsets.table.schema|app|did you mean 'offsets.",
                 "connection.password|${env:SECRET}|config provider named 'env'",
                 "dedupe.consumer|${file:/a/b:c}|config provider named 'file'",
                 "consumer.override.max.poll.records|20000|10000",
@@ -136,16 +130,6 @@ class ConfigValidatorTest {
         assertThatThrownBy(() -> JdbcSinkConfig.of(config))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageNotContaining("s3cret");
-    }
-
-    @Test
-    void aDeadLetterQueueThatNothingReachesIsRefused() {
-        Map<String, String> config = right();
-        config.put("errors.deadletterqueue.topic.name", "dead");
-        assertThat(problems(config, "errors.tolerance"))
-                .singleElement()
-                .asString()
-                .contains("errors.tolerance=all");
     }
 
     @Test
@@ -276,5 +260,22 @@ class ConfigValidatorTest {
         Map<String, String> config = new HashMap<>();
         config.put("offsets.table.name", "Processed_Events");
         assertThat(ConfigValidator.problems(config).get("offsets.table.name")).contains("dedupe.table.name");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "statemnts|one|did you mean 'statements'",
+                "batch.sise|1|did you mean 'batch.size'",
+                "dedupe.ttl.days|7|did you mean 'dedupe",
+                "event.identifier.header|id|did you mean 'event.",
+                "behavior.on.malformed.documents|ignore|did you mean 'behavior.",
+                "offsets.table.schema|app|did you mean 'offsets.",
+            })
+    void aMisspeltKeyIsRefused(String key, String value, String message) {
+        Map<String, String> config = right();
+        config.put(key, value);
+        assertThat(String.join(" ", problems(config, key))).contains(message);
     }
 }

@@ -97,7 +97,8 @@ class OtherSinksPageTest {
 
     @Test
     void theCodeListsNoUnknownKeys() {
-        assertThat(THEIRS).containsAll(OtherSinkKeys.keys());
+        assertThat(OtherSinkKeys.TABLE.keys())
+                .allMatch(key -> THEIRS.stream().anyMatch(theirs -> theirs.matches(key.replace("*", ".*"))));
     }
 
     @Test

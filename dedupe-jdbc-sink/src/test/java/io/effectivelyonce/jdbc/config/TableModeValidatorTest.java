@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.effectivelyonce.jdbc.DedupeJdbcSinkConnector;
+import io.effectivelyonce.sink.testing.LogCapture;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,17 +64,11 @@ class TableModeValidatorTest {
     }
 
     @Test
-    void aConfigurationWithoutEventIdsIsReportedWithTheMissingLine() {
+    void tableModeWithoutAChoiceOfEventIdsCausesAWarning() {
         Map<String, String> config = right();
-        config.keySet().removeIf(key -> key.startsWith("version") || key.equals("connection.validate"));
-        assertThat(problems(config, "event.id.from")).contains("event.id.from=topic,partition,offset");
-        config.put("connection.validate", "false");
-        config.put("event.id.from", "topic,partition,offset");
-        assertThat(validate(config)).allMatch(value -> value.errorMessages().isEmpty());
-        config.remove("event.id.from");
-        assertThat(JdbcSinkConfig.of(config).table())
-                .as("a running task continues")
-                .isPresent();
+        assertThat(LogCapture.during(() -> validate(config))).contains("event.id.from=topic,partition,offset");
+        config.put("event.id.from", "header.id");
+        assertThat(LogCapture.during(() -> validate(config))).doesNotContain("event.id.from");
     }
 
     @ParameterizedTest
@@ -92,7 +87,7 @@ class TableModeValidatorTest {
         config.put(key, value);
         assertThat(validate(config)).allMatch(one -> one.errorMessages().isEmpty());
         config.put(key, value.equalsIgnoreCase("false") ? "true" : "false");
-        assertThat(problems(config, key)).contains("belongs to another sink");
+        assertThat(problems(config, key)).contains("not supported here");
     }
 
     @Test
@@ -146,7 +141,6 @@ class TableModeValidatorTest {
                 "pk.mode|value|record_value",
                 "insert.mode|merge|upsert",
                 "insert.mode|insert|upsert or update",
-                "insert.mod|upsert|did you mean",
                 "pk.fields|id,id|twice",
                 "pk.fields|version|version.column",
                 "table.name.format|a.b.c.${topic}|4 names",

@@ -4,42 +4,35 @@ import io.effectivelyonce.elasticsearch.client.AwsOptions;
 import io.effectivelyonce.elasticsearch.client.SecurityValidator;
 import io.effectivelyonce.elasticsearch.index.IndexOptions;
 import io.effectivelyonce.sink.config.RedriveOptions;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigException;
 
 /** Checks required choices and combinations of options, which the definitions of single options can't check. */
 public final class ConfigValidator {
-    /** A problem, with the option that causes it. */
-    public record Problem(String key, String message) {}
 
     private ConfigValidator() {}
 
-    public static List<Problem> problems(Map<String, String> props) {
-        List<Problem> problems = new ArrayList<>();
+    public static Map<String, String> problems(Map<String, String> props) {
+        Map<String, String> problems = new LinkedHashMap<>();
         versionSource(props, problems);
         documentIds(props, problems);
-        add(
-                SecurityValidator.problems(
+
+        SecurityValidator.problems(
                         props,
                         ConnectionOptions.URL,
-                        List.of(text(props, ConnectionOptions.URL).split(",", -1))),
-                problems);
-        add(AwsOptions.problems(props), problems);
-        add(IndexOptions.problems(props), problems);
+                        List.of(text(props, ConnectionOptions.URL).split(",", -1)))
+                .forEach(problems::putIfAbsent);
+        AwsOptions.problems(props).forEach(problems::putIfAbsent);
+        IndexOptions.problems(props).forEach(problems::putIfAbsent);
         deleteCondition(props, problems);
         softDelete(props, problems);
         buffered(props, problems);
         indexNames(props, problems);
-        deadLetters(props, problems);
         return problems;
-    }
-
-    private static void add(Map<String, String> more, List<Problem> problems) {
-        more.forEach((key, message) -> problems.add(new Problem(key, message)));
     }
 
     /** The topics of the connector, unless they are configured by a pattern. */
@@ -53,62 +46,62 @@ public final class ConfigValidator {
                 .toList();
     }
 
-    private static void versionSource(Map<String, String> props, List<Problem> problems) {
+    private static void versionSource(Map<String, String> props, Map<String, String> problems) {
         String from = text(props, DocumentOptions.VERSION_FROM);
         String header = text(props, DocumentOptions.VERSION_HEADER);
         if (from.isEmpty() && header.isEmpty()) {
-            problems.add(new Problem(
+            problems.putIfAbsent(
                     DocumentOptions.VERSION_FROM,
                     "choose where the version of a document is: header.version (a header), value.NAME, key.NAME, timestamp"
                             + " or offset; or name a header in " + DocumentOptions.VERSION_HEADER
                             + ". There is no default: a wrong version freezes or rolls back documents. (Confluent's silent"
                             + " default is offset, which is right only while a topic keeps its partitions and is never"
-                            + " recreated.)"));
+                            + " recreated.)");
         } else if (!from.isEmpty() && !header.isEmpty() && !from.equals("header." + header)) {
-            problems.add(new Problem(
+            problems.putIfAbsent(
                     DocumentOptions.VERSION_HEADER,
-                    "names a different source than " + DocumentOptions.VERSION_FROM + "; remove one of the two"));
+                    "names a different source than " + DocumentOptions.VERSION_FROM + "; remove one of the two");
         }
     }
 
-    private static void documentIds(Map<String, String> props, List<Problem> problems) {
+    private static void documentIds(Map<String, String> props, Map<String, String> problems) {
         if ("true".equalsIgnoreCase(text(props, DocumentOptions.KEY_IGNORE))
                 && !text(props, DocumentOptions.ID_FROM).isEmpty()) {
-            problems.add(new Problem(
+            problems.putIfAbsent(
                     DocumentOptions.KEY_IGNORE,
-                    "can't be true together with " + DocumentOptions.ID_FROM + "; remove one of the two"));
+                    "can't be true together with " + DocumentOptions.ID_FROM + "; remove one of the two");
         } else if ("true".equalsIgnoreCase(text(props, DocumentOptions.KEY_IGNORE))
                 && "record.key".equalsIgnoreCase(text(props, "key.ignore.id.strategy"))) {
-            problems.add(new Problem(
+            problems.putIfAbsent(
                     DocumentOptions.KEY_IGNORE,
                     "makes topic, partition and offset the id, but key.ignore.id.strategy names the record's key; remove"
-                            + " both, because the key is the id by default"));
+                            + " both, because the key is the id by default");
         }
     }
 
-    private static void deleteCondition(Map<String, String> props, List<Problem> problems) {
+    private static void deleteCondition(Map<String, String> props, Map<String, String> problems) {
         boolean from = !text(props, DocumentOptions.DELETE_WHEN_FROM).isEmpty();
         boolean in = !text(props, DocumentOptions.DELETE_WHEN_IN).isEmpty();
         if (from && !in) {
-            problems.add(new Problem(
-                    DocumentOptions.DELETE_WHEN_IN, "is required with " + DocumentOptions.DELETE_WHEN_FROM));
+            problems.putIfAbsent(
+                    DocumentOptions.DELETE_WHEN_IN, "is required with " + DocumentOptions.DELETE_WHEN_FROM);
         } else if (in && !from) {
-            problems.add(new Problem(
-                    DocumentOptions.DELETE_WHEN_FROM, "is required with " + DocumentOptions.DELETE_WHEN_IN));
+            problems.putIfAbsent(
+                    DocumentOptions.DELETE_WHEN_FROM, "is required with " + DocumentOptions.DELETE_WHEN_IN);
         }
     }
 
-    private static void softDelete(Map<String, String> props, List<Problem> problems) {
+    private static void softDelete(Map<String, String> props, Map<String, String> problems) {
         if (!text(props, DocumentOptions.SOFT_DELETE_FIELD).isEmpty()
                 && !text(props, DocumentOptions.DELETE_MODE).equalsIgnoreCase("soft")) {
-            problems.add(new Problem(
+            problems.putIfAbsent(
                     DocumentOptions.SOFT_DELETE_FIELD,
-                    "has no effect without " + DocumentOptions.DELETE_MODE + "=soft; set that, or remove it"));
+                    "has no effect without " + DocumentOptions.DELETE_MODE + "=soft; set that, or remove it");
         }
     }
 
     /** As in Confluent's connector: a task must be able to fill all requests that may be in flight. */
-    private static void buffered(Map<String, String> props, List<Problem> problems) {
+    private static void buffered(Map<String, String> props, Map<String, String> problems) {
         if (text(props, BatchOptions.BUFFERED).isEmpty()) {
             return;
         }
@@ -116,10 +109,10 @@ public final class ConfigValidator {
             long buffered = number(props, BatchOptions.BUFFERED);
             long needed = number(props, BatchOptions.BATCH_SIZE) * number(props, BatchOptions.IN_FLIGHT);
             if (buffered < needed) {
-                problems.add(new Problem(
+                problems.putIfAbsent(
                         BatchOptions.BUFFERED,
                         "must be at least " + BatchOptions.BATCH_SIZE + " * " + BatchOptions.IN_FLIGHT + ", which is "
-                                + needed + ", or some of these requests could never be full"));
+                                + needed + ", or some of these requests could never be full");
             }
         } catch (NumberFormatException e) {
             return; // reported by the definition of the option
@@ -135,7 +128,7 @@ public final class ConfigValidator {
                 : Long.parseLong(configured);
     }
 
-    private static void indexNames(Map<String, String> props, List<Problem> problems) {
+    private static void indexNames(Map<String, String> props, Map<String, String> problems) {
         IndexNameFormat format;
         try {
             format = IndexNameFormat.parse(props.getOrDefault(DocumentOptions.INDEX, "${topic}"));
@@ -146,13 +139,13 @@ public final class ConfigValidator {
         for (String topic : topics(props)) {
             format.forTopic(topic)
                     .flatMap(IndexNameFormat::illegal)
-                    .ifPresent(why -> problems.add(new Problem(
-                            DocumentOptions.INDEX, "the index name that it gives for topic '" + topic + "' " + why)));
+                    .ifPresent(why -> problems.putIfAbsent(
+                            DocumentOptions.INDEX, "the index name that it gives for topic '" + topic + "' " + why));
         }
     }
 
     /** Refuses offsets as versions if several topics write to one index. If the index depends on the record, each record is checked later. */
-    private static void offsets(Map<String, String> props, IndexNameFormat format, List<Problem> problems) {
+    private static void offsets(Map<String, String> props, IndexNameFormat format, Map<String, String> problems) {
         boolean offsetOfDocument = text(props, DocumentOptions.VERSION_FROM).equals("offset")
                 && !"true".equalsIgnoreCase(text(props, DocumentOptions.KEY_IGNORE))
                 && !List.of(text(props, DocumentOptions.ID_FROM).split("\\s*,\\s*"))
@@ -165,27 +158,16 @@ public final class ConfigValidator {
             String index = format.forTopic(topic).orElse("");
             String other = index.isEmpty() ? null : topicOfIndex.putIfAbsent(index, topic);
             if (other != null && !other.equals(topic)) {
-                problems.add(new Problem(
+                problems.putIfAbsent(
                         DocumentOptions.VERSION_FROM,
                         "offset can't be the version in index '" + index + "', which topics '" + other + "' and '"
                                 + topic
                                 + "' write to: offsets of different topics can't be compared, so newer documents would be refused"
                                 + " as older ones. Add ${topic} to " + DocumentOptions.INDEX
                                 + ", or choose a version in the records, or give each topic its own connector if the topics have no"
-                                + " keys in common"));
+                                + " keys in common");
                 return;
             }
-        }
-    }
-
-    private static void deadLetters(Map<String, String> props, List<Problem> problems) {
-        if ("all".equalsIgnoreCase(text(props, "errors.tolerance"))
-                && text(props, "errors.deadletterqueue.topic.name").isEmpty()
-                && !"true".equalsIgnoreCase(text(props, "errors.log.enable"))) {
-            problems.add(new Problem(
-                    "errors.tolerance",
-                    "all without a dead letter queue or a log would lose records silently: set"
-                            + " errors.deadletterqueue.topic.name, or errors.log.enable=true to only log them"));
         }
     }
 

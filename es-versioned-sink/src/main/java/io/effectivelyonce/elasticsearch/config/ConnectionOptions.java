@@ -1,6 +1,8 @@
 package io.effectivelyonce.elasticsearch.config;
 
 import io.effectivelyonce.core.config.OptionGroup;
+import io.effectivelyonce.core.connector.ServerCheck;
+import java.net.URL;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigDef.Range;
@@ -11,7 +13,6 @@ public final class ConnectionOptions {
     static final String CONNECT_TIMEOUT = "connection.timeout.ms";
     static final String READ_TIMEOUT = "read.timeout.ms";
     static final String COMPRESSION = "connection.compression";
-    public static final String VALIDATE = "connection.validate";
 
     private ConnectionOptions() {}
 
@@ -56,7 +57,7 @@ public final class ConnectionOptions {
                         "Whether to compress requests with gzip. The server has to allow it (http.compression, on by default)."
                                 + " Saves network traffic and costs CPU on both sides.")
                 .add(
-                        VALIDATE,
+                        ServerCheck.ENABLED,
                         ConfigDef.Type.BOOLEAN,
                         true,
                         null,

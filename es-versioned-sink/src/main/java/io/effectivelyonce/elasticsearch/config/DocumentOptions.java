@@ -44,7 +44,7 @@ public final class DocumentOptions {
                         INDEX,
                         ConfigDef.Type.STRING,
                         "${topic}",
-                        new IndexNameFormat.Validator(),
+                        IndexNameFormat.VALIDATOR,
                         Importance.HIGH,
                         "The index (or alias of one index) for a record: text with placeholders, such as ${topic} (in lower case),"
                                 + " ${topic.table} (the part after its last dot, as in Debezium's prefix.schema.table), other selectors such"

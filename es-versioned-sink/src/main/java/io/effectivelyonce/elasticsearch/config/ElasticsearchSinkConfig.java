@@ -35,14 +35,8 @@ public final class ElasticsearchSinkConfig {
      * @throws ConfigException naming the option, if a value is invalid or missing
      */
     public ElasticsearchSinkConfig(Map<String, String> props) {
-        this.values = new AbstractConfig(ElasticsearchSinkOptions.definitions(), props, false);
+        this.values = ElasticsearchSinkOptions.INSTANCE.parse(props);
         this.name = props.getOrDefault("name", "elasticsearch");
-        ConfigValidator.problems(props).stream().findFirst().ifPresent(problem -> {
-            throw new ConfigException(problem.key() + ": " + problem.message());
-        });
-        ConfluentKeys.refusals(props).forEach((key, message) -> {
-            throw new ConfigException(key + ": " + message);
-        });
         this.connection = ConnectionConfig.of(values);
     }
 
@@ -65,10 +59,6 @@ public final class ElasticsearchSinkConfig {
 
     public Duration readTimeout() {
         return Duration.ofMillis(values.getInt(ConnectionOptions.READ_TIMEOUT));
-    }
-
-    public boolean connectionValidate() {
-        return values.getBoolean(ConnectionOptions.VALIDATE);
     }
 
     public IndexNameFormat index() {

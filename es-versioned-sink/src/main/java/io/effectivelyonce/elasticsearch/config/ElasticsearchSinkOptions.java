@@ -1,17 +1,18 @@
 package io.effectivelyonce.elasticsearch.config;
 
-import io.effectivelyonce.core.RetryConfig;
-import io.effectivelyonce.core.config.OptionGroup;
+import io.effectivelyonce.core.config.ForeignOptions;
 import io.effectivelyonce.elasticsearch.client.AwsOptions;
 import io.effectivelyonce.elasticsearch.client.SecurityOptions;
 import io.effectivelyonce.elasticsearch.index.IndexOptions;
-import io.effectivelyonce.sink.config.RedriveOptions;
+import io.effectivelyonce.sink.task.SinkOptions;
+import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.apache.kafka.common.config.ConfigDef;
 
 /** All options, in the order of forms and of the reference page. An option that Confluent also has keeps its name and meaning. */
-public final class ElasticsearchSinkOptions {
+public final class ElasticsearchSinkOptions extends SinkOptions {
+    public static final ElasticsearchSinkOptions INSTANCE = new ElasticsearchSinkOptions();
+
     private static final ConfigDef DEFINITIONS = new ConfigDef();
 
     static {
@@ -21,8 +22,7 @@ public final class ElasticsearchSinkOptions {
         DocumentOptions.addTo(DEFINITIONS);
         IndexOptions.addTo(DEFINITIONS);
         BatchOptions.addTo(DEFINITIONS);
-        RetryConfig.define(new OptionGroup(DEFINITIONS, "Retries"));
-        RedriveOptions.define(new OptionGroup(DEFINITIONS, "Dead letters"));
+        defineShared(DEFINITIONS);
     }
 
     private ElasticsearchSinkOptions() {}
@@ -35,11 +35,23 @@ public final class ElasticsearchSinkOptions {
         return DEFINITIONS.names();
     }
 
-    /** The first words of the options. An unknown key that begins with one of them is a mistake. */
-    public static Set<String> families() {
-        return keys().stream()
-                .filter(key -> key.indexOf('.') > 0)
-                .map(key -> key.substring(0, key.indexOf('.')))
-                .collect(Collectors.toSet());
+    @Override
+    public ConfigDef definitions(Map<String, String> props) {
+        return definitions();
+    }
+
+    @Override
+    public ForeignOptions foreign() {
+        return ConfluentKeys.TABLE;
+    }
+
+    @Override
+    protected Map<String, String> ownProblems(Map<String, String> props) {
+        return ConfigValidator.problems(props);
+    }
+
+    @Override
+    protected boolean reads(String key) {
+        return key.startsWith(SecurityOptions.HEADER_PREFIX);
     }
 }

@@ -1,6 +1,7 @@
 package io.effectivelyonce.elasticsearch.config;
 
 import io.effectivelyonce.core.Surrogates;
+import io.effectivelyonce.core.config.ParsingValidator;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.selector.IdText;
 import io.effectivelyonce.sink.selector.Placeholder;
@@ -13,7 +14,6 @@ import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
 import org.apache.kafka.common.config.ConfigDef;
-import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
@@ -21,6 +21,9 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * illegal, the record is invalid, because converting that part could make two names the same.
  */
 public final class IndexNameFormat {
+    static final ConfigDef.Validator VALIDATOR =
+            ParsingValidator.of("an index name with ${selectors}", IndexNameFormat::parse);
+
     private static final int MAX_BYTES = 255;
 
     private static final String NOT_FIRST = "-_+";
@@ -152,22 +155,5 @@ public final class IndexNameFormat {
             }
         }
         return Optional.empty();
-    }
-
-    /** Accepts formats that can be parsed. */
-    static final class Validator implements ConfigDef.Validator {
-        @Override
-        public void ensureValid(String name, Object value) {
-            try {
-                parse((String) value);
-            } catch (IllegalArgumentException e) {
-                throw new ConfigException(name, value, e.getMessage());
-            }
-        }
-
-        @Override
-        public String toString() {
-            return "an index name with ${selectors}";
-        }
     }
 }

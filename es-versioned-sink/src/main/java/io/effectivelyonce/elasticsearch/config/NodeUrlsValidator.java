@@ -8,7 +8,7 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 
 /** Accepts addresses of nodes. No message contains an address, because it might contain a password. */
-public final class NodeUrlsValidator implements ConfigDef.Validator {
+final class NodeUrlsValidator implements ConfigDef.Validator {
 
     @Override
     public void ensureValid(String name, Object value) {
@@ -24,13 +24,8 @@ public final class NodeUrlsValidator implements ConfigDef.Validator {
         }
     }
 
-    /** Whether addresses seem to contain credentials, so that they must not be shown. */
-    public static boolean holdCredentials(String urls) {
-        return urls != null && urls.indexOf('@') >= 0;
-    }
-
     private static void check(String where, String url) {
-        if (holdCredentials(url)) {
+        if (url.indexOf('@') >= 0) {
             throw new ConfigException(
                     where + " contains credentials, which everybody who can read the configuration would see; use "
                             + SecurityOptions.USERNAME + " and " + SecurityOptions.PASSWORD);

@@ -2,7 +2,7 @@ package io.effectivelyonce.elasticsearch.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.effectivelyonce.elasticsearch.config.ConfluentKeys;
+import io.effectivelyonce.core.config.ForeignOptions;
 import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkOptions;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** The page about moving from Confluent's sink lists each of its options, as the code treats it. */
 class ConfluentPageTest {
+    private static final ForeignOptions FOREIGN = ElasticsearchSinkOptions.INSTANCE.foreign();
     private static final Pattern KEY = Pattern.compile("`([a-z]+(?:\\.[a-z*]+)+)`");
 
     /** The options that Confluent documents, from version 11 to 16, and those of older versions. */
@@ -88,7 +89,7 @@ class ConfluentPageTest {
 
     @Test
     void eachOptionOfOtherSinksIsSupportedOrKnown() {
-        assertThat(THEIRS).allMatch(key -> ElasticsearchSinkOptions.keys().contains(key) || ConfluentKeys.known(key));
+        assertThat(THEIRS).allMatch(key -> ElasticsearchSinkOptions.keys().contains(key) || FOREIGN.knows(key));
     }
 
     @Test
@@ -100,7 +101,7 @@ class ConfluentPageTest {
     @Test
     void thePageListsEachKeyThatTheCodeKnows() throws IOException {
         List<String> told = told();
-        Set<String> known = new TreeSet<>(ConfluentKeys.all());
+        Set<String> known = new TreeSet<>(FOREIGN.keys());
         assertThat(known).allMatch(key -> told.stream().anyMatch(name -> covers(name, key)));
     }
 
@@ -108,13 +109,13 @@ class ConfluentPageTest {
     void thePageNamesOnlyOptionsThatExistSomewhere() throws IOException {
         assertThat(told())
                 .allMatch(name -> ElasticsearchSinkOptions.keys().contains(name)
-                        || ConfluentKeys.known(name)
+                        || FOREIGN.knows(name)
                         || name.startsWith("errors.")
                         || name.equals("header.converter")
                         || name.equals("connector.class")
                         || name.equals("worker.properties")
                         || THEIRS.stream().anyMatch(key -> covers(name, key))
-                        || ConfluentKeys.all().stream().anyMatch(key -> covers(name, key)));
+                        || FOREIGN.keys().stream().anyMatch(key -> covers(name, key)));
     }
 
     private static boolean covers(String name, String key) {

@@ -168,7 +168,7 @@ public final class CredentialOptions {
                         RENEW_ON,
                         ConfigDef.Type.STRING,
                         "401",
-                        new StatusCodes.Validator(),
+                        StatusCodes.VALIDATOR,
                         Importance.LOW,
                         "Statuses of the receiver that mean that the token has expired, so that a new one is fetched.");
     }

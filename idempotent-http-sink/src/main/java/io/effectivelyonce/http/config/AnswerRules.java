@@ -1,12 +1,12 @@
 package io.effectivelyonce.http.config;
 
+import io.effectivelyonce.core.config.ParsingValidator;
 import io.effectivelyonce.httpcommon.StatusCodes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.config.ConfigDef;
-import org.apache.kafka.common.config.ConfigException;
 
 /**
  * The configured meanings of the receiver's responses. Any other response has the meaning that HTTP defines for its status.
@@ -16,6 +16,8 @@ import org.apache.kafka.common.config.ConfigException;
  * @param retry statuses after which the same request is sent again
  */
 public record AnswerRules(List<Rule> rules, StatusCodes success, StatusCodes retry) {
+    static final ConfigDef.Validator VALIDATOR =
+            ParsingValidator.of("rules such as retry:409:in progress, separated by |", AnswerRules::parse);
 
     /**
      * One rule.
@@ -59,22 +61,5 @@ public record AnswerRules(List<Rule> rules, StatusCodes success, StatusCodes ret
             rules.add(new Rule(AnswerMeaning.of(parts[0].trim()), statuses, parts.length == 3 ? parts[2] : ""));
         }
         return List.copyOf(rules);
-    }
-
-    /** Accepts rules that can be parsed. */
-    static final class Validator implements ConfigDef.Validator {
-        @Override
-        public void ensureValid(String name, Object value) {
-            try {
-                parse((String) value);
-            } catch (IllegalArgumentException e) {
-                throw new ConfigException(name, value, e.getMessage());
-            }
-        }
-
-        @Override
-        public String toString() {
-            return "rules such as retry:409:in progress, separated by |";
-        }
     }
 }

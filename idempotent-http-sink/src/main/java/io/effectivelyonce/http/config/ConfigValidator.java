@@ -46,7 +46,7 @@ public final class ConfigValidator {
         validator.delivery();
         CredentialsValidator.problems(props).forEach(validator.problems::putIfAbsent);
         validator.tls();
-        validator.deadLetters();
+        OtherSinkKeys.problems(props).forEach(validator.problems::putIfAbsent);
         return validator.problems;
     }
 
@@ -190,17 +190,6 @@ public final class ConfigValidator {
                 && urls.stream().anyMatch(HttpSettingsValidator::isHttps)
                 && ClientOptions.areValid(props)) {
             problems.putAll(HttpSettingsValidator.fileProblems(settings));
-        }
-    }
-
-    private void deadLetters() {
-        if ("all".equalsIgnoreCase(text("errors.tolerance"))
-                && !isSet("errors.deadletterqueue.topic.name")
-                && !"true".equalsIgnoreCase(text("errors.log.enable"))) {
-            problems.put(
-                    "errors.tolerance",
-                    "all without a dead letter queue or a log would lose records silently: set"
-                            + " errors.deadletterqueue.topic.name, or errors.log.enable=true to only log them");
         }
     }
 

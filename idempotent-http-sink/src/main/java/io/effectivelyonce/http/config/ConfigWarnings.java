@@ -5,29 +5,24 @@ import io.effectivelyonce.http.config.RequestConfig.NullValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Warnings about valid but risky configurations. They are logged when a configuration is validated and when a task starts. */
-public final class ConfigWarnings {
-    private static final Logger LOG = LoggerFactory.getLogger(ConfigWarnings.class);
+final class ConfigWarnings {
     private static final int BAD_REQUEST = 400;
     private static final int NOT_FOUND = 404;
 
     private ConfigWarnings() {}
 
-    /** Logs the warnings, each with the option that causes it. */
-    public static void log(HttpSinkConfig config, Map<String, String> props) {
-        of(config, props).forEach(warning -> LOG.warn("{}: {}", config.name(), warning));
-    }
-
     static List<String> of(HttpSinkConfig config, Map<String, String> props) {
         List<String> warnings = new ArrayList<>();
-        new TreeMap<>(props)
-                .keySet()
-                .forEach(key -> OtherSinkKeys.withoutEffect(key)
-                        .ifPresent(why -> warnings.add(key + " has no effect: " + why)));
+        if (props.containsKey(RequestOptions.BODY_FORMAT)
+                && config.request().format() == BodyFormat.JSON
+                && !props.containsKey(RequestOptions.BODY)
+                && !props.containsKey(RequestOptions.AS_ARRAY)) {
+            warnings.add(RequestOptions.BODY_FORMAT
+                    + "=json sends a plain object, where Confluent's connector sends an array of one; set "
+                    + RequestOptions.AS_ARRAY + " to true for that, or to false");
+        }
         if (!config.idempotency().enabled()
                 && config.credentials().webhookPrefix().isEmpty()
                 && config.deliveryTable().isEmpty()

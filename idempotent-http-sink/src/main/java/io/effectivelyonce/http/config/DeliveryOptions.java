@@ -4,6 +4,7 @@ import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.httpcommon.StatusCodes;
 import io.effectivelyonce.postgres.ConnectionOptionNames;
+import java.net.URL;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigException;
@@ -114,7 +115,7 @@ public final class DeliveryOptions {
                         RECONCILE_STATUSES,
                         ConfigDef.Type.STRING,
                         "200-299",
-                        new StatusCodes.Validator(),
+                        StatusCodes.VALIDATOR,
                         Importance.LOW,
                         "Statuses of that response that mean that the request was processed. 404 and 410 mean that it was not, and so do"
                                 + " these statuses if the body doesn't contain reconcile.delivered.text. After any other status the"

@@ -22,7 +22,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.TreeMap;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigException;
 
@@ -39,21 +38,9 @@ public final class HttpSinkConfig {
      * @throws ConfigException naming the option, if a value is invalid or missing
      */
     public HttpSinkConfig(Map<String, String> configured) {
-        this.props = Aliases.replaceIn(configured);
-        this.values = new AbstractConfig(HttpSinkOptions.definitions(), props, false);
+        this.values = HttpSinkOptions.INSTANCE.parse(configured);
+        this.props = values.originalsStrings();
         this.name = props.getOrDefault("name", "http");
-        problems(configured).forEach((option, message) -> {
-            throw new ConfigException(option + ": " + message);
-        });
-    }
-
-    /** The problems that the definitions of single options can't find, by the option that causes them. */
-    public static Map<String, String> problems(Map<String, String> configured) {
-        Map<String, String> props = Aliases.replaceIn(configured);
-        Map<String, String> problems = new TreeMap<>(OtherSinkKeys.refusals(props));
-        Aliases.problems(configured).forEach(problems::putIfAbsent);
-        ConfigValidator.problems(props).forEach(problems::putIfAbsent);
-        return problems;
     }
 
     /** The connector's name. */
@@ -210,11 +197,6 @@ public final class HttpSinkConfig {
                 AnswerRules.parse(values.getString(RetryOptions.RULES)),
                 StatusCodes.parse(values.getString(RetryOptions.SUCCESS)),
                 StatusCodes.parse(values.getString(RetryOptions.RETRY)));
-    }
-
-    /** Whether validation connects to the receiver. */
-    public boolean connectionValidate() {
-        return values.getBoolean(ReceiverOptions.VALIDATE);
     }
 
     public Limits limits() {

@@ -1,14 +1,18 @@
 package io.effectivelyonce.http.config;
 
+import io.effectivelyonce.core.config.ForeignOptions;
 import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.http.auth.CredentialOptions;
-import io.effectivelyonce.sink.config.RedriveOptions;
+import io.effectivelyonce.sink.task.SinkOptions;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.apache.kafka.common.config.ConfigDef;
 
 /** All options with their defaults, validators and documentation. */
-public final class HttpSinkOptions {
+public final class HttpSinkOptions extends SinkOptions {
+    public static final HttpSinkOptions INSTANCE = new HttpSinkOptions();
+
     private static final ConfigDef DEFINITIONS = new ConfigDef();
 
     static {
@@ -20,8 +24,7 @@ public final class HttpSinkOptions {
         CredentialOptions.define(DEFINITIONS);
         ClientOptions.define(DEFINITIONS);
         ReceiverOptions.define(new OptionGroup(DEFINITIONS, "Connection"));
-        io.effectivelyonce.core.RetryConfig.define(new OptionGroup(DEFINITIONS, "Retries"));
-        RedriveOptions.define(new OptionGroup(DEFINITIONS, "Dead letters"));
+        defineShared(DEFINITIONS);
     }
 
     private HttpSinkOptions() {}
@@ -34,18 +37,33 @@ public final class HttpSinkOptions {
         return DEFINITIONS.names();
     }
 
-    /** Whether the key is a known option of another HTTP sink. */
-    public static boolean isKnownElsewhere(String key) {
-        return Aliases.names().contains(key)
-                || HeaderTemplates.OTHER_SINK_KEYS.contains(key)
-                || OtherSinkKeys.know(key);
+    @Override
+    public ConfigDef definitions(Map<String, String> props) {
+        return definitions();
     }
 
-    /** The first words of the options. An unknown key that begins with one of them is a mistake. */
-    public static Set<String> families() {
-        return keys().stream()
-                .filter(key -> key.indexOf('.') > 0)
-                .map(key -> key.substring(0, key.indexOf('.')))
-                .collect(Collectors.toSet());
+    @Override
+    public ForeignOptions foreign() {
+        return OtherSinkKeys.TABLE;
+    }
+
+    @Override
+    protected Map<String, String> ownProblems(Map<String, String> props) {
+        return ConfigValidator.problems(props);
+    }
+
+    @Override
+    protected Map<String, String> validationProblems(Map<String, String> props) {
+        return DeletionTarget.problems(props);
+    }
+
+    @Override
+    protected List<String> ownWarnings(Map<String, String> props) {
+        return ConfigWarnings.of(new HttpSinkConfig(props), props);
+    }
+
+    @Override
+    public boolean reads(String key) {
+        return HeaderTemplates.OTHER_SINK_KEYS.contains(key) || OtherSinkKeys.isNumbered(key);
     }
 }

@@ -2,13 +2,13 @@ package io.effectivelyonce.http.config;
 
 import io.effectivelyonce.http.auth.CredentialOptions;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Options of Lenses' HTTP sink. Its templates have a different syntax, so each option is refused, with the option to use instead. */
 final class LensesKeys {
-    private static final String PREFIX = "connect.http.";
+    static final String PREFIX = "connect.http.";
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{\\s*([A-Za-z][^{}\\s]*)\\s*}}");
 
     private static final Map<String, String> OPTIONS = Map.ofEntries(
@@ -36,25 +36,12 @@ final class LensesKeys {
 
     private LensesKeys() {}
 
-    static boolean know(String key) {
-        return key.startsWith(PREFIX);
-    }
-
-    /** The options of that sink in a configuration, each with the error message. */
-    static Map<String, String> refusals(Map<String, String> props) {
-        Map<String, String> refusals = new TreeMap<>();
-        props.forEach((key, value) -> {
-            if (know(key)) {
-                String name = key.substring(PREFIX.length());
-                String instead = name.startsWith("ssl.")
-                        ? "use https." + name
-                        : OPTIONS.containsKey(name)
-                                ? "use " + OPTIONS.get(name)
-                                : "there is no such option here; remove it";
-                refusals.put(key, "is an option of another connector; " + instead + placeholders(value));
-            }
-        });
-        return refusals;
+    static Optional<String> refusal(String key, Map<String, String> props) {
+        String name = key.substring(PREFIX.length());
+        String instead = name.startsWith("ssl.")
+                ? "use https." + name
+                : OPTIONS.containsKey(name) ? "use " + OPTIONS.get(name) : "there is no such option here; remove it";
+        return Optional.of("is an option of another connector; " + instead + placeholders(props.get(key)));
     }
 
     /** Shows how this connector writes the placeholders of a template. */

@@ -1,12 +1,11 @@
 package io.effectivelyonce.http.config;
 
+import io.effectivelyonce.core.config.ForeignOptions;
 import io.effectivelyonce.http.auth.CredentialOptions;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -15,27 +14,7 @@ import java.util.regex.Pattern;
  * {@code docs/from-http-sinks.md} lists all of these options.
  */
 final class OtherSinkKeys {
-    /** Options that don't affect requests, each with the reason. */
-    private static final Map<String, String> WITHOUT_EFFECT = Map.ofEntries(
-            Map.entry("deletes.send.in.order", "requests with the same key are always sent in order"),
-            Map.entry("max.retries", "requests are retried until " + RetryOptions.RETRY_TIMEOUT + " has passed"),
-            Map.entry("retry.backoff.policy", "pauses double, with jitter"),
-            Map.entry("kafka.retry.backoff.ms", "the sink itself decides how long to pause"),
-            Map.entry("batch.separator", "each record is a request"),
-            Map.entry("batch.seperator", "each record is a request"),
-            Map.entry("batch.key.pattern", "each record is a request"),
-            Map.entry("regex.separator", "there are no regular expressions to separate"),
-            Map.entry("report.errors.as", "there is no reporter; errors go to the dead letter queue"),
-            Map.entry("confluent.license", "no license is needed"));
-
-    /** Prefixes of such options. */
-    private static final Map<String, String> WITHOUT_EFFECT_BY_PREFIX = Map.of(
-            "confluent.topic.", "no license is stored",
-            "reporter.", "there is no reporter",
-            "oauth2.jwt.", "tokens are requested without a JWT");
-
-    /** The accepted values of an option, and what to do instead of using another value. */
-    private record Option(Set<String> accepted, String remedy) {}
+    private static final String AUTHORIZATION_TYPE = "http.authorization.type";
 
     private static final String DEAD_LETTERS =
             "set errors.tolerance=all and errors.deadletterqueue.topic.name, which loses no records";
@@ -51,55 +30,72 @@ final class OtherSinkKeys {
     private static final String STANDARD_FIELDS = "the fields have their standard names";
     private static final String ONE_RECEIVER = "use a separate connector for each receiver, with ";
 
-    private static final Map<String, Option> BY_VALUE = Map.ofEntries(
-            option("behavior.on.error", DEAD_LETTERS, "fail"),
-            option("reporter.error.topic.name", DEAD_LETTERS, ""),
-            option("reporter.result.topic.name", ANSWERS, ""),
-            option("oauth2.jwt.enabled", "use auth.type=OAUTH2 with a client secret", "false"),
-            option("oauth2.flow.type", "only client credentials are", "", "client_credentials"),
-            option("oauth2.refresh.token", "use client credentials", ""),
-            option("oauth2.query.params", "use " + CredentialOptions.FIELDS, ""),
-            option("oauth2.grant.type", "only client credentials are", "client_credentials"),
-            option("oauth2.request.grant.type.property", STANDARD_FIELDS, "grant_type"),
-            option("oauth2.request.client.id.property", STANDARD_FIELDS, "client_id"),
-            option("oauth2.request.client.secret.property", STANDARD_FIELDS, "client_secret"),
-            option(
-                    "gcp.credentials.json",
-                    "use " + CredentialOptions.TYPE + "=BEARER with " + CredentialOptions.FILE,
-                    ""),
-            option(
+    static final ForeignOptions TABLE = new ForeignOptions(HttpSinkOptions.keys())
+            .alias("http.url", RequestOptions.URL)
+            // In Aiven's sink, static means a header, which is read with the other headers.
+            .alias(AUTHORIZATION_TYPE, CredentialOptions.TYPE, type -> type.equalsIgnoreCase("static") ? "NONE" : type)
+            .alias("http.ssl.truststore.location", "https.ssl.truststore.location")
+            .alias("http.ssl.truststore.password", "https.ssl.truststore.password")
+            .alias("oauth2.access.token.url", CredentialOptions.TOKEN_URL)
+            .alias("oauth2.client.authorization.mode", CredentialOptions.AUTH_MODE)
+            .alias("oauth2.response.token.property", CredentialOptions.TOKEN_PROPERTY)
+            .alias("decimal.format", RequestOptions.DECIMALS)
+            .ignored("requests with the same key are always sent in order", "deletes.send.in.order")
+            .ignored("requests are retried until " + RetryOptions.RETRY_TIMEOUT + " has passed", "max.retries")
+            .ignored("pauses double, with jitter", "retry.backoff.policy")
+            .ignored("the sink itself decides how long to pause", "kafka.retry.backoff.ms")
+            .ignored("each record is a request", "batch.separator")
+            .ignored("each record is a request", "batch.seperator")
+            .ignored("each record is a request", "batch.key.pattern")
+            .ignored("there are no regular expressions to separate", "regex.separator")
+            .ignored("there is no reporter; errors go to the dead letter queue", "report.errors.as")
+            .ignored("no license is needed", "confluent.license")
+            .ignored("no license is stored", "confluent.topic.*")
+            .ignored("there is no reporter", "reporter.*")
+            .ignored("tokens are requested without a JWT", "oauth2.jwt.*")
+            .refused("behavior.on.error", DEAD_LETTERS, "fail")
+            .refused("reporter.error.topic.name", DEAD_LETTERS)
+            .refused("reporter.result.topic.name", ANSWERS)
+            .refused("oauth2.jwt.enabled", "use auth.type=OAUTH2 with a client secret", "false")
+            .refused("oauth2.flow.type", "only client credentials are", "client_credentials")
+            .refused("oauth2.refresh.token", "use client credentials")
+            .refused("oauth2.query.params", "use " + CredentialOptions.FIELDS)
+            .refused("oauth2.grant.type", "only client credentials are", "client_credentials")
+            .refused("oauth2.request.grant.type.property", STANDARD_FIELDS, "grant_type")
+            .refused("oauth2.request.client.id.property", STANDARD_FIELDS, "client_id")
+            .refused("oauth2.request.client.secret.property", STANDARD_FIELDS, "client_secret")
+            .refused("gcp.credentials.json", "use " + CredentialOptions.TYPE + "=BEARER with " + CredentialOptions.FILE)
+            .refused(
                     "api.key.location",
                     "a key in the URL would appear in the logs of proxies and servers; send it in a header",
-                    "",
-                    "header"),
-            option("regex.patterns", TEMPLATE, ""),
-            option("regex.replacements", TEMPLATE, ""),
-            option("batching.enabled", EACH_ITS_REQUEST, "false"),
-            option("batch.max.size", EACH_ITS_REQUEST, "1"),
-            option("connection.disallow.local.ips", LITERAL_HOST, "false"),
-            option("connection.disallow.private.ips", LITERAL_HOST, "false"),
-            option("connection.disallow.class.e.ips", LITERAL_HOST, "false"),
-            option("connection.disallow.cidr.ranges", LITERAL_HOST, ""),
-            option("connection.allow.cidr.ranges", LITERAL_HOST, ""),
-            option(
+                    "header")
+            .refused("regex.patterns", TEMPLATE)
+            .refused("regex.replacements", TEMPLATE)
+            .refused("batching.enabled", EACH_ITS_REQUEST, "false")
+            .checked("batch.max.size", OtherSinkKeys::batchSize)
+            .refused("connection.disallow.local.ips", LITERAL_HOST, "false")
+            .refused("connection.disallow.private.ips", LITERAL_HOST, "false")
+            .refused("connection.disallow.class.e.ips", LITERAL_HOST, "false")
+            .refused("connection.disallow.cidr.ranges", LITERAL_HOST)
+            .refused("connection.allow.cidr.ranges", LITERAL_HOST)
+            .refused(
                     "https.host.verifier.enabled",
                     "use the host name in the certificate, or trust the certificate with https.ssl.truststore.location",
-                    "true"),
-            option("https.ssl.protocol", "set https.ssl.enabled.protocols", "", "tls", "tlsv1.3"),
-            option("https.ssl.provider", JVM, ""),
-            option("https.ssl.keymanager.algorithm", JVM, "", "sunx509"),
-            option("https.ssl.trustmanager.algorithm", JVM, "", "pkix"),
-            option("https.ssl.secure.random.implementation", JVM, ""),
-            option("https.ssl.engine.factory.class", JVM, ""),
-            option("https.ssl.keystorefile", STORES, ""),
-            option("https.ssl.truststorefile", STORES, ""),
-            option("http.ssl.trust.all.certs", "set https.ssl.truststore.location", "false"),
-            option("csfle.enabled", "let the converter decrypt fields", "false"),
-            option("http.api.base.url", ONE_RECEIVER + RequestOptions.URL),
-            option("apis.num", ONE_RECEIVER + RequestOptions.URL));
-
-    /** Aiven's option for the request timeout. It is in seconds, so it can't be an alias. */
-    private static final String SECONDS = "http.timeout";
+                    "true")
+            .refused("https.ssl.protocol", "set https.ssl.enabled.protocols", "tls", "tlsv1.3")
+            .refused("https.ssl.provider", JVM)
+            .refused("https.ssl.keymanager.algorithm", JVM, "sunx509")
+            .refused("https.ssl.trustmanager.algorithm", JVM, "pkix")
+            .refused("https.ssl.secure.random.implementation", JVM)
+            .refused("https.ssl.engine.factory.class", JVM)
+            .refused("https.ssl.keystorefile", STORES)
+            .refused("https.ssl.truststorefile", STORES)
+            .refused("http.ssl.trust.all.certs", "set https.ssl.truststore.location", "false")
+            .refused("csfle.enabled", "let the converter decrypt fields", "false")
+            .refused("http.api.base.url", ONE_RECEIVER + RequestOptions.URL)
+            .refused("apis.num", ONE_RECEIVER + RequestOptions.URL)
+            .checked("http.timeout", OtherSinkKeys::seconds)
+            .checked(LensesKeys.PREFIX + "*", LensesKeys::refusal);
 
     /** The second version of Confluent's sink supports several receivers in one connector: {@code api1.http.api.path}. */
     private static final Pattern NUMBERED = Pattern.compile("api\\d+\\.(.+)");
@@ -118,78 +114,36 @@ final class OtherSinkKeys {
 
     private OtherSinkKeys() {}
 
-    private static Map.Entry<String, Option> option(String key, String remedy, String... accepted) {
-        return Map.entry(key, new Option(Set.of(accepted), remedy));
+    static boolean isNumbered(String key) {
+        return NUMBERED.matcher(key).matches();
     }
 
-    /** The known options; a star after a prefix means all options with that prefix. */
-    static Set<String> all() {
-        Set<String> all = new TreeSet<>(WITHOUT_EFFECT.keySet());
-        WITHOUT_EFFECT_BY_PREFIX.keySet().forEach(prefix -> all.add(prefix + "*"));
-        all.addAll(BY_VALUE.keySet());
-        return all;
-    }
-
-    /** Whether the key is a known option of another sink. */
-    static boolean know(String key) {
-        return BY_VALUE.containsKey(key)
-                || key.equals(SECONDS)
-                || withoutEffect(key).isPresent()
-                || NUMBERED.matcher(key).matches()
-                || LensesKeys.know(key);
-    }
-
-    /** Why an option has no effect; empty for any other key. */
-    static Optional<String> withoutEffect(String key) {
-        if (BY_VALUE.containsKey(key)) {
-            return Optional.empty();
-        }
-        return Optional.ofNullable(WITHOUT_EFFECT.get(key))
-                .or(() -> WITHOUT_EFFECT_BY_PREFIX.entrySet().stream()
-                        .filter(family -> key.startsWith(family.getKey()))
-                        .map(Map.Entry::getValue)
-                        .findFirst());
-    }
-
-    /** The options with unsupported values, each with the error message. */
-    static Map<String, String> refusals(Map<String, String> props) {
-        Map<String, String> refusals = new TreeMap<>(LensesKeys.refusals(props));
-        boolean batches = !"false"
-                .equalsIgnoreCase(props.getOrDefault("batching.enabled", "").trim());
+    /** The problems that aren't those of a key in the table. */
+    static Map<String, String> problems(Map<String, String> props) {
+        Map<String, String> problems = new TreeMap<>();
         props.forEach((key, value) -> {
-            Option option = BY_VALUE.get(key);
-            var numbered = NUMBERED.matcher(key);
+            Matcher numbered = NUMBERED.matcher(key);
             if (numbered.matches()) {
-                refusals.put(
-                        key,
-                        "not supported here; " + ONE_RECEIVER
-                                + INSTEAD_OF_NUMBERED.getOrDefault(numbered.group(1), "the option without the number")
-                                + ". Remove this option");
-            } else if (option != null
-                    && !option.accepted().contains(value.trim().toLowerCase(Locale.ROOT))
-                    && (batches || !key.equals("batch.max.size"))) {
-                refusals.put(
-                        key,
-                        "not supported here" + unless(option.accepted()) + "; " + option.remedy()
-                                + ". Remove this option");
+                String instead = INSTEAD_OF_NUMBERED.getOrDefault(numbered.group(1), "the option without the number");
+                ForeignOptions.refusal(value, ONE_RECEIVER + instead).ifPresent(why -> problems.put(key, why));
             }
         });
-        String seconds = props.get(SECONDS);
-        if (seconds != null) {
-            refusals.put(
-                    SECONDS,
-                    "is in seconds; use " + ReceiverOptions.REQUEST_TIMEOUT + ", which is in milliseconds"
-                            + (seconds.trim().matches("\\d{1,6}") ? ": " + seconds.trim() + "000" : ""));
+        if (props.getOrDefault(AUTHORIZATION_TYPE, "").trim().equalsIgnoreCase("static")
+                && !props.containsKey(HeaderTemplates.AUTHORIZATION)) {
+            problems.put(HeaderTemplates.AUTHORIZATION, "is required with " + AUTHORIZATION_TYPE + "=static");
         }
-        return refusals;
+        return problems;
     }
 
-    private static String unless(Set<String> accepted) {
-        return accepted.stream()
-                .filter(value -> !value.isEmpty())
-                .sorted()
-                .findFirst()
-                .map(value -> " except with the value " + value)
-                .orElse("");
+    private static Optional<String> batchSize(String key, Map<String, String> props) {
+        return props.getOrDefault("batching.enabled", "").trim().equalsIgnoreCase("false")
+                ? Optional.empty()
+                : ForeignOptions.refusal(props.get(key), EACH_ITS_REQUEST, "1");
+    }
+
+    private static Optional<String> seconds(String key, Map<String, String> props) {
+        String seconds = props.get(key).trim();
+        return Optional.of("is in seconds; use " + ReceiverOptions.REQUEST_TIMEOUT + ", which is in milliseconds"
+                + (seconds.matches("\\d{1,6}") ? ": " + seconds + "000" : ""));
     }
 }

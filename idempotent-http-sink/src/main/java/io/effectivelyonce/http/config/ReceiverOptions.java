@@ -1,6 +1,7 @@
 package io.effectivelyonce.http.config;
 
 import io.effectivelyonce.core.config.OptionGroup;
+import io.effectivelyonce.core.connector.ServerCheck;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigDef.Range;
@@ -12,7 +13,6 @@ public final class ReceiverOptions {
     static final String IN_FLIGHT = "max.in.flight.requests";
     static final String RATE = "max.requests.per.second";
     static final String BUFFERED = "max.buffered.records";
-    public static final String VALIDATE = "connection.validate";
 
     private ReceiverOptions() {}
 
@@ -56,7 +56,7 @@ public final class ReceiverOptions {
                         Importance.LOW,
                         "How many records without an outcome a task holds before it pauses its partitions.")
                 .add(
-                        VALIDATE,
+                        ServerCheck.ENABLED,
                         ConfigDef.Type.BOOLEAN,
                         true,
                         null,

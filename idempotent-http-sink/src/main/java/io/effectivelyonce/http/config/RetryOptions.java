@@ -24,7 +24,7 @@ public final class RetryOptions {
                         SUCCESS,
                         ConfigDef.Type.STRING,
                         "200-299",
-                        new StatusCodes.Validator(),
+                        StatusCodes.VALIDATOR,
                         Importance.LOW,
                         "Statuses that mean that the receiver accepted the request. Redirects are never followed; add 302 if the receiver"
                                 + " responds with it after it has processed a request.")
@@ -32,7 +32,7 @@ public final class RetryOptions {
                         RETRY,
                         ConfigDef.Type.STRING,
                         "408,409,421,423,425,429,500,502-504,506-",
-                        new StatusCodes.Validator(),
+                        StatusCodes.VALIDATOR,
                         Importance.LOW,
                         "Statuses after which the same request is sent again, as codes and ranges such as 404,408,500-. After any"
                                 + " other status it depends on the other records: if only this request is refused, its record is invalid, and"
@@ -41,7 +41,7 @@ public final class RetryOptions {
                         RULES,
                         ConfigDef.Type.STRING,
                         "",
-                        new AnswerRules.Validator(),
+                        AnswerRules.VALIDATOR,
                         Importance.MEDIUM,
                         "Rules for responses that the receiver uses in its own way, such as"
                                 + " reject:409:invalid_idempotent_request|success:404,410|retry:200:\"ok\":false. Each rule has a meaning, statuses,"

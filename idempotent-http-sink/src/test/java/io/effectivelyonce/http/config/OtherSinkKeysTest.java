@@ -6,6 +6,7 @@ import io.effectivelyonce.http.IdempotentHttpSinkConnector;
 import io.effectivelyonce.http.request.DeliveryRequest;
 import io.effectivelyonce.http.request.RequestConverter;
 import io.effectivelyonce.sink.RecordConverter.Converted;
+import io.effectivelyonce.sink.testing.LogCapture;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
@@ -98,11 +99,12 @@ class OtherSinkKeysTest {
     }
 
     @Test
-    void jsonInArraysByDefaultHasToBeDecided() {
+    void jsonWithoutAChoiceAboutArraysCausesAWarning() {
         Map<String, String> config = new HashMap<>(CONFLUENT);
         config.keySet().removeIf(key -> key.startsWith("reporter."));
         config.put("request.body.format", "json");
-        assertThat(problems(config)).containsOnlyKeys("batch.json.as.array");
+        assertThat(LogCapture.during(() -> assertThat(problems(config)).isEmpty()))
+                .contains("batch.json.as.array");
         config.put("batch.json.as.array", "true");
         assertThat(problems(config)).isEmpty();
         assertThat(request(config).body()).asString().isEqualTo("[{\"a\":1}]");
@@ -169,9 +171,7 @@ class OtherSinkKeysTest {
     @Test
     void optionsWithoutEffectCauseAWarning() {
         Map<String, String> config = Map.of("http.api.url", "https://api.example.com/x", "max.retries", "3");
-        assertThat(ConfigWarnings.of(new HttpSinkConfig(config), config))
-                .hasSize(2)
-                .anyMatch(warning -> warning.startsWith("max.retries has no effect"))
-                .anyMatch(warning -> warning.contains("may take effect twice without notice"));
+        assertThat(LogCapture.during(() -> problems(config)))
+                .contains("max.retries has no effect", "may take effect twice without notice");
     }
 }

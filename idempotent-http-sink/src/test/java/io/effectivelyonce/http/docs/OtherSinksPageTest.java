@@ -145,7 +145,9 @@ class OtherSinksPageTest {
     }
 
     private static boolean isKnown(String key) {
-        return HttpSinkOptions.keys().contains(key) || HttpSinkOptions.isKnownElsewhere(key);
+        return HttpSinkOptions.keys().contains(key)
+                || HttpSinkOptions.INSTANCE.reads(key)
+                || HttpSinkOptions.INSTANCE.foreign().knows(key);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.effectivelyonce.core.config;
 
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -37,11 +38,11 @@ public final class Misspellings {
     }
 
     /** The misspelt keys of a configuration, each with its error message. */
-    public Map<String, String> in(Map<String, String> config) {
+    public Map<String, String> in(Map<String, ?> config) {
         Map<String, String> problems = new TreeMap<>();
         for (String key : config.keySet()) {
-            if (!ours.contains(key) && !othersKey.test(key)) {
-                nearest(key)
+            if (isUnknown(key)) {
+                nearest(key, families.contains(firstWord(key)) ? Integer.MAX_VALUE : NEAR)
                         .ifPresent(
                                 meant -> problems.put(key, "unknown key '" + key + "'; did you mean '" + meant + "'?"));
             }
@@ -49,8 +50,21 @@ public final class Misspellings {
         return problems;
     }
 
-    private Optional<String> nearest(String key) {
-        int maxDistance = families.contains(firstWord(key)) ? Integer.MAX_VALUE : NEAR;
+    /** A warning for each unknown key. */
+    public List<String> warnings(Set<String> keys) {
+        return keys.stream()
+                .filter(this::isUnknown)
+                .sorted()
+                .map(key -> "The unknown option '" + key + "' is ignored; the most similar option is '"
+                        + nearest(key, Integer.MAX_VALUE).orElseThrow() + "'")
+                .toList();
+    }
+
+    private boolean isUnknown(String key) {
+        return !ours.contains(key) && !othersKey.test(key);
+    }
+
+    private Optional<String> nearest(String key, int maxDistance) {
         return ours.stream()
                 .filter(known ->
                         Math.abs(key.length() - known.length()) <= maxDistance && distance(key, known) <= maxDistance)
@@ -60,13 +74,22 @@ public final class Misspellings {
                         .thenComparing(known -> known));
     }
 
-    private static String firstWord(String key) {
+    /** The part of a key before its first dot. */
+    public static String firstWord(String key) {
         int dot = key.indexOf('.');
         return dot < 0 ? key : key.substring(0, dot);
     }
 
     private static boolean belongsToConnect(String key) {
-        return Set.of("name", "topics", "topics.regex", "transforms", "predicates", "tasks.max", "tasks.max.enforce")
+        return Set.of(
+                                "name",
+                                "topics",
+                                "topics.regex",
+                                "transforms",
+                                "predicates",
+                                "task.class",
+                                "tasks.max",
+                                "tasks.max.enforce")
                         .contains(key)
                 || key.matches("(transforms|predicates|errors|consumer\\.override|producer\\.override|admin\\.override"
                         + "|key\\.converter|value\\.converter|header\\.converter|connector|config)(\\..+)?");

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.config.Config;
+import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.ConfigValue;
 
 /**
@@ -69,6 +70,15 @@ public final class ValidatedConfig {
     /** Whether a key has a problem. */
     public boolean hasProblem(String key) {
         return byKey.containsKey(key) && !byKey.get(key).errorMessages().isEmpty();
+    }
+
+    /** Throws all problems in one message, if there are any, for a task that can't start. */
+    public void throwProblems() {
+        if (hasProblems()) {
+            throw new ConfigException(values.stream()
+                    .flatMap(value -> value.errorMessages().stream())
+                    .collect(Collectors.joining("; ")));
+        }
     }
 
     public Config config() {

@@ -3,13 +3,13 @@ package io.effectivelyonce.sink.json;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.effectivelyonce.core.PluginVersion;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.connect.components.Versioned;
@@ -49,8 +49,7 @@ public final class ExactJsonConverter implements Converter, Versioned {
 
     @Override
     public String version() {
-        return Optional.ofNullable(getClass().getPackage().getImplementationVersion())
-                .orElse("unpackaged");
+        return PluginVersion.of(getClass());
     }
 
     @Override

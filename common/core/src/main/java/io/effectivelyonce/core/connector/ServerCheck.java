@@ -1,0 +1,45 @@
+package io.effectivelyonce.core.connector;
+
+import io.effectivelyonce.core.TaskThread;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** The part of a validation that needs a server. */
+@FunctionalInterface
+public interface ServerCheck {
+    /** The option that turns the check off. */
+    String ENABLED = "connection.validate";
+
+    /** The end of a message about a server that may only be away for now. */
+    String REMEDY = "; " + ENABLED + "=false applies a configuration without connecting";
+
+    /** Connect's REST API gives up on a validation that takes too long. */
+    int LIMIT_SECONDS = 9;
+
+    /** The problems, by the option that causes each. */
+    Map<String, String> problems() throws InterruptedException, ExecutionException;
+
+    /** Runs a check within the time limit. If it has no result, that is a problem of the option with the server's address. */
+    static Map<String, String> run(String addressOption, ServerCheck check) {
+        FutureTask<Map<String, String>> result = new FutureTask<>(check::problems);
+        TaskThread.factory("validate-" + addressOption).newThread(result).start();
+        try {
+            return result.get(LIMIT_SECONDS, TimeUnit.SECONDS);
+        } catch (TimeoutException e) {
+            return Map.of(addressOption, "the server did not answer within " + LIMIT_SECONDS + " seconds" + REMEDY);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return Map.of(addressOption, "could not be checked because the worker is stopping");
+        } catch (ExecutionException e) {
+            // The exception's message is left out, because it may contain secrets.
+            return Map.of(
+                    addressOption,
+                    "the check failed (" + e.getCause().getClass().getName() + ")" + REMEDY);
+        } finally {
+            result.cancel(true);
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package io.effectivelyonce.sink.task;
+
+import io.effectivelyonce.core.PluginVersion;
+import io.effectivelyonce.core.connector.ServerCheck;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.apache.kafka.common.config.Config;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.connect.connector.Task;
+import org.apache.kafka.connect.sink.SinkConnector;
+
+/** The connector of a sink. It validates the configuration and gives all of it to each task. */
+public abstract class AbstractSinkConnector extends SinkConnector {
+    /**
+     * The definitions that Connect received last. Connect gets them, validates a configuration on the same thread, and then returns the
+     * definitions to the user. So those whose names depend on the configuration are added during validation.
+     */
+    private static final ThreadLocal<ConfigDef> SHOWN = new ThreadLocal<>();
+
+    private final SinkOptions options;
+    private final Class<? extends Task> taskClass;
+    private Map<String, String> taskConfig = Map.of();
+
+    protected AbstractSinkConnector(SinkOptions options, Class<? extends Task> taskClass) {
+        this.options = options;
+        this.taskClass = taskClass;
+    }
+
+    /** Checks a valid configuration against the servers, with {@link ServerCheck#run}. */
+    protected abstract Map<String, String> serverProblems(Map<String, String> props);
+
+    @Override
+    public final String version() {
+        return PluginVersion.of(getClass());
+    }
+
+    @Override
+    public final ConfigDef config() {
+        SHOWN.set(options.definitions(Map.of()));
+        return SHOWN.get();
+    }
+
+    @Override
+    public final Config validate(Map<String, String> configured) {
+        ConfigDef shown = SHOWN.get();
+        SHOWN.remove();
+        if (shown != null) {
+            options.definitions(options.normalize(configured)).configKeys().values().stream()
+                    .filter(key -> !shown.names().contains(key.name))
+                    .forEach(shown::define);
+        }
+        return options.validate(configured, this::serverProblems);
+    }
+
+    /** Keeps the keys as they are: Connect puts references to secrets back under them before it stores the tasks' configuration. */
+    @Override
+    public final void start(Map<String, String> configured) {
+        taskConfig = new HashMap<>(configured);
+        taskConfig.values().removeIf(Objects::isNull);
+    }
+
+    @Override
+    public final Class<? extends Task> taskClass() {
+        return taskClass;
+    }
+
+    @Override
+    public final List<Map<String, String>> taskConfigs(int maxTasks) {
+        return Collections.nCopies(maxTasks, Map.copyOf(taskConfig));
+    }
+
+    @Override
+    public final void stop() {
+        taskConfig = Map.of();
+    }
+}

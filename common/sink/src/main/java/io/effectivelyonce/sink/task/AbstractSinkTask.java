@@ -1,0 +1,91 @@
+package io.effectivelyonce.sink.task;
+
+import io.effectivelyonce.core.PluginVersion;
+import io.effectivelyonce.core.metrics.TaskMetrics;
+import io.effectivelyonce.sink.DeadLetterConverter;
+import io.effectivelyonce.sink.ErrorTolerance;
+import io.effectivelyonce.sink.Limits;
+import io.effectivelyonce.sink.OutcomeMetrics;
+import io.effectivelyonce.sink.RecordConverter;
+import io.effectivelyonce.sink.SinkWriter;
+import io.effectivelyonce.sink.StartedSinkTask;
+import io.effectivelyonce.sink.config.RedriveOptions;
+import java.util.Collection;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.apache.kafka.connect.sink.SinkTask;
+
+/**
+ * The task of a sink. The sink supplies a converter and a writer, and {@link StartedSinkTask} runs them.
+ *
+ * @param <E> what a record is converted to
+ */
+public abstract class AbstractSinkTask<E> extends SinkTask {
+    /** What a sink supplies. */
+    public record Parts<E>(RecordConverter<E> converter, SinkWriter<E> writer, Limits limits) {}
+
+    private final SinkOptions options;
+    private StartedSinkTask<E> started;
+
+    protected AbstractSinkTask(SinkOptions options) {
+        this.options = options;
+    }
+
+    /** Makes the converter and starts the writer. The server doesn't have to be available. */
+    protected abstract Parts<E> startParts(Map<String, String> props, ErrorTolerance tolerance, TaskMetrics metrics);
+
+    /** Reads the configuration again if the server has refused credentials. Called before each {@link #put}. */
+    protected abstract void refreshIfRefused(Supplier<Map<String, String>> props);
+
+    @Override
+    public final String version() {
+        return PluginVersion.of(getClass());
+    }
+
+    @Override
+    public final void start(Map<String, String> configured) {
+        Map<String, String> props = options.normalize(configured);
+        options.logWarnings(props);
+        ErrorTolerance tolerance = ErrorTolerance.of(props, context);
+        OutcomeMetrics outcomes = new OutcomeMetrics();
+        TaskMetrics metrics = TaskMetrics.of(context);
+        outcomes.showIn(metrics);
+        Parts<E> parts = startParts(props, tolerance, metrics);
+        RecordConverter<E> converter = parts.converter();
+        if (RedriveOptions.isEnabled(props)) {
+            converter = new DeadLetterConverter<>(converter);
+        }
+        started = new StartedSinkTask<>(context, converter, parts.writer(), tolerance, parts.limits(), outcomes);
+    }
+
+    @Override
+    public final void open(Collection<TopicPartition> partitions) {
+        started.open(partitions);
+    }
+
+    @Override
+    public final void put(Collection<SinkRecord> records) {
+        refreshIfRefused(() -> options.normalize(context.configs()));
+        started.put(records);
+    }
+
+    @Override
+    public final Map<TopicPartition, OffsetAndMetadata> preCommit(Map<TopicPartition, OffsetAndMetadata> delivered) {
+        return started.preCommit(delivered);
+    }
+
+    @Override
+    public final void close(Collection<TopicPartition> partitions) {
+        started.close(partitions);
+    }
+
+    @Override
+    public void stop() {
+        if (started != null) { // Connect also stops a task that failed to start
+            started.stop();
+        }
+    }
+}

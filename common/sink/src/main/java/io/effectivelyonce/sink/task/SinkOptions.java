@@ -1,0 +1,46 @@
+package io.effectivelyonce.sink.task;
+
+import io.effectivelyonce.core.RetryConfig;
+import io.effectivelyonce.core.config.OptionGroup;
+import io.effectivelyonce.core.connector.ConnectorOptions;
+import io.effectivelyonce.sink.ErrorTolerance;
+import io.effectivelyonce.sink.config.RedriveOptions;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.config.ConfigDef;
+
+/** The options of a sink: those that every sink has, with their problems and warnings, and its own. */
+public abstract class SinkOptions extends ConnectorOptions {
+    /** Adds the options of every sink. */
+    protected static void defineShared(ConfigDef definitions) {
+        RetryConfig.define(new OptionGroup(definitions, "Retries"));
+        RedriveOptions.define(new OptionGroup(definitions, "Dead letters"));
+    }
+
+    /** The problems in the combination of the sink's own options. */
+    protected abstract Map<String, String> ownProblems(Map<String, String> props);
+
+    /** The likely mistakes in the sink's own options, which are valid. */
+    protected List<String> ownWarnings(Map<String, String> props) {
+        return List.of();
+    }
+
+    @Override
+    protected final Map<String, String> problems(Map<String, String> props) {
+        Map<String, String> problems = new LinkedHashMap<>(ownProblems(props));
+        problems.putAll(ErrorTolerance.problems(props));
+        return problems;
+    }
+
+    @Override
+    protected final List<String> warnings(Map<String, String> props) {
+        AbstractConfig values = parse(props);
+        List<String> warnings = new ArrayList<>(ownWarnings(props));
+        ErrorTolerance.warning(props).ifPresent(warnings::add);
+        RetryConfig.of(values).warning().ifPresent(warnings::add);
+        return warnings;
+    }
+}
