@@ -88,6 +88,19 @@
 
     <dependency>
       <groupId>io.effectivelyonce</groupId>
+      <artifactId>sink-common</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.effectivelyonce</groupId>
+      <artifactId>sink-common</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.effectivelyonce</groupId>
       <artifactId>local-stack</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>

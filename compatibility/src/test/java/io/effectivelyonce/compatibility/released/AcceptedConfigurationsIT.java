@@ -27,8 +27,7 @@ class AcceptedConfigurationsIT {
         List<String> refusals = new ArrayList<>();
         try (LoadedPlugin loaded = LoadedPlugin.callable(plugin.archive(), folder)) {
             Connector connector = (Connector) loaded.instance(plugin.type());
-            for (JsonNode accepted :
-                    ReleasedFile.of("accepted/" + plugin + ".json").json()) {
+            for (JsonNode accepted : ReleasedFile.elementsOfEachRelease("accepted/" + plugin + ".json")) {
                 for (ConfigValue value : connector.validate(config(accepted)).configValues()) {
                     value.errorMessages()
                             .forEach(error -> refusals.add(accepted.path("what").asText() + ": " + error));

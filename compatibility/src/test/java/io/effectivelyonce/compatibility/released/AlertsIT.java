@@ -17,8 +17,9 @@ class AlertsIT {
     @ParameterizedTest
     @EnumSource
     void everyReleasedAlertIsStillInTheRulesOfEveryArchive(Plugin plugin) throws Exception {
-        assertThat(names(plugin.packaged("etc/monitoring/alerts.yml")))
-                .containsAll(ReleasedFile.of("alerts.txt").lines());
+        for (ReleasedFile alerts : ReleasedFile.ofEachRelease("alerts.txt")) {
+            assertThat(names(plugin.packaged("etc/monitoring/alerts.yml"))).containsAll(alerts.lines());
+        }
     }
 
     /** The names of alerts and recording rules. Users set the recording rule {@code effectively_once:replay_window_ms}. */

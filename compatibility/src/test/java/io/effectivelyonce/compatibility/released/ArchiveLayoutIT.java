@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.effectivelyonce.compatibility.Archive;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,7 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Tests that files stay at the same place in the archives, because scripts and images use them. Only the pages of {@code doc/guide} and
- * third-party jars may change.
+ * the jars of libraries may change.
  */
 class ArchiveLayoutIT {
     @ParameterizedTest
@@ -48,13 +49,16 @@ class ArchiveLayoutIT {
     }
 
     private static JsonNode released(Plugin plugin) throws IOException {
-        return ReleasedFile.of("archives/" + plugin + ".json").json();
+        return ReleasedFile.ofEachRelease("archives/" + plugin + ".json").get(0).json();
     }
 
     private static List<String> missing(Plugin plugin, Set<String> files) throws IOException {
-        return strings(released(plugin).path("files")).stream()
-                .filter(file -> !files.contains(file))
-                .toList();
+        List<String> missing = new ArrayList<>();
+        for (ReleasedFile release : ReleasedFile.ofEachRelease("archives/" + plugin + ".json")) {
+            missing.addAll(strings(release.json().path("files")));
+        }
+        missing.removeAll(files);
+        return missing;
     }
 
     /** The names of the files in an archive, with VERSION instead of the version, which is the same for all plugins. */

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Tests that the metrics of the first release still exist, both in JMX and in Prometheus. */
+/** Tests that the released metrics still exist, both in JMX and in Prometheus. {@link RequestsIT} has those of the HTTP sink. */
 @ExtendWith(SharedServers.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class MetricsIT {
@@ -42,7 +42,7 @@ class MetricsIT {
     }
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "OUTBOX")
+    @EnumSource(names = {"JDBC", "ELASTICSEARCH"})
     void everyReleasedMetricStillExists(Plugin sink) throws Exception {
         Set<String> metrics = new TreeSet<>();
         servers.worker(MeasuredSinks.worker(sink))

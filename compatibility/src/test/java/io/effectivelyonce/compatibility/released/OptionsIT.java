@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Tests that the options of the first release still exist, with the same types, defaults and values. */
+/** Tests that the options of all releases still exist, with the same types, defaults and values. */
 class OptionsIT {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Map<Plugin, ConfigDef> DEFINITIONS = new EnumMap<>(Plugin.class);
@@ -117,10 +117,10 @@ class OptionsIT {
     }
 
     private static Map<String, JsonNode> released(Plugin plugin) throws IOException {
-        return byName(ReleasedFile.of("options/" + plugin + ".json").json());
+        return byName(ReleasedFile.elementsOfEachRelease("options/" + plugin + ".json"));
     }
 
-    private static Map<String, JsonNode> byName(JsonNode options) {
+    private static Map<String, JsonNode> byName(Iterable<JsonNode> options) {
         Map<String, JsonNode> byName = new TreeMap<>();
         options.forEach(option -> byName.put(option.path("name").asText(), option));
         assertThat(byName).isNotEmpty();

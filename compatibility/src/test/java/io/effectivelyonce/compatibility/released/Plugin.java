@@ -4,11 +4,12 @@ import io.effectivelyonce.compatibility.Archive;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
-/** The plugins of the first release. */
+/** The plugins that were released. */
 enum Plugin {
     OUTBOX("outbox-smt", "io.effectivelyonce.outbox.OutboxEventRouter"),
     JDBC("dedupe-jdbc-sink", "io.effectivelyonce.jdbc.DedupeJdbcSinkConnector"),
-    ELASTICSEARCH("es-versioned-sink", "io.effectivelyonce.elasticsearch.VersionedElasticsearchSinkConnector");
+    ELASTICSEARCH("es-versioned-sink", "io.effectivelyonce.elasticsearch.VersionedElasticsearchSinkConnector"),
+    HTTP("idempotent-http-sink", "io.effectivelyonce.http.IdempotentHttpSinkConnector");
 
     private final String label;
     private final String type;

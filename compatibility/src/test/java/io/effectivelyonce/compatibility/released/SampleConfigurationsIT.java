@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests that the unchanged samples of the first release are still valid, with databases from its scripts. */
+/** Tests that the unchanged samples of the releases are still valid. {@link RequestsIT} runs those of the HTTP sink. */
 @ExtendWith(SharedServers.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SampleConfigurationsIT {
@@ -26,7 +26,8 @@ class SampleConfigurationsIT {
     }
 
     static Stream<ReleasedFile> samples() throws IOException {
-        return ReleasedFile.in("connect-configs").filter(file -> file.toString().endsWith(".json"));
+        return Stream.concat(ReleasedFile.in("connect-configs"), ReleasedFile.in("20a29de4/connect-configs"))
+                .filter(file -> file.toString().endsWith(".json"));
     }
 
     /** Creates the databases with the names in the samples. */

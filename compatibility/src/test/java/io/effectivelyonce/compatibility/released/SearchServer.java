@@ -21,6 +21,10 @@ record SearchServer(String url, HttpClient client) {
     }
 
     JsonNode get(String path) throws IOException, InterruptedException {
+        return JSON.readTree(text(path));
+    }
+
+    String text(String path) throws IOException, InterruptedException {
         return send(request(path).GET());
     }
 
@@ -34,9 +38,9 @@ record SearchServer(String url, HttpClient client) {
         return HttpRequest.newBuilder(URI.create(url + path)).timeout(LIMIT);
     }
 
-    private JsonNode send(HttpRequest.Builder request) throws IOException, InterruptedException {
+    private String send(HttpRequest.Builder request) throws IOException, InterruptedException {
         HttpResponse<String> response = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
         assertThat(response.statusCode()).as(response.body()).isBetween(200, 299);
-        return JSON.readTree(response.body());
+        return response.body();
     }
 }

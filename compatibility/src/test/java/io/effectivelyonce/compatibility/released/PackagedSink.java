@@ -1,0 +1,80 @@
+package io.effectivelyonce.compatibility.released;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.config.ConfigValue;
+import org.apache.kafka.common.record.TimestampType;
+import org.apache.kafka.connect.connector.Connector;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaAndValue;
+import org.apache.kafka.connect.header.ConnectHeaders;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.apache.kafka.connect.sink.SinkTask;
+
+/** Runs the task of a packaged sink without a worker. */
+record PackagedSink(Callable<Object> connectors) {
+    static final String TOPIC = "released";
+
+    /** The timestamp of all records, shortly before the releases wrote them. */
+    private static final long CREATED = Instant.parse("2026-12-25T05:00:00Z").toEpochMilli();
+
+    private static final Map<String, String> COMMON = Map.of(
+            "name",
+            "released",
+            "topics",
+            TOPIC,
+            "errors.tolerance",
+            "all",
+            "errors.deadletterqueue.topic.name",
+            "dead-letters");
+
+    /** Validates the options and starts a task with them. */
+    SinkTaskHarness start(Map<String, String> options) throws Exception {
+        Map<String, String> config = new HashMap<>(COMMON);
+        config.putAll(options);
+        Connector connector = (Connector) connectors.call();
+        assertThat(connector.validate(config).configValues())
+                .flatMap(ConfigValue::errorMessages)
+                .isEmpty();
+        connector.start(config);
+        try {
+            SinkTask task = (SinkTask) connector.taskClass().getConstructor().newInstance();
+            return SinkTaskHarness.start(() -> task, connector.taskConfigs(1).get(0));
+        } finally {
+            connector.stop();
+        }
+    }
+
+    /** A record whose event id ends in this number. */
+    static SinkRecord record(long offset, int event, String key, SchemaAndValue value) {
+        ConnectHeaders headers = new ConnectHeaders();
+        headers.addString("id", "0193df2a-6c00-7000-8000-%012d".formatted(event));
+        headers.addString("eventType", "OrderPaid");
+        return new SinkRecord(
+                TOPIC,
+                0,
+                Schema.STRING_SCHEMA,
+                key,
+                value.schema(),
+                value.value(),
+                offset,
+                CREATED,
+                TimestampType.CREATE_TIME,
+                headers);
+    }
+
+    /** An event for each of these orders, from offset 0 on. */
+    static List<SinkRecord> orders(int... numbers) {
+        return IntStream.range(0, numbers.length)
+                .mapToObj(i -> record(
+                        i, numbers[i], "order-" + numbers[i], new SchemaAndValue(null, Map.of("order", numbers[i]))))
+                .toList();
+    }
+}
