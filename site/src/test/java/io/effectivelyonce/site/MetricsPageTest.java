@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.core.metrics.Metric;
 import io.effectivelyonce.sink.OutcomeMetrics;
+import io.effectivelyonce.sink.replay.ReusedOffsets;
+import io.effectivelyonce.sink.replay.TooOldRecords;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
@@ -11,6 +13,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the tables of the metrics page match the code. {@code -Ddocs.write} writes them. */
@@ -35,7 +38,10 @@ class MetricsPageTest {
 
     private static Map<String, List<Metric>> sections() throws ReflectiveOperationException {
         Map<String, List<Metric>> sections = new LinkedHashMap<>();
-        sections.put("Every sink", OutcomeMetrics.METRICS);
+        sections.put(
+                "Every sink",
+                Stream.concat(OutcomeMetrics.METRICS.stream(), Stream.of(TooOldRecords.METRIC, ReusedOffsets.METRIC))
+                        .toList());
         sections.put("dedupe-jdbc-sink", metrics("io.effectivelyonce.jdbc.writer.WriterMetrics"));
         sections.put("es-versioned-sink", metrics("io.effectivelyonce.elasticsearch.bulk.BulkMetrics"));
         sections.put("idempotent-http-sink", metrics("io.effectivelyonce.http.delivery.DeliveryMetrics"));

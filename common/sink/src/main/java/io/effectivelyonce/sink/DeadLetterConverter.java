@@ -22,7 +22,8 @@ public final class DeadLetterConverter<E> implements RecordConverter<E> {
         return converter.convert(original(record));
     }
 
-    private static SinkRecord original(SinkRecord record) {
+    /** The record of a dead letter queue at the place of its first failure. */
+    public static SinkRecord original(SinkRecord record) {
         String source = text(record, "topic");
         int partition = (int) number(record, "partition", Integer.MAX_VALUE);
         long offset = number(record, "offset", Long.MAX_VALUE);

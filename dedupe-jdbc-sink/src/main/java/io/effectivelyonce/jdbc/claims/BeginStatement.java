@@ -4,9 +4,11 @@ import io.effectivelyonce.jdbc.config.ClaimsConfig;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable;
+import io.effectivelyonce.jdbc.offsets.PartitionStarts;
 import io.effectivelyonce.postgres.ConnectionFactory;
 import io.effectivelyonce.postgres.DatabaseException;
 import io.effectivelyonce.postgres.SqlStateClassifier;
+import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.event.EventId;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -85,6 +87,23 @@ public final class BeginStatement {
 
     public static BeginStatement prepare(Connection connection, JdbcSinkConfig config) throws SQLException {
         return new BeginStatement(connection, config);
+    }
+
+    /**
+     * Stores and reads where the consumer began, in the transaction that has just begun.
+     *
+     * @return whether anything was read
+     */
+    public boolean refresh(PartitionStarts starts, OffsetUpdates offsets, List<? extends PendingRecord<?>> records)
+            throws DatabaseException {
+        try {
+            if (claims.isPresent()) {
+                starts.storeClaimsBegin(connection, offsets);
+            }
+            return starts.refresh(connection, records);
+        } catch (SQLException e) {
+            throw SqlStateClassifier.beforeAnyRecord("beginning the transaction", e);
+        }
     }
 
     /** How long a statement may take before the server ends it. */

@@ -14,7 +14,7 @@ public final class ClaimResult {
 
     /**
      * @param fresh the new ids, which were claimed; empty if all are new and each belongs to one event
-     * @param expired ids from before the retention cutoff and without a claim: whether they are new is unknown
+     * @param expired ids that are too old and have no claim: whether they are new is unknown
      */
     ClaimResult(Optional<Set<EventId>> fresh, Set<EventId> expired) {
         this.fresh = fresh;

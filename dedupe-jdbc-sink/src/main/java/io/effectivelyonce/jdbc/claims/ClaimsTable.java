@@ -206,6 +206,10 @@ public final class ClaimsTable {
 
     /** Which of many events are claimed; takes the same parameters as the claim. */
     String lookUp() {
+        if (config.retention().isEmpty()) {
+            return "SELECT event_id FROM " + config.table().sql() + " WHERE consumer = ? AND event_id = ANY (?::"
+                    + config.type().columnType() + "[])";
+        }
         return "SELECT event_id FROM " + config.table().sql() + " JOIN (SELECT ?::text AS who, id, " + DAY
                 + " AS day FROM unnest(?::" + config.type().columnType()
                 + "[], ?::int[]) AS requested (id, day)) AS requested"

@@ -4,8 +4,8 @@ import io.effectivelyonce.jdbc.config.RetentionConfig;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
 import io.effectivelyonce.postgres.DatabaseException;
 import io.effectivelyonce.postgres.SqlStateClassifier;
-import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.event.EventId;
+import io.effectivelyonce.sink.replay.TooOldBehavior;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.HashSet;
@@ -25,7 +25,7 @@ import java.util.TreeSet;
  * <p>Duplicates come in series, after a start, a rebalance or a replay, so after one of them the next transactions are careful. A
  * series of duplicates thus costs one failed statement, which is one line of level ERROR in the server's log.
  *
- * <p>Events from before the retention cutoff are looked up instead of claimed, unless they are configured to be applied. The cutoff is
+ * <p>Events that are too old are looked up instead of claimed, unless they are configured to be applied. The cutoff is
  * read after the claims. If it has moved past one of the events in the meantime, the transaction is rolled back and repeated.
  */
 public final class EventClaimer {
@@ -35,6 +35,7 @@ public final class EventClaimer {
     private static final int RUN_OF_DUPLICATES = 20;
 
     private final Optional<RetentionConfig> retention;
+    private final boolean claimsTooOld;
 
     /** The number of transactions that still have to be careful. The first one of a task is likely to contain duplicates. */
     private int carefulFor = 1;
@@ -42,7 +43,8 @@ public final class EventClaimer {
     /** The retention cutoff, as far as this task knows: claims of earlier days may be gone. */
     private LocalDate cutoff = LocalDate.MIN;
 
-    public EventClaimer(Optional<RetentionConfig> retention) {
+    public EventClaimer(Optional<RetentionConfig> retention, TooOldBehavior tooOld) {
+        this.claimsTooOld = tooOld == TooOldBehavior.APPLY;
         this.retention = retention;
     }
 
@@ -61,6 +63,7 @@ public final class EventClaimer {
      *
      * @param ids sorted, so that all tasks lock claims in the same order; each with the day of its event if claims have a day. Ids
      *     from before the retention cutoff are removed from the map
+     * @param beforeClaims those of the ids whose records lie before the first claim of their partition; they are removed too
      * @param events how many events the ids belong to
      * @return empty if the retention cutoff has moved past one of the events; the transaction has to be rolled back and repeated
      */
@@ -68,10 +71,14 @@ public final class EventClaimer {
             BeginStatement begin,
             Optional<OffsetUpdates> offsets,
             SortedMap<EventId, Optional<LocalDate>> ids,
+            Set<EventId> beforeClaims,
             int events)
             throws DatabaseException {
         SortedMap<EventId, Optional<LocalDate>> old = new TreeMap<>();
         Set<LocalDate> days = new TreeSet<>();
+        if (!claimsTooOld) {
+            beforeClaims.forEach(id -> old.put(id, ids.remove(id)));
+        }
         if (dated()) {
             removeOld(ids, old, days);
         }
@@ -126,13 +133,15 @@ public final class EventClaimer {
     }
 
     private boolean isBeforeCutoff(LocalDate day) {
-        return cutoff.isAfter(day)
-                && retention.filter(RetentionConfig::refusesExpired).isPresent();
+        return !claimsTooOld && cutoff.isAfter(day);
     }
 
-    /** The error for an event from before the retention cutoff, of which it is unknown whether it was applied. */
-    public RecordException fault(LocalDate day) {
-        return retention.orElseThrow().fault(day, cutoff);
+    /** Why an event of this day is too old; empty if its day is not before the retention cutoff. */
+    public Optional<String> whyTooOld(LocalDate day) {
+        return cutoff.isAfter(day)
+                ? Optional.of("the event is of " + day + " (UTC, by event.time.from), and claims of events before "
+                        + cutoff + " are no longer kept (dedupe.retention.ms)")
+                : Optional.empty();
     }
 
     private BeginStatement.ClaimedIds claim(

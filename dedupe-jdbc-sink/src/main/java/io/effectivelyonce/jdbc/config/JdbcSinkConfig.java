@@ -6,8 +6,10 @@ import io.effectivelyonce.jdbc.sql.ParsedSql;
 import io.effectivelyonce.postgres.ConnectionConfig;
 import io.effectivelyonce.postgres.TableName;
 import io.effectivelyonce.sink.RecordException.Reaction;
+import io.effectivelyonce.sink.config.RedriveOptions;
 import io.effectivelyonce.sink.event.EventIdExtractor;
 import io.effectivelyonce.sink.event.EventIdType;
+import io.effectivelyonce.sink.replay.TooOldBehavior;
 import io.effectivelyonce.sink.selector.Selector;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,6 +28,8 @@ import org.apache.kafka.common.config.ConfigException;
  * @param timeZone the time zone of the session
  * @param claims how events are claimed; empty with {@code dedupe.mode=none}
  * @param offsets how offsets are stored in the database; empty with {@code offsets.mode=none}
+ * @param tooOld what happens to an event from before the claims
+ * @param redrives whether the topics are dead letter queues
  * @param eventId where records carry their event id
  * @param eventTime where records carry the time of their event; empty if it isn't configured
  * @param statements the statements, in order
@@ -44,6 +48,8 @@ public record JdbcSinkConfig(
         String timeZone,
         Optional<ClaimsConfig> claims,
         Optional<OffsetsConfig> offsets,
+        TooOldBehavior tooOld,
+        boolean redrives,
         EventIdExtractor eventId,
         Optional<EventTimeExtractor> eventTime,
         List<StatementConfig> statements,
@@ -77,6 +83,8 @@ public record JdbcSinkConfig(
                 options.getString(ConnectionOptions.TIME_ZONE),
                 claims(options, consumer, type),
                 offsets(options, consumer),
+                TooOldBehavior.of(options.getString(TooOldBehavior.OPTION), TooOldBehavior.FAIL),
+                RedriveOptions.isEnabled(config),
                 new EventIdExtractor(
                         options.getList(DedupeOptions.ID_FROM).stream()
                                 .map(Selector::parse)
@@ -130,10 +138,7 @@ public record JdbcSinkConfig(
         long keep = options.getLong(RetentionOptions.KEEP);
         return layout == RetentionConfig.Layout.PLAIN && keep < 0
                 ? Optional.empty()
-                : Optional.of(new RetentionConfig(
-                        layout,
-                        RetryConfig.limit(keep),
-                        RetentionConfig.TooOld.of(options.getString(RetentionOptions.ON_TOO_OLD))));
+                : Optional.of(new RetentionConfig(layout, RetryConfig.limit(keep)));
     }
 
     private static Optional<OffsetsConfig> offsets(AbstractConfig options, String consumer) {

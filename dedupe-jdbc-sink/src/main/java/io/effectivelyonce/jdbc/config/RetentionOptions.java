@@ -3,6 +3,7 @@ package io.effectivelyonce.jdbc.config;
 import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.jdbc.event.EventTimeExtractor;
+import io.effectivelyonce.sink.replay.TooOldBehavior;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
@@ -13,7 +14,6 @@ public final class RetentionOptions {
     public static final String LAYOUT = "dedupe.table.layout";
     static final String TIME_FROM = "event.time.from";
     static final String KEEP = "dedupe.retention.ms";
-    static final String ON_TOO_OLD = "behavior.on.too.old";
 
     private static final long DAY = 86_400_000;
     private static final long MOST = 36_500 * DAY;
@@ -50,15 +50,10 @@ public final class RetentionOptions {
                         + " most a hundred years; -1 keeps them forever. Must be longer than the retention of the topics, the"
                         + " longest outage and the oldest replay. Claims are deleted by whole UTC days. A daily table contains"
                         + " the claims of all its consumers, so the shortest retention applies to all of them.");
-        group.add(
-                ON_TOO_OLD,
-                ConfigDef.Type.STRING,
-                "fail",
-                ChoiceValidator.exactly("fail", "reject", "apply"),
-                Importance.MEDIUM,
-                "What happens to an event that has no claim and is older than the claims that are kept. fail: the task stops"
-                        + " at it. reject: errors.tolerance and the dead letter queue apply. apply: it is applied,"
-                        + " perhaps for the second time. An event that still has a claim is always a duplicate.");
+        TooOldBehavior.define(
+                group,
+                "What happens to an event that has no claim and is older than the claims that are kept, or lies below the offset at which this"
+                        + " consumer began, as after a switch from another sink. An event that has a claim is always a duplicate.");
     }
 
     private static void demandDays(String key, Object value) {

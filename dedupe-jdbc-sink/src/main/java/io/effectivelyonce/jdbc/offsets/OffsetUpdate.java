@@ -10,6 +10,7 @@ import org.apache.kafka.common.TopicPartition;
  * <p>Usually it is the row of the partition. If that row already has a higher offset than the new events, as after a topic was recreated,
  * it can't show that commits were lost. Then a second row contains a marker that increases with each transaction.
  *
+ * @param begin the offset at which the assignment began
  * @param next the value to write: the offset that is safe once the transaction is committed, or the marker; empty to only check the row
  * @param confirmed the last value of the row that the server has confirmed to this task; empty if there is none
  * @param safe the offset that is safe once the transaction is committed; empty to only check the row
@@ -17,6 +18,7 @@ import org.apache.kafka.common.TopicPartition;
  */
 record OffsetUpdate(
         PartitionAssignment assignment,
+        long begin,
         OptionalLong next,
         OptionalLong confirmed,
         OptionalLong safe,

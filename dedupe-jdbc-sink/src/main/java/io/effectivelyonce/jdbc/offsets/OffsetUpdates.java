@@ -5,18 +5,17 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
 
 /** The offsets that a transaction writes and checks, and the table's previous offsets. */
 public final class OffsetUpdates {
-    /** The maximum difference between the clocks of producers and the database. */
-    private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(1);
 
     private final JdbcOffsetStore<?> store;
     private final String consumer;
@@ -95,17 +94,24 @@ public final class OffsetUpdates {
         return row == null ? OptionalLong.empty() : OptionalLong.of(row.next());
     }
 
-    /**
-     * Whether this record's offset was used by another record before, as happens when a topic is recreated: the table was already past this
-     * offset before the record was created.
-     */
-    public boolean isReused(PendingRecord<?> record) {
+    /** The partitions whose row this transaction has made, each with the offset at which the task began to read it. */
+    Map<TopicPartition, Long> newPartitions() {
+        Map<TopicPartition, Long> begins = new HashMap<>();
+        for (OffsetUpdate update : updates) {
+            if (!update.isMarker()
+                    && update.next().isPresent()
+                    && before(update).isEmpty()) {
+                begins.put(update.row(), update.begin());
+            }
+        }
+        return begins;
+    }
+
+    /** A time by which the table was past this record's offset; empty if it wasn't before this transaction. */
+    public Optional<Instant> passedBy(PendingRecord<?> record) {
         Row row = previous.get(record.assignment().partition());
-        Long created = record.record().timestamp();
-        return row != null
-                && created != null
-                && row.updated() > 0
-                && record.offset() < row.next()
-                && created / 1000 > row.updated() + MAX_CLOCK_SKEW.toSeconds();
+        return row != null && row.updated() > 0 && record.offset() < row.next()
+                ? Optional.of(Instant.ofEpochSecond(row.updated()))
+                : Optional.empty();
     }
 }

@@ -151,7 +151,7 @@ public final class OffsetsTable {
         }
         return Catalog.isTrue(
                 connection,
-                "SELECT EXISTS (SELECT FROM " + config.table().sql() + " WHERE consumer = ?)",
+                "SELECT EXISTS (SELECT FROM " + config.table().sql() + " WHERE consumer = ? AND topic NOT LIKE '% (%')",
                 config.consumer());
     }
 
@@ -167,6 +167,9 @@ public final class OffsetsTable {
         sorted.sort(Map.Entry.comparingByKey((one, other) -> one.toString().compareTo(other.toString())));
         for (Map.Entry<TopicPartition, Long> entry : sorted) {
             boolean removed = entry.getValue() == null;
+            if (removed || entry.getValue() > 0) {
+                storeClaimsBegin(connection, entry.getKey(), entry.getValue());
+            }
             try (PreparedStatement change = connection.prepareStatement(removed ? remove() : set())) {
                 change.setString(1, config.consumer());
                 change.setString(2, entry.getKey().topic());
@@ -176,6 +179,27 @@ public final class OffsetsTable {
                 }
                 change.executeUpdate();
             }
+        }
+    }
+
+    /**
+     * An offset that is set for a new partition is where its claims begin: see {@link PartitionStarts}. A partition whose offset is removed
+     * must not look new afterwards, so its claims begin at 0 unless something else is stored.
+     */
+    private void storeClaimsBegin(Connection connection, TopicPartition partition, Long offset) throws SQLException {
+        String sql = """
+                INSERT INTO %1$s (consumer, topic, partition, next_offset)
+                SELECT who, name || '%2$s', number, first FROM (VALUES (?::text, ?::text, ?::int, ?::bigint)) AS one(who, name, number, first)
+                WHERE ? = EXISTS (SELECT FROM %1$s WHERE consumer = who AND topic = name AND partition = number)
+                ON CONFLICT DO NOTHING""";
+        try (PreparedStatement insert =
+                connection.prepareStatement(sql.formatted(config.table().sql(), PartitionStarts.CLAIMS_BEGIN))) {
+            insert.setString(1, config.consumer());
+            insert.setString(2, partition.topic());
+            insert.setInt(3, partition.partition());
+            insert.setLong(4, offset == null ? 0 : offset);
+            insert.setBoolean(5, offset == null);
+            insert.executeUpdate();
         }
     }
 

@@ -68,12 +68,12 @@ final class StoredPartition<E> {
     List<OffsetUpdate> write(List<PendingRecord<E>> records) {
         long safe = safeAfter(records);
         OptionalLong next = OptionalLong.of(safe);
-        OffsetUpdate row = new OffsetUpdate(assignment, next, orEmpty(inRow), next, false);
+        OffsetUpdate row = new OffsetUpdate(assignment, begin, next, orEmpty(inRow), next, false);
         if (rowAbove < 0) {
             return List.of(row);
         }
         OptionalLong nextMarker = OptionalLong.of(Math.max(marker + 1, System.currentTimeMillis()));
-        OffsetUpdate markerRow = new OffsetUpdate(assignment, nextMarker, orEmpty(marker), next, true);
+        OffsetUpdate markerRow = new OffsetUpdate(assignment, begin, nextMarker, orEmpty(marker), next, true);
         return safe > rowAbove ? List.of(markerRow, row) : List.of(markerRow);
     }
 
@@ -81,7 +81,12 @@ final class StoredPartition<E> {
     OffsetUpdate check() {
         boolean hasMarker = marker >= 0;
         return new OffsetUpdate(
-                assignment, OptionalLong.empty(), orEmpty(hasMarker ? marker : inRow), OptionalLong.empty(), hasMarker);
+                assignment,
+                begin,
+                OptionalLong.empty(),
+                orEmpty(hasMarker ? marker : inRow),
+                OptionalLong.empty(),
+                hasMarker);
     }
 
     private static OptionalLong orEmpty(long number) {

@@ -2,7 +2,6 @@ package io.effectivelyonce.jdbc.writer;
 
 import io.effectivelyonce.jdbc.claims.ClaimsCleaner;
 import io.effectivelyonce.jdbc.claims.ClaimsCleanerThread;
-import io.effectivelyonce.jdbc.claims.EventClaimer;
 import io.effectivelyonce.jdbc.claims.SharedConsumerCheck;
 import io.effectivelyonce.jdbc.config.ClaimsConfig;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
@@ -17,6 +16,7 @@ import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.ResultQueue;
 import io.effectivelyonce.sink.SinkWriter;
 import io.effectivelyonce.sink.WriteResult;
+import io.effectivelyonce.sink.replay.TooOldRecords;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -83,7 +83,8 @@ public final class JdbcSinkWriter implements SinkWriter<JdbcEvent> {
 
         JdbcSinkWriter writer = new JdbcSinkWriter(config.claims().isPresent(), preEncoder, offsets, results, cleaner);
         AtomicBoolean connectedBefore = new AtomicBoolean();
-        Optional<ReusedOffsetWarning> reusedOffsets = ReusedOffsetWarning.of(config);
+        TooOldRecords tooOld = new TooOldRecords(config.tooOld(), metrics.ofTask());
+        RecreatedTopicCheck recreatedTopics = new RecreatedTopicCheck(config, metrics.ofTask());
         for (int i = 0; i < config.writers(); i++) {
             BatchQueue queue = i == 0 ? first : new BatchQueue(config.batchSize(), config.linger());
             Optional<SharedConsumerCheck> sharedConsumer = i == 0 ? SharedConsumerCheck.of(config) : Optional.empty();
@@ -95,12 +96,7 @@ public final class JdbcSinkWriter implements SinkWriter<JdbcEvent> {
             SlowTransactionMonitor monitor = new SlowTransactionMonitor(InstantSource.system());
             metrics.waiting().add(monitor::slowSince);
             TransactionWriter transactions = new TransactionWriter(
-                    config.claims().map(claims -> new EventClaimer(claims.retention())),
-                    config.runOrder(),
-                    fence,
-                    tolerance,
-                    monitor,
-                    reusedOffsets);
+                    new NewEventFilter(config, tolerance, tooOld, recreatedTopics), config.runOrder(), fence, monitor);
             BatchWriter batches = new BatchWriter(
                     queue, sessions, transactions, results, tolerance, config, metrics, offsets, i == 0);
             String name = "dedupe-jdbc-sink-" + task + (i == 0 ? "" : "-" + (i + 1));

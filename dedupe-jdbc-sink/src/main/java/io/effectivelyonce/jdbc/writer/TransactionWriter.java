@@ -1,7 +1,5 @@
 package io.effectivelyonce.jdbc.writer;
 
-import io.effectivelyonce.jdbc.claims.ClaimResult;
-import io.effectivelyonce.jdbc.claims.EventClaimer;
 import io.effectivelyonce.jdbc.config.BatchOrder;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
 import io.effectivelyonce.jdbc.statement.StatementBatcher;
@@ -10,48 +8,33 @@ import io.effectivelyonce.jdbc.table.RowChange;
 import io.effectivelyonce.jdbc.table.RowOutcome;
 import io.effectivelyonce.postgres.DatabaseException;
 import io.effectivelyonce.postgres.DatabaseException.Kind;
-import io.effectivelyonce.sink.ErrorTolerance;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.WriteResult;
-import io.effectivelyonce.sink.event.EventId;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.function.BinaryOperator;
 
 /**
  * Writes records in one transaction: first all claims, sorted; then the statements of the new events, in order; then COMMIT. Either
  * everything is written or nothing.
  */
 final class TransactionWriter {
-    private final Optional<EventClaimer> claimer;
+    private final NewEventFilter newEvents;
     private final BatchOrder order;
     private final CommitFence fence;
-    private final ErrorTolerance tolerance;
     private final SlowTransactionMonitor monitor;
-    private final Optional<ReusedOffsetWarning> reusedOffsets;
     private final LoneRecordCheck loneRecords = new LoneRecordCheck();
 
-    TransactionWriter(
-            Optional<EventClaimer> claimer,
-            BatchOrder order,
-            CommitFence fence,
-            ErrorTolerance tolerance,
-            SlowTransactionMonitor monitor,
-            Optional<ReusedOffsetWarning> reusedOffsets) {
-        this.claimer = claimer;
+    TransactionWriter(NewEventFilter newEvents, BatchOrder order, CommitFence fence, SlowTransactionMonitor monitor) {
+
+        this.newEvents = newEvents;
         this.order = order;
         this.fence = fence;
-        this.tolerance = tolerance;
         this.monitor = monitor;
-        this.reusedOffsets = reusedOffsets;
     }
 
     /**
@@ -80,8 +63,8 @@ final class TransactionWriter {
         try {
             Optional<Committed> applied = apply(session, records, offsets);
             committed = applied.isPresent() && showsLoss(applied.get().results(), offsets) && commit(session, records);
-            if (committed && offsets.isPresent()) {
-                reusedOffsets.ifPresent(warning -> warning.check(applied.get().results(), offsets.get()));
+            if (committed) {
+                newEvents.committed(applied.get().results(), offsets);
             }
             return committed ? applied : Optional.empty();
         } catch (DatabaseException e) {
@@ -134,12 +117,13 @@ final class TransactionWriter {
     private Optional<Committed> apply(
             WriteSession session, List<PendingRecord<JdbcEvent>> records, Optional<OffsetUpdates> offsets)
             throws DatabaseException {
-        Optional<ClaimResult> claimed = begin(session, records, offsets);
-        if (claimed.isEmpty() || (offsets.isPresent() && !offsets.get().verify())) {
+        List<WriteResult<JdbcEvent>> results = new ArrayList<>(records.size());
+        Optional<List<PendingRecord<JdbcEvent>>> begun =
+                newEvents.begin(session.beginStatement(), records, offsets, results);
+        if (begun.isEmpty()) {
             return Optional.empty();
         }
-        List<WriteResult<JdbcEvent>> results = new ArrayList<>(records.size());
-        List<PendingRecord<JdbcEvent>> fresh = newEvents(records, claimed.get(), results);
+        List<PendingRecord<JdbcEvent>> fresh = begun.get();
 
         List<StatementRun> runs = new ArrayList<>();
         List<RowChange> changes = new ArrayList<>();
@@ -163,61 +147,8 @@ final class TransactionWriter {
             results.add(new WriteResult.Done<>(record, outcome));
         }
         // without claims, another event with the same version can't be distinguished from a redelivery
-        int ties = claimer.isPresent() ? Collections.frequency(outcomes, RowOutcome.TIED) : 0;
+        int ties = newEvents.claimsEvents() ? Collections.frequency(outcomes, RowOutcome.TIED) : 0;
         return Optional.of(new Committed(results, ties));
-    }
-
-    /** Begins the transaction and claims the events. Returns empty if the transaction has to be repeated. */
-    private Optional<ClaimResult> begin(
-            WriteSession session, List<PendingRecord<JdbcEvent>> records, Optional<OffsetUpdates> offsets)
-            throws DatabaseException {
-        if (claimer.isEmpty()) {
-            session.beginStatement().begin(offsets, records.size() == 1);
-            return Optional.of(ClaimResult.NOTHING);
-        }
-        EventClaimer claims = claimer.get();
-        BinaryOperator<Optional<LocalDate>> sameId = claims::dayOfSameId;
-        SortedMap<EventId, Optional<LocalDate>> ids = new TreeMap<>();
-        for (PendingRecord<JdbcEvent> record : records) {
-            JdbcEvent event = record.event();
-            ids.merge(event.id().orElseThrow(), claims.dated() ? event.day() : Optional.empty(), sameId);
-        }
-        return claims.claim(session.beginStatement(), offsets, ids, records.size());
-    }
-
-    /** Returns the records whose event is new, and adds the results of the others. */
-    private List<PendingRecord<JdbcEvent>> newEvents(
-            List<PendingRecord<JdbcEvent>> records, ClaimResult claimed, List<WriteResult<JdbcEvent>> results)
-            throws DatabaseException {
-        if (claimer.isEmpty()) {
-            return records;
-        }
-        List<PendingRecord<JdbcEvent>> fresh = new ArrayList<>(records.size());
-        for (PendingRecord<JdbcEvent> record : records) {
-            EventId id = record.event().id().orElseThrow();
-            if (claimed.isExpired(id)) {
-                results.add(new WriteResult.Rejected<>(record, tooOld(record.event())));
-            } else if (claimed.isNew(id)) {
-                fresh.add(record);
-            } else {
-                results.add(new WriteResult.Done<>(record, Outcome.DUPLICATE));
-            }
-        }
-        if (claimed.unmatched() > 0) {
-            // for each of them, a new event was mistaken for a duplicate
-            throw DatabaseException.configuration("the claims table changes ids: it returned " + claimed.unmatched()
-                    + " that no record has; remove what changes them, such as a trigger");
-        }
-        return fresh;
-    }
-
-    /** Without its claim, it is unknown whether the event was applied. Others are still written, unless the task has to stop here. */
-    private RecordException tooOld(JdbcEvent event) {
-        RecordException error = claimer.orElseThrow().fault(event.day().orElseThrow());
-        if (tolerance.stopsAt(error)) {
-            throw error;
-        }
-        return event.named(error);
     }
 
     private boolean commit(WriteSession session, List<PendingRecord<JdbcEvent>> records) throws DatabaseException {

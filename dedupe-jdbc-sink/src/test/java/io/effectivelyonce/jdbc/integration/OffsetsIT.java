@@ -207,7 +207,7 @@ class OffsetsIT {
             assertThat(worker.rewinds()).isEqualTo(1);
             assertThat(worker.count(Outcome.DUPLICATE)).isEqualTo(7);
         }
-        assertThat(kept()).containsExactly("payments orders 0 11");
+        assertThat(kept()).containsExactly("payments orders 0 11", "payments orders (claims begin) 0 3");
     }
 
     @Test
@@ -276,7 +276,8 @@ class OffsetsIT {
         offsets.put(SinkRecords.PARTITION, 50L);
         offsets.put(new TopicPartition("orders", 1), 7L);
         connector.alterOffsets(config, offsets);
-        assertThat(kept()).containsExactly("payments orders 0 50", "payments orders 1 7");
+        assertThat(kept())
+                .containsExactly("payments orders 0 50", "payments orders 1 7", "payments orders (claims begin) 1 7");
         try (SinkTaskHarness worker = setup.start(new FakeCluster().append(payments(0, 52)), 50)) {
             worker.awaitOutcomes();
             assertThat(worker.rewinds())
@@ -285,7 +286,11 @@ class OffsetsIT {
         }
         offsets.put(SinkRecords.PARTITION, null);
         connector.alterOffsets(config, offsets);
-        assertThat(kept()).containsExactly("payments orders 1 7");
+        assertThat(kept())
+                .containsExactly(
+                        "payments orders 1 7",
+                        "payments orders (claims begin) 0 0",
+                        "payments orders (claims begin) 1 7");
     }
 
     @Test

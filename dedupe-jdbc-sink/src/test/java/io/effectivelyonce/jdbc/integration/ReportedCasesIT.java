@@ -1,16 +1,13 @@
 package io.effectivelyonce.jdbc.integration;
 
 import static io.effectivelyonce.sink.testing.SinkRecords.event;
-import static io.effectivelyonce.sink.testing.SinkRecords.fields;
 import static io.effectivelyonce.sink.testing.SinkRecords.id;
 import static io.effectivelyonce.sink.testing.SinkRecords.payment;
-import static io.effectivelyonce.sink.testing.SinkRecords.row;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.sink.Outcome;
-import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.util.List;
@@ -113,50 +110,6 @@ class ReportedCasesIT {
             assertThat(task.committable(new TopicPartition("others", 0))).isZero();
         }
         assertThat(balance()).isEqualTo("5");
-    }
-
-    @Test
-    void aWarningNamesNewEventsOfARecreatedTopicThatHaveTheIdsOfOldOnes() {
-        warnsAfterTheTopicWasRecreated(
-                JdbcSinkProperties.payments(postgres).set("event.id.from", "topic,partition,offset"),
-                payments(0, 5),
-                "set another dedupe.consumer");
-    }
-
-    @Test
-    void aWarningNamesNewEventsOfARecreatedTopicWhoseVersionsAreLowerThanOldOnes() {
-        postgres.run("CREATE TABLE orders (id int PRIMARY KEY, v text, kafka_offset bigint)");
-        warnsAfterTheTopicWasRecreated(
-                JdbcSinkProperties.rows(postgres)
-                        .set("dedupe.mode", "none")
-                        .set("insert.mode", "upsert")
-                        .set("pk.mode", "record_key")
-                        .set("pk.fields", "id")
-                        .set("version.from", "offset")
-                        .set("version.column", "kafka_offset"),
-                IntStream.range(0, 5).mapToObj(n -> row(n, 1, fields("v", "a"))).toList(),
-                "set the column kafka_offset to null");
-    }
-
-    private static void warnsAfterTheTopicWasRecreated(JdbcSinkProperties setup, List<SinkRecord> old, String remedy) {
-        try (SinkTaskHarness task = setup.start()) {
-            task.write(old);
-        }
-        postgres.run("UPDATE processed_offsets SET updated_at = now() - interval '1 hour'");
-        assertThat(LogCapture.during(() -> writeAgain(setup, old))).doesNotContain("recreated");
-        List<SinkRecord> young = old.subList(0, 2).stream()
-                .map(record -> SinkRecords.timestamped(System.currentTimeMillis(), record))
-                .toList();
-        assertThat(LogCapture.during(() -> writeAgain(setup, young)))
-                .contains("partition 0, offset 0", "recreated", remedy);
-    }
-
-    private static void writeAgain(JdbcSinkProperties setup, List<SinkRecord> records) {
-        try (SinkTaskHarness task = setup.start()) {
-            task.write(records);
-            assertThat(task.count(Outcome.APPLIED)).isZero();
-            assertThat(task.deadLetters()).isEmpty();
-        }
     }
 
     @Test

@@ -1,0 +1,174 @@
+package io.effectivelyonce.jdbc.offsets;
+
+import io.effectivelyonce.jdbc.config.OffsetsConfig;
+import io.effectivelyonce.sink.PartitionAssignment;
+import io.effectivelyonce.sink.PendingRecord;
+import io.effectivelyonce.sink.replay.ReusedOffsets;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.connect.sink.SinkRecord;
+
+/**
+ * Where a consumer began in each partition. Two kinds of rows in the offsets table say so, under names that no topic can have. They are
+ * written once and survive a reset of offsets:
+ *
+ * <ul>
+ *   <li>{@code TOPIC (claims begin)}: the first offset that the consumer read, and when. Another sink may have applied the records below.
+ *       Without this row, the claims cover the whole partition.
+ *   <li>{@code TOPIC (first record)}: the offset and the timestamp of one record, by which a recreated topic is recognised.
+ * </ul>
+ *
+ * <p>Only the first transaction with records of an assignment reads them. Each writer has its own instance.
+ */
+public final class PartitionStarts {
+    static final String CLAIMS_BEGIN = " (claims begin)";
+    private static final String FIRST_RECORD = " (first record)";
+
+    /** Generous, because a record that is wrongly taken for a later one is applied twice. */
+    private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
+
+    /** Kafka accepts later timestamps than PostgreSQL does. */
+    private static final long LATEST = Instant.parse("9999-01-01T00:00:00Z").toEpochMilli();
+
+    private record Start(long offset, long millis) {}
+
+    private final OffsetsConfig config;
+    private final boolean storesFirstRecords;
+    private final Set<PartitionAssignment> known = new HashSet<>();
+    private final Set<PartitionAssignment> uncommitted = new HashSet<>();
+    private Map<TopicPartition, Start> claimsBegin = Map.of();
+    private Map<TopicPartition, Start> firstRecords = Map.of();
+
+    public PartitionStarts(OffsetsConfig config, boolean storesFirstRecords) {
+        this.config = config;
+        this.storesFirstRecords = storesFirstRecords;
+    }
+
+    /** Stores where the claims begin, for the partitions whose first offset this transaction has written. */
+    public void storeClaimsBegin(Connection connection, OffsetUpdates offsets) throws SQLException {
+        for (Map.Entry<TopicPartition, Long> begin : offsets.newPartitions().entrySet()) {
+            if (begin.getValue() > 0) {
+                store(
+                        connection,
+                        begin.getKey(),
+                        CLAIMS_BEGIN,
+                        new Start(begin.getValue(), System.currentTimeMillis()));
+            }
+        }
+    }
+
+    /** Reads the rows if one of the records is the first of its assignment. Returns whether it did. */
+    public boolean refresh(Connection connection, List<? extends PendingRecord<?>> records) throws SQLException {
+        uncommitted.clear();
+        // sorted, so that all writers lock the rows in the same order
+        SortedMap<String, PendingRecord<?>> firsts = new TreeMap<>();
+        PartitionAssignment last = null;
+        for (PendingRecord<?> record : records) {
+            if (record.assignment() != last
+                    && !known.contains(record.assignment())
+                    && uncommitted.add(record.assignment())) {
+                firsts.put(record.assignment().partition().toString(), record);
+            }
+            last = record.assignment();
+        }
+        if (firsts.isEmpty()) {
+            return false;
+        }
+        if (storesFirstRecords) {
+            storeFirstRecords(connection, firsts.values());
+            firstRecords = read(connection, FIRST_RECORD);
+        }
+        claimsBegin = read(connection, CLAIMS_BEGIN);
+        claimsBegin.values().removeIf(start -> start.offset() == 0);
+        return true;
+    }
+
+    /** To be called when the transaction of the last {@link #refresh} is committed. */
+    public void committed() {
+        if (known.addAll(uncommitted)) {
+            known.removeIf(assignment -> !assignment.isActive());
+        }
+    }
+
+    /** Whether the claims of some partition may not cover all its records. */
+    public boolean hasLateClaims() {
+        return !claimsBegin.isEmpty();
+    }
+
+    /** The offset at which the claims begin, if the record lies before it. One that was made later belongs to a recreated topic. */
+    public OptionalLong claimsBeginAfter(SinkRecord record) {
+        Start begin = claimsBegin.get(new TopicPartition(record.originalTopic(), record.originalKafkaPartition()));
+        boolean before = begin != null
+                && record.originalKafkaOffset() < begin.offset()
+                && (record.timestamp() == null || record.timestamp() <= begin.millis() + CLOCK_SKEW.toMillis());
+        return before ? OptionalLong.of(begin.offset()) : OptionalLong.empty();
+    }
+
+    /** Stops the task if the record has the offset of its partition's first record, and is another one. */
+    public void checkFirstRecord(PendingRecord<?> record, ReusedOffsets reused) {
+        Start first = firstRecords.get(record.assignment().partition());
+        Long timestamp = record.record().timestamp();
+        // a table that was made by hand may round times to seconds
+        if (first != null
+                && first.offset() == record.offset()
+                && timestamp != null
+                && Math.abs(timestamp - first.millis()) > 500) {
+            reused.checkSameRecord(record.record(), first.millis());
+        }
+    }
+
+    private void storeFirstRecords(Connection connection, Collection<PendingRecord<?>> firsts) throws SQLException {
+        for (PendingRecord<?> first : firsts) {
+            Long timestamp = first.record().timestamp();
+            if (timestamp != null && timestamp < LATEST) {
+                store(connection, first.assignment().partition(), FIRST_RECORD, new Start(first.offset(), timestamp));
+            }
+        }
+    }
+
+    private void store(Connection connection, TopicPartition partition, String kind, Start start) throws SQLException {
+        try (PreparedStatement insert = connection.prepareStatement(
+                "INSERT INTO " + config.table().sql()
+                        + " (consumer, topic, partition, next_offset, updated_at) VALUES (?, ?, ?, ?, ?) ON CONFLICT DO NOTHING")) {
+            insert.setString(1, config.consumer());
+            insert.setString(2, partition.topic() + kind);
+            insert.setInt(3, partition.partition());
+            insert.setLong(4, start.offset());
+            insert.setObject(5, Instant.ofEpochMilli(start.millis()).atOffset(ZoneOffset.UTC));
+            insert.executeUpdate();
+        }
+    }
+
+    private Map<TopicPartition, Start> read(Connection connection, String kind) throws SQLException {
+        try (PreparedStatement query = connection.prepareStatement(
+                "SELECT split_part(topic, ' ', 1), partition, next_offset, (extract(epoch FROM updated_at) * 1000)::bigint FROM "
+                        + config.table().sql() + " WHERE consumer = ? AND topic LIKE ?")) {
+            query.setString(1, config.consumer());
+            query.setString(2, "%" + kind);
+            Map<TopicPartition, Start> starts = new HashMap<>();
+            try (ResultSet rows = query.executeQuery()) {
+                while (rows.next()) {
+                    starts.put(
+                            new TopicPartition(rows.getString(1), rows.getInt(2)),
+                            new Start(rows.getLong(3), rows.getLong(4)));
+                }
+            }
+            return starts;
+        }
+    }
+}

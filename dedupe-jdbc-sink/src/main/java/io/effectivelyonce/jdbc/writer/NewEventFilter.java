@@ -1,0 +1,178 @@
+package io.effectivelyonce.jdbc.writer;
+
+import io.effectivelyonce.jdbc.claims.BeginStatement;
+import io.effectivelyonce.jdbc.claims.ClaimResult;
+import io.effectivelyonce.jdbc.claims.EventClaimer;
+import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
+import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
+import io.effectivelyonce.jdbc.offsets.PartitionStarts;
+import io.effectivelyonce.postgres.DatabaseException;
+import io.effectivelyonce.sink.DeadLetterConverter;
+import io.effectivelyonce.sink.ErrorTolerance;
+import io.effectivelyonce.sink.Outcome;
+import io.effectivelyonce.sink.PendingRecord;
+import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.WriteResult;
+import io.effectivelyonce.sink.event.EventId;
+import io.effectivelyonce.sink.replay.TooOldBehavior;
+import io.effectivelyonce.sink.replay.TooOldRecords;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+
+/** Begins the transactions of one writer, and separates new events from duplicates and from those that are too old. */
+final class NewEventFilter {
+    private final Optional<EventClaimer> claimer;
+    private final Optional<PartitionStarts> starts;
+    private final boolean redrives;
+    private final ErrorTolerance tolerance;
+    private final TooOldRecords tooOld;
+    private final RecreatedTopicCheck recreatedTopics;
+
+    /** The records of this transaction that are too old, and why. They are reported at the commit, since it may be repeated. */
+    private final Map<PendingRecord<JdbcEvent>, String> unreported = new LinkedHashMap<>();
+
+    NewEventFilter(
+            JdbcSinkConfig config,
+            ErrorTolerance tolerance,
+            TooOldRecords tooOld,
+            RecreatedTopicCheck recreatedTopics) {
+        this.claimer = config.claims().map(claims -> new EventClaimer(claims.retention(), tooOld.behavior()));
+        this.starts = config.offsets().map(table -> new PartitionStarts(table, recreatedTopics.isNeeded()));
+        this.redrives = config.redrives();
+        this.tolerance = tolerance;
+        this.tooOld = tooOld;
+        this.recreatedTopics = recreatedTopics;
+    }
+
+    boolean claimsEvents() {
+        return claimer.isPresent();
+    }
+
+    /**
+     * Begins the transaction and claims the events.
+     *
+     * @param results receives the results of the records that are not to be applied
+     * @return the records to apply; empty if the transaction has to be repeated
+     */
+    Optional<List<PendingRecord<JdbcEvent>>> begin(
+            BeginStatement begin,
+            List<PendingRecord<JdbcEvent>> records,
+            Optional<OffsetUpdates> offsets,
+            List<WriteResult<JdbcEvent>> results)
+            throws DatabaseException {
+        unreported.clear();
+        Map<EventId, Long> beforeClaims = beforeClaims(records);
+        Optional<ClaimResult> claimed = claim(begin, records, offsets, beforeClaims.keySet());
+        if (claimed.isEmpty() || (offsets.isPresent() && !offsets.get().verify())) {
+            return Optional.empty();
+        }
+        if (starts.isPresent()) {
+            if (begin.refresh(starts.get(), offsets.orElseThrow(), records)
+                    && !beforeClaims(records).equals(beforeClaims)) {
+                return Optional.empty();
+            }
+            recreatedTopics.beforeWriting(records, starts.get());
+        }
+        return Optional.of(claimer.isEmpty() ? records : newEvents(records, claimed.get(), beforeClaims, results));
+    }
+
+    /** To be called when the transaction is committed. */
+    void committed(List<WriteResult<JdbcEvent>> results, Optional<OffsetUpdates> offsets) {
+        starts.ifPresent(PartitionStarts::committed);
+        unreported.forEach((record, reason) -> tooOld.report(record.record(), reason));
+        offsets.ifPresent(stored -> recreatedTopics.afterCommit(results, stored));
+    }
+
+    /** The ids of the records that lie before the claims of their partition, each with the offset at which those begin. */
+    private Map<EventId, Long> beforeClaims(List<PendingRecord<JdbcEvent>> records) {
+        if (claimer.isEmpty() || starts.isEmpty() || !starts.get().hasLateClaims()) {
+            return Map.of();
+        }
+        Map<EventId, Long> begins = new HashMap<>();
+        for (PendingRecord<JdbcEvent> record : records) {
+            starts.get()
+                    .claimsBeginAfter(redrives ? DeadLetterConverter.original(record.record()) : record.record())
+                    .ifPresent(offset -> begins.put(record.event().id().orElseThrow(), offset));
+        }
+        return begins;
+    }
+
+    private Optional<ClaimResult> claim(
+            BeginStatement begin,
+            List<PendingRecord<JdbcEvent>> records,
+            Optional<OffsetUpdates> offsets,
+            Set<EventId> beforeClaims)
+            throws DatabaseException {
+        if (claimer.isEmpty()) {
+            begin.begin(offsets, records.size() == 1);
+            return Optional.of(ClaimResult.NOTHING);
+        }
+        EventClaimer claims = claimer.get();
+        BinaryOperator<Optional<LocalDate>> sameId = claims::dayOfSameId;
+        SortedMap<EventId, Optional<LocalDate>> ids = new TreeMap<>();
+        for (PendingRecord<JdbcEvent> record : records) {
+            JdbcEvent event = record.event();
+            ids.merge(event.id().orElseThrow(), claims.dated() ? event.day() : Optional.empty(), sameId);
+        }
+        return claims.claim(begin, offsets, ids, beforeClaims, records.size());
+    }
+
+    private List<PendingRecord<JdbcEvent>> newEvents(
+            List<PendingRecord<JdbcEvent>> records,
+            ClaimResult claimed,
+            Map<EventId, Long> beforeClaims,
+            List<WriteResult<JdbcEvent>> results)
+            throws DatabaseException {
+        List<PendingRecord<JdbcEvent>> fresh = new ArrayList<>(records.size());
+        for (PendingRecord<JdbcEvent> record : records) {
+            EventId id = record.event().id().orElseThrow();
+            if (claimed.isExpired(id)) {
+                results.add(notApplied(
+                        record, whyTooOld(record.event(), beforeClaims).orElseThrow()));
+            } else if (claimed.isNew(id)) {
+                fresh.add(record);
+            } else {
+                results.add(new WriteResult.Done<>(record, Outcome.DUPLICATE));
+            }
+        }
+        if (claimed.unmatched() > 0) {
+            // for each of them, a new event was mistaken for a duplicate
+            throw DatabaseException.configuration("the claims table changes ids: it returned " + claimed.unmatched()
+                    + " that no record has; remove what changes them, such as a trigger");
+        }
+        if (tooOld.behavior() == TooOldBehavior.APPLY) {
+            fresh.forEach(record ->
+                    whyTooOld(record.event(), beforeClaims).ifPresent(reason -> unreported.put(record, reason)));
+        }
+        return fresh;
+    }
+
+    private Optional<String> whyTooOld(JdbcEvent event, Map<EventId, Long> beforeClaims) {
+        return Optional.ofNullable(beforeClaims.get(event.id().orElseThrow()))
+                .map(offset -> "the claims of this dedupe.consumer begin at offset " + offset
+                        + " of the event's partition, and another sink or consumer may have read what lies below")
+                .or(() -> event.day().flatMap(claimer.orElseThrow()::whyTooOld));
+    }
+
+    /** The other records are still written, unless the task has to stop at this one. */
+    private WriteResult<JdbcEvent> notApplied(PendingRecord<JdbcEvent> record, String reason) {
+        unreported.put(record, reason);
+        Optional<RecordException> error = tooOld.error(reason);
+        if (error.isEmpty()) {
+            return new WriteResult.Done<>(record, Outcome.FILTERED);
+        }
+        if (tolerance.stopsAt(error.get())) {
+            throw error.get();
+        }
+        return new WriteResult.Rejected<>(record, record.event().named(error.get()));
+    }
+}

@@ -1,0 +1,58 @@
+package io.effectivelyonce.jdbc.writer;
+
+import io.effectivelyonce.core.metrics.TaskMetrics;
+import io.effectivelyonce.jdbc.config.DedupeOptions;
+import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
+import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
+import io.effectivelyonce.jdbc.offsets.PartitionStarts;
+import io.effectivelyonce.sink.Outcome;
+import io.effectivelyonce.sink.PendingRecord;
+import io.effectivelyonce.sink.WriteResult;
+import io.effectivelyonce.sink.replay.ReusedOffsets;
+import io.effectivelyonce.sink.selector.SelectorRoot;
+import java.util.List;
+import java.util.Optional;
+
+/** Looks for a recreated topic, if ids or versions consist of offsets. Thread-safe. */
+final class RecreatedTopicCheck {
+    private final boolean needed;
+    private final ReusedOffsets reused;
+
+    RecreatedTopicCheck(JdbcSinkConfig config, TaskMetrics metrics) {
+        Optional<String> clearVersions = config.table()
+                .flatMap(TableConfig::guard)
+                .filter(guard -> guard.from().root() == SelectorRoot.OFFSET)
+                .map(guard -> ", set the column " + guard.column()
+                        + " to null in all rows, remove the rows of their table from " + guard.table());
+        boolean idsAreOffsets = config.claims().isPresent() && config.eventId().isOfCoordinates();
+        // the offsets of a dead letter queue are in no id or version
+        this.needed = (idsAreOffsets || clearVersions.isPresent()) && !config.redrives();
+        this.reused = new ReusedOffsets("set another " + DedupeOptions.CONSUMER + clearVersions.orElse(""), metrics);
+    }
+
+    boolean isNeeded() {
+        return needed;
+    }
+
+    /** Stops the task at a record that proves it. */
+    void beforeWriting(List<PendingRecord<JdbcEvent>> records, PartitionStarts starts) {
+        if (needed) {
+            records.forEach(record -> starts.checkFirstRecord(record, reused));
+        }
+    }
+
+    /** Warns of duplicates and stale events that seem to be new. */
+    void afterCommit(List<WriteResult<JdbcEvent>> results, OffsetUpdates offsets) {
+        if (!needed) {
+            return;
+        }
+        for (WriteResult<JdbcEvent> result : results) {
+            if (result instanceof WriteResult.Done<JdbcEvent> done
+                    && (done.outcome() == Outcome.DUPLICATE || done.outcome() == Outcome.STALE)) {
+                offsets.passedBy(done.entry())
+                        .ifPresent(time -> reused.checkMadeBefore(done.entry().record(), time));
+            }
+        }
+    }
+}

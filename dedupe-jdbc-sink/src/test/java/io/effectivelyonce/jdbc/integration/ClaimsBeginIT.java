@@ -1,0 +1,141 @@
+package io.effectivelyonce.jdbc.integration;
+
+import static io.effectivelyonce.sink.testing.SinkRecords.id;
+import static io.effectivelyonce.sink.testing.SinkRecords.payment;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.effectivelyonce.jdbc.DedupeJdbcSinkConnector;
+import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.sink.Outcome;
+import io.effectivelyonce.sink.testing.FakeCluster;
+import io.effectivelyonce.sink.testing.LogCapture;
+import io.effectivelyonce.sink.testing.SinkRecords;
+import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A consumer that has taken over the offsets of another sink, which applied offsets 0 and 1 without claims. */
+class ClaimsBeginIT {
+    @RegisterExtension
+    static final PostgresExtension postgres = new PostgresExtension(JdbcSinkProperties.TABLES);
+
+    private JdbcSinkProperties setup;
+
+    @BeforeEach
+    void configure() {
+        setup = JdbcSinkProperties.payments(postgres);
+    }
+
+    private static List<SinkRecord> payments(int from, int to) {
+        return IntStream.range(from, to).mapToObj(n -> payment(n, id(n), 1)).toList();
+    }
+
+    private void takeOverAndReset(int end) {
+        try (SinkTaskHarness task = setup.start(new FakeCluster().append(payments(0, end)), 2)) {
+            task.awaitOutcomes();
+        }
+        setOffset(null);
+    }
+
+    private void setOffset(Long offset) {
+        new DedupeJdbcSinkConnector()
+                .alterOffsets(setup.config(), Collections.singletonMap(SinkRecords.PARTITION, offset));
+    }
+
+    private void assertStopsAt(List<SinkRecord> records) {
+        long before = postgres.count("payments");
+        try (SinkTaskHarness task = setup.start()) {
+            assertThatThrownBy(() -> task.write(records))
+                    .hasMessageContainingAll("begin at offset 2", "behavior.on.too.old=apply", "skip", "reject");
+        }
+        assertThat(postgres.count("payments")).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1,4", "3,4", "1,2"})
+    void aReplayStopsAtTheRecordsOfTheOtherSinkEvenIfNoneHasComeSince(String writers, int end) {
+        setup.set("writers", writers);
+        takeOverAndReset(end);
+        assertStopsAt(payments(0, end));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"skip,FILTERED,2", "reject,REJECTED,2", "apply,APPLIED,4"})
+    void eachChoiceIsCountedAndOnlyAppliedEventsAreClaimed(String choice, Outcome outcome, int claims) {
+        takeOverAndReset(4);
+        try (SinkTaskHarness task = setup.set("behavior.on.too.old", choice).start()) {
+            assertThat(LogCapture.during(() -> task.write(payments(0, 4)))).contains("WARN", "begin at offset 2");
+            assertThat(task.count(outcome)).isEqualTo(2);
+            assertThat(task.count(Outcome.DUPLICATE)).isEqualTo(2);
+            assertThat(task.metric("too-old-total")).isEqualTo(2L);
+        }
+        assertThat(postgres.count("processed_events")).isEqualTo(claims);
+        assertThat(postgres.count("payments")).isEqualTo(claims);
+    }
+
+    @Test
+    void anEarlierRecordWithAClaimIsADuplicate() {
+        takeOverAndReset(4);
+        try (SinkTaskHarness task = setup.start()) {
+            assertThat(task.write(payment(0, id(3), 1)).count(Outcome.DUPLICATE))
+                    .isEqualTo(1);
+        }
+    }
+
+    @Test
+    void anOffsetThatIsSetBeforeTheFirstRunIsWhereTheClaimsBegin() {
+        try (SinkTaskHarness other =
+                JdbcSinkProperties.payments(postgres).set("name", "other").start()) {
+            other.write(payment(0, id(9), 1));
+        }
+        setOffset(2L);
+        takeOverAndReset(4);
+        assertStopsAt(payments(0, 4));
+    }
+
+    @Test
+    void aDeadLetterIsAsOldAsItsOriginal() {
+        takeOverAndReset(4);
+        SinkRecord letter = SinkRecords.at(new TopicPartition("dead", 0), payment(7, id(1), 1));
+        letter.headers()
+                .addString("__connect.errors.topic", "orders")
+                .addString("__connect.errors.partition", "0")
+                .addString("__connect.errors.offset", "1");
+        setup.set("redrive.dead.letters", "true");
+        assertStopsAt(List.of(letter));
+    }
+
+    @Test
+    void eventsOfATopicThatWasRecreatedLaterAreNotTooOld() {
+        takeOverAndReset(4);
+        postgres.run("UPDATE processed_offsets SET updated_at = now() - interval '1 hour'");
+        try (SinkTaskHarness task = setup.start()) {
+            task.write(SinkRecords.timestamped(System.currentTimeMillis(), payment(0, id(7), 1)));
+            assertThat(task.count(Outcome.APPLIED)).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void aConsumerWhoseOffsetsAnEarlierVersionStoredReplaysEverything() {
+        takeOverAndReset(4);
+        postgres.run("TRUNCATE processed_offsets; INSERT INTO processed_offsets VALUES ('payments', 'orders', 0, 4)");
+        try (SinkTaskHarness task = setup.start()) {
+            task.write(payments(4, 5));
+        }
+        setOffset(null);
+        setOffset(3L);
+        setOffset(null);
+        try (SinkTaskHarness task = setup.start()) {
+            assertThat(task.write(payments(0, 5)).count(Outcome.APPLIED)).isEqualTo(2);
+        }
+    }
+}
