@@ -11,11 +11,13 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /**
@@ -132,12 +134,10 @@ final class BulkAttempt {
     /** Leaves out the operations whose index can't be written to at the moment. */
     private List<QueuedOperation> withReadyIndex(List<QueuedOperation> part) throws InterruptedException {
         Map<String, String> notReady = new HashMap<>();
-        Set<String> indices =
-                part.stream().map(queued -> queued.operation().key().index()).collect(Collectors.toSet());
-        for (String index : indices) {
-            Optional<NotReady> problem = client.ensureReady(index);
+        for (Map.Entry<String, Set<Schema>> index : schemasByIndex(part).entrySet()) {
+            Optional<NotReady> problem = client.ensureReady(index.getKey(), index.getValue());
             if (problem.isPresent()) {
-                notReady.put(index, problem.get().reason());
+                notReady.put(index.getKey(), problem.get().reason());
                 misconfiguredIndex =
                         problem.filter(it -> it.failsAfter().isPresent()).or(() -> misconfiguredIndex);
             }
@@ -155,6 +155,16 @@ final class BulkAttempt {
             }
         }
         return ready;
+    }
+
+    private static Map<String, Set<Schema>> schemasByIndex(List<QueuedOperation> part) {
+        Map<String, Set<Schema>> byIndex = new HashMap<>();
+        for (QueuedOperation queued : part) {
+            Set<Schema> schemas =
+                    byIndex.computeIfAbsent(queued.operation().key().index(), absent -> new LinkedHashSet<>());
+            queued.operation().struct().ifPresent(struct -> schemas.add(struct.schema()));
+        }
+        return byIndex;
     }
 
     /** @param repeated whether this is a single operation that was sent for the second time */

@@ -6,6 +6,7 @@ import io.effectivelyonce.elasticsearch.client.HttpTransport;
 import io.effectivelyonce.elasticsearch.client.NodeResponse;
 import io.effectivelyonce.elasticsearch.client.NodeResponse.Response;
 import io.effectivelyonce.elasticsearch.config.ConnectionOptions;
+import io.effectivelyonce.elasticsearch.document.DocumentAdapter;
 import io.effectivelyonce.elasticsearch.index.IndexRegistry;
 import io.effectivelyonce.elasticsearch.index.NotReady;
 import io.effectivelyonce.elasticsearch.queue.QueuedOperation;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.apache.kafka.connect.data.Schema;
 
 /** Sends bulk requests and interprets each response for the request as a whole. Thread-safe. */
 final class BulkClient {
@@ -28,6 +30,7 @@ final class BulkClient {
 
     private final HttpTransport transport;
     private final IndexRegistry indices;
+    private final DocumentAdapter documents;
     private final String path;
     private final String credentialsOption;
     private final boolean compresses;
@@ -42,6 +45,7 @@ final class BulkClient {
     BulkClient(
             HttpTransport transport,
             IndexRegistry indices,
+            DocumentAdapter documents,
             Duration readTimeout,
             String credentialsOption,
             boolean compresses,
@@ -49,6 +53,7 @@ final class BulkClient {
             BulkMetrics metrics) {
         this.transport = transport;
         this.indices = indices;
+        this.documents = documents;
         this.path = BulkRequest.path(readTimeout);
         this.credentialsOption = credentialsOption;
         this.compresses = compresses;
@@ -57,8 +62,8 @@ final class BulkClient {
     }
 
     /** Prepares an index before its first write. Returns why it can't be written to at the moment; empty if it can. */
-    Optional<NotReady> ensureReady(String index) throws InterruptedException {
-        return indices.ensureReady(index);
+    Optional<NotReady> ensureReady(String index, Set<Schema> schemas) throws InterruptedException {
+        return indices.ensureReady(index, schemas);
     }
 
     /** Prepares an index again before its next write, because it has refused one. */
@@ -68,8 +73,10 @@ final class BulkClient {
 
     /** Sends operations whose indices are ready. */
     BulkReply send(List<QueuedOperation> operations) throws InterruptedException {
-        List<byte[]> lines = BulkRequest.body(
-                operations.stream().map(QueuedOperation::toSend).toList());
+        List<byte[]> lines = BulkRequest.body(operations.stream()
+                .map(QueuedOperation::toSend)
+                .map(documents.newRequest()::adapt)
+                .toList());
         RequestBody body = compresses ? RequestBody.compressed(lines) : RequestBody.plain(lines);
         Set<PartitionAssignment> assignments =
                 operations.stream().map(queued -> queued.record().assignment()).collect(Collectors.toSet());

@@ -6,6 +6,7 @@ import io.effectivelyonce.core.TaskThread;
 import io.effectivelyonce.elasticsearch.client.HttpTransport;
 import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkConfig;
 import io.effectivelyonce.elasticsearch.document.BulkOperation;
+import io.effectivelyonce.elasticsearch.document.DocumentAdapter;
 import io.effectivelyonce.elasticsearch.index.IndexRegistry;
 import io.effectivelyonce.elasticsearch.queue.OperationQueue;
 import io.effectivelyonce.elasticsearch.queue.VersionPrecedence;
@@ -53,6 +54,7 @@ public final class ElasticsearchSinkWriter implements SinkWriter<BulkOperation> 
         BulkClient client = new BulkClient(
                 transport,
                 indices,
+                new DocumentAdapter(config, indices),
                 config.readTimeout(),
                 config.connection().credentialsKey(),
                 config.compression(),

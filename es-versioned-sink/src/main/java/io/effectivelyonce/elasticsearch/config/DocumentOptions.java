@@ -93,9 +93,10 @@ public final class DocumentOptions {
                         ChoiceValidator.of("iso", "numeric"),
                         Importance.LOW,
                         "How dates and times with a schema (Connect's and Debezium's) are written. iso: as text, such as"
-                                + " 2026-11-30 and 2026-11-30T10:00:00.000Z. numeric: as numbers, as Confluent's connector does, for an"
-                                + " index whose fields are numbers: a Date counts days, Time and Timestamp milliseconds, and Debezium's"
-                                + " types the unit in their names. With numeric, the fields of a new index are left to dynamic mapping.")
+                                + " 2026-11-30 and 2026-11-30T10:00:00.000Z. numeric: as numbers, as Confluent's connector does:"
+                                + " a Date counts days, Time and Timestamp milliseconds, and Debezium's"
+                                + " types the unit in their names. A field that exists as a number gets numbers in either case. With"
+                                + " numeric, new fields other than numbers with fractions are left to dynamic mapping.")
                 .add(
                         UNAVAILABLE,
                         ConfigDef.Type.STRING,

@@ -6,6 +6,8 @@ import io.effectivelyonce.elasticsearch.index.IndexOptions;
 import io.effectivelyonce.elasticsearch.index.IndexRequirements;
 import io.effectivelyonce.sink.Limits;
 import io.effectivelyonce.sink.RecordException.Reaction;
+import io.effectivelyonce.sink.json.UnavailableValue;
+import io.effectivelyonce.sink.json.ValueFormat;
 import io.effectivelyonce.sink.selector.Selector;
 import io.effectivelyonce.sink.selector.SelectorRoot;
 import java.net.URI;
@@ -82,9 +84,12 @@ public final class ElasticsearchSinkConfig {
         return values.getString(DocumentOptions.DATE_FORMAT).equalsIgnoreCase("numeric");
     }
 
-    /** The placeholder that Debezium sends instead of a large value that didn't change. */
-    public String unavailableValue() {
-        return values.getString(DocumentOptions.UNAVAILABLE);
+    /** How the values of documents are written. */
+    public ValueFormat valueFormat() {
+        return new ValueFormat(
+                compactMaps(),
+                numericDates(),
+                new UnavailableValue(values.getString(DocumentOptions.UNAVAILABLE), DocumentOptions.UNAVAILABLE));
     }
 
     /** The selector of the routing value; empty if the id determines the shard. */

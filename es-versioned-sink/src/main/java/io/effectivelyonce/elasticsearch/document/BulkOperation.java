@@ -1,6 +1,9 @@
 package io.effectivelyonce.elasticsearch.document;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Optional;
+import org.apache.kafka.connect.data.Struct;
 
 /**
  * A write or delete with a version, encoded for the bulk API. It is encoded once, on the task thread, so that an invalid value is found before
@@ -16,22 +19,24 @@ public final class BulkOperation {
     private final long version;
     private final boolean removes;
     private final byte[] lines;
+    private final Optional<Struct> struct;
 
-    private BulkOperation(DocumentKey key, long version, boolean removes, byte[] lines) {
+    private BulkOperation(DocumentKey key, long version, boolean removes, byte[] lines, Optional<Struct> struct) {
         this.key = key;
         this.version = version;
         this.removes = removes;
         this.lines = lines;
+        this.struct = struct;
     }
 
     /** Writes a whole document. */
-    static BulkOperation index(DocumentKey key, long version, byte[] lines) {
-        return new BulkOperation(key, version, false, lines);
+    static BulkOperation index(DocumentKey key, long version, byte[] lines, Optional<Struct> struct) {
+        return new BulkOperation(key, version, false, lines, struct);
     }
 
     /** Removes a document. */
     static BulkOperation delete(DocumentKey key, long version, byte[] lines) {
-        return new BulkOperation(key, version, true, lines);
+        return new BulkOperation(key, version, true, lines, Optional.empty());
     }
 
     /** Identifies the document; equal for operations on the same document. */
@@ -53,7 +58,28 @@ public final class BulkOperation {
         String text = new String(lines, StandardCharsets.ISO_8859_1); // a character for each byte
         int document = text.indexOf('\n');
         String line = text.substring(0, document).replace(EXTERNAL, EXTERNAL_GTE) + text.substring(document);
-        return new BulkOperation(key, version, removes, line.getBytes(StandardCharsets.ISO_8859_1));
+        return new BulkOperation(key, version, removes, line.getBytes(StandardCharsets.ISO_8859_1), struct);
+    }
+
+    /** The struct that the document was made of; empty for deletes and for other values. */
+    public Optional<Struct> struct() {
+        return struct;
+    }
+
+    /** The same operation with another document, which ends with a line break. */
+    BulkOperation withDocument(byte[] document) {
+        int start = documentStart();
+        byte[] changed = Arrays.copyOf(lines, start + document.length);
+        System.arraycopy(document, 0, changed, start, document.length);
+        return new BulkOperation(key, version, removes, changed, struct);
+    }
+
+    private int documentStart() {
+        int end = 0;
+        while (lines[end] != '\n') {
+            end++;
+        }
+        return end + 1;
     }
 
     /** Its size in a request. */

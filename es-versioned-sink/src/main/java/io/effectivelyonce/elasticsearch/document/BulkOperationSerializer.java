@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.Struct;
 
 /** Writes operations in the format of the bulk API: an action line, then a line with the document unless it is a delete. Not thread-safe. */
 final class BulkOperationSerializer {
@@ -68,7 +69,8 @@ final class BulkOperationSerializer {
         writeAction(index, key, version, pipeline);
         DocumentSerializer.write(schema, value, format, lines);
         lines.endLine();
-        return BulkOperation.index(key, version, lines.end());
+        return BulkOperation.index(
+                key, version, lines.end(), value instanceof Struct struct ? Optional.of(struct) : Optional.empty());
     }
 
     BulkOperation delete(DocumentKey key, long version) {
@@ -78,7 +80,7 @@ final class BulkOperationSerializer {
         }
         writeAction(index, key, version, Optional.empty());
         lines.append(softDeleted.get());
-        return BulkOperation.index(key, version, lines.end());
+        return BulkOperation.index(key, version, lines.end(), Optional.empty());
     }
 
     private void writeAction(ActionPrefix action, DocumentKey key, long version, Optional<String> pipeline) {

@@ -8,8 +8,6 @@ import io.effectivelyonce.elasticsearch.index.IndexRegistry;
 import io.effectivelyonce.sink.RecordConverter;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.RecordException.Reaction;
-import io.effectivelyonce.sink.json.UnavailableValue;
-import io.effectivelyonce.sink.json.ValueFormat;
 import io.effectivelyonce.sink.selector.IdText;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import io.effectivelyonce.sink.selector.Selector;
@@ -36,7 +34,7 @@ public final class DocumentConverter implements RecordConverter<BulkOperation> {
     private final Optional<Selector> routingFrom;
     private final BulkOperationSerializer writer;
     private final Optional<OffsetSource> source;
-    private final IndexRegistry indices;
+
     private boolean warned;
 
     public DocumentConverter(ElasticsearchSinkConfig config, IndexRegistry indices) {
@@ -48,14 +46,10 @@ public final class DocumentConverter implements RecordConverter<BulkOperation> {
                 .map(from -> new DeleteCondition(from, config.deleteWhenIn()))
                 .orElse(DeleteCondition.never());
         this.routingFrom = config.routingFrom();
-        ValueFormat format = new ValueFormat(
-                config.compactMaps(),
-                config.numericDates(),
-                new UnavailableValue(config.unavailableValue(), DocumentOptions.UNAVAILABLE));
-        this.writer =
-                new BulkOperationSerializer(config.versionType(), config.pipeline(), format, config.softDeleteField());
+
+        this.writer = new BulkOperationSerializer(
+                config.versionType(), config.pipeline(), config.valueFormat(), config.softDeleteField());
         this.source = config.comparesOffsets() ? Optional.of(new OffsetSource()) : Optional.empty();
-        this.indices = indices;
     }
 
     @Override
@@ -77,7 +71,7 @@ public final class DocumentConverter implements RecordConverter<BulkOperation> {
                 ? writer.delete(key, recordVersion)
                 : writer.index(key, recordVersion, record.valueSchema(), record.value());
         if (!delete) {
-            indices.registerSchema(key.index(), record.valueSchema());
+
             warnIfEnvelope(record);
         }
         // the record's value is kept in memory as well, for the dead letter queue

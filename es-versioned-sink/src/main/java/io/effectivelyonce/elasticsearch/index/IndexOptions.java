@@ -70,9 +70,9 @@ public final class IndexOptions {
                         false,
                         null,
                         Importance.LOW,
-                        "Whether to ignore the schema of the records for the mapping. false: an index without fields gets those of"
-                                + " the first record with a schema; later fields, and records without a schema, are left to dynamic mapping."
-                                + " Has no effect together with index.mapping.")
+                        "Whether to ignore the schema of the records for the mapping. false: fields that an index lacks are added"
+                                + " with the types of the record's schema, unless the mapping has rules for new fields. With index.mapping only"
+                                + " numbers with fractions are added. Records without a schema are left to dynamic mapping.")
                 .add(
                         ON_OTHER_SOURCE,
                         ConfigDef.Type.STRING,
@@ -102,9 +102,14 @@ public final class IndexOptions {
                 deletes,
                 gcDeletes < 0 ? Optional.empty() : Optional.of(Duration.ofMillis(gcDeletes)),
                 values.getBoolean(CREATE) ? Optional.of(creation) : Optional.empty(),
-                likeSchema
-                        && !values.getBoolean(SCHEMA_IGNORE)
-                        && creation.mapping().isEmpty());
+                derivedFields(values, likeSchema && creation.mapping().isEmpty()));
+    }
+
+    private static DerivedFields derivedFields(AbstractConfig values, boolean all) {
+        if (values.getBoolean(SCHEMA_IGNORE)) {
+            return DerivedFields.NONE;
+        }
+        return all ? DerivedFields.ALL : DerivedFields.FRACTIONAL;
     }
 
     /** Options that can't be combined, each with the reason. */

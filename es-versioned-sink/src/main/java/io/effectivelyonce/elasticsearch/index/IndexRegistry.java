@@ -4,7 +4,11 @@ import io.effectivelyonce.elasticsearch.client.ClusterClient;
 import io.effectivelyonce.elasticsearch.client.NodeResponse;
 import io.effectivelyonce.elasticsearch.client.NodeResponse.NoResponse;
 import io.effectivelyonce.elasticsearch.client.NodeResponse.Response;
+import io.effectivelyonce.sink.json.JsonObjects;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Iterator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -28,23 +32,22 @@ public final class IndexRegistry {
     private final IndexInitializer initializer;
     private final boolean compactMaps;
 
-    /** Until when an index counts as ready, on the clock of {@link System#nanoTime()}. */
-    private final Map<String, Long> readyUntil = new ConcurrentHashMap<>();
-
-    /** Indices in which documents with the same routing value may be in several shards. */
-    private final Set<String> spreadRouting = ConcurrentHashMap.newKeySet();
-
-    /** Indices that acknowledge writes before their translog is on disk. */
-    private final Set<String> syncingLater = ConcurrentHashMap.newKeySet();
+    private final Map<String, Checked> checked = new ConcurrentHashMap<>();
 
     /** A lock for each index while it is prepared. */
     private final Map<String, Object> locks = new ConcurrentHashMap<>();
 
-    /** The first schema of the records for an index, which gives it its fields if it has none. */
-    private final Map<String, Schema> schemas = new ConcurrentHashMap<>();
-
-    /** Indices that have been checked for fields. */
-    private final Set<String> mapped = ConcurrentHashMap.newKeySet();
+    /**
+     * What the last check of an index has found.
+     *
+     * @param until when the next check is due, on the clock of {@link System#nanoTime()}
+     * @param requested the fields that were requested since; if the server has refused them, they aren't requested again until then
+     */
+    private record Checked(IndexState state, long until, Set<Map<String, Object>> requested) {
+        boolean isCurrent() {
+            return until - System.nanoTime() > 0;
+        }
+    }
 
     /**
      * @param credentialsKey the option to check if a privilege is missing
@@ -57,100 +60,98 @@ public final class IndexRegistry {
         this.compactMaps = compactMaps;
     }
 
-    /** Remembers the schema of a record that will be written to an index. Only the schema of a struct defines fields. */
-    public void registerSchema(String index, Schema schema) {
-        if (rules.mapsFromSchema() && schema != null && schema.type() == Schema.Type.STRUCT) {
-            schemas.putIfAbsent(index, schema);
-        }
-    }
-
     /**
      * Makes sure that an index is ready for writes.
      *
+     * @param schemas the schemas of the structs that will be written
      * @return why it isn't at the moment; empty if it is
      * @throws ConnectException if it can't be written to until the index or the configuration is changed
      */
-    public Optional<NotReady> ensureReady(String index) throws InterruptedException {
-        return isReady(index) ? Optional.empty() : prepareOnce(index);
+    public Optional<NotReady> ensureReady(String index, Collection<Schema> schemas) throws InterruptedException {
+        // one thread at a time, so that a second one doesn't also create or change the index
+        synchronized (locks.computeIfAbsent(index, absent -> new Object())) {
+            Checked last = checked.get(index);
+            Optional<NotReady> problem = last != null && last.isCurrent() ? Optional.empty() : check(index);
+            for (Iterator<Schema> each = schemas.iterator(); problem.isEmpty() && each.hasNext(); ) {
+                problem = addFields(index, each.next());
+            }
+            return problem;
+        }
     }
 
     /** Prepares an index again before its next write, because it has refused one and may have been deleted or replaced. */
     public void recheck(String index) {
-        readyUntil.remove(index);
+        checked.computeIfPresent(index, (name, last) -> new Checked(last.state(), System.nanoTime(), last.requested()));
     }
 
     /** Whether documents with the same routing value may be in several shards of this index. Known once it is ready. */
     public boolean spreadsRouting(String index) {
-        return spreadRouting.contains(index);
+        return writeIndex(index).filter(IndexState.Concrete::spreadsRouting).isPresent();
     }
 
     /** Whether this index acknowledges writes before its translog is on disk. Known once it is ready; the setting may change. */
     public boolean syncsLogLater(String index) {
-        return syncingLater.contains(index);
+        return writeIndex(index).filter(IndexState.Concrete::syncsLogLater).isPresent();
     }
 
-    private boolean isReady(String index) {
-        Long until = readyUntil.get(index);
-        return until != null
-                && until - System.nanoTime() > 0
-                && (mapped.contains(index) || !schemas.containsKey(index));
+    /** The fields of an index. Known once it is ready. */
+    public MappedField mapping(String index) {
+        return writeIndex(index).map(IndexState.Concrete::mapping).orElse(MappedField.EMPTY);
     }
 
-    /** Prepares an index on one thread at a time, so that a second thread doesn't also create or mark it. */
-    private Optional<NotReady> prepareOnce(String index) throws InterruptedException {
-        synchronized (locks.computeIfAbsent(index, absent -> new Object())) {
-            return isReady(index) ? Optional.empty() : prepare(index);
-        }
+    private Optional<IndexState.Concrete> writeIndex(String index) {
+        return Optional.ofNullable(checked.get(index))
+                .flatMap(last -> last.state().writeIndex());
     }
 
-    private Optional<NotReady> prepare(String index) throws InterruptedException {
+    private Optional<NotReady> check(String index) throws InterruptedException {
         IndexInitializer.Result result = initializer.prepare(index);
         if (result instanceof NotReady notReady) {
+            recheck(index);
             return Optional.of(notReady);
         }
         if (result instanceof IndexInitializer.Ready ready) {
-            Optional<NotReady> problem = addFields(ready.state(), index);
-            if (problem.isPresent()) {
-                return problem;
-            }
-            if (ready.state().indices().stream().anyMatch(IndexState.Concrete::spreadsRouting)) {
-                spreadRouting.add(index);
-            }
-            if (ready.state().indices().stream().anyMatch(IndexState.Concrete::syncsLogLater)) {
-                syncingLater.add(index);
-            } else {
-                syncingLater.remove(index);
-            }
-            Duration recheckAfter = ready.marked() ? RECHECK_AFTER_MARKING : RECHECK_AFTER;
-            readyUntil.put(index, System.nanoTime() + recheckAfter.toNanos());
+            long until = System.nanoTime() + (ready.marked() ? RECHECK_AFTER_MARKING : RECHECK_AFTER).toNanos();
+            checked.merge(
+                    index,
+                    new Checked(ready.state(), until, new HashSet<>()),
+                    (last, next) ->
+                            last.isCurrent() ? new Checked(next.state(), last.until(), last.requested()) : next);
+        } else {
+            checked.remove(index);
         }
         return Optional.empty();
     }
 
-    /** Only an index without fields gets them from the schema. Other mappings were defined by the user, or have grown with the documents. */
-    private Optional<NotReady> addFields(IndexState state, String index) throws InterruptedException {
-        Schema schema = schemas.get(index);
-        if (schema == null) {
+    private Optional<NotReady> addFields(String index, Schema schema) throws InterruptedException {
+        if (writeIndex(index).isEmpty()) {
             return Optional.empty();
         }
-        for (IndexState.Concrete concrete : state.indices()) {
-            if (!concrete.hasFields()) {
-                NodeResponse reply = server.ask(
-                        "PUT",
-                        "/" + IndexState.encoded(concrete.name()) + "/_mapping",
-                        SchemaMapping.body(schema, compactMaps));
-                if (reply instanceof NoResponse none) {
-                    return Optional.of(NotReady.of(none));
-                }
-                Response response = (Response) reply;
-                if (response.isOutage()) {
-                    return Optional.of(
-                            NotReady.outage("the mapping of index " + index + " can't be written: " + response));
-                }
-                IndexInitializer.warnUnlessDone(response, concrete.name(), "its fields are left to dynamic mapping");
-            }
+        Map<String, Object> missing =
+                rules.derivedFields().missing(SchemaMapping.of(schema, compactMaps), mapping(index));
+        return missing.isEmpty()
+                ? Optional.empty()
+                : changeMapping(index, missing, "its new fields are left to dynamic mapping");
+    }
+
+    /** Reads the index again afterwards, because another task may have changed the mapping as well. */
+    private Optional<NotReady> changeMapping(String index, Map<String, Object> change, String ifRefused)
+            throws InterruptedException {
+        Set<Map<String, Object>> requested = checked.get(index).requested();
+        if (requested.contains(change)) {
+            return Optional.empty();
         }
-        mapped.add(index);
-        return Optional.empty();
+        String name = writeIndex(index).orElseThrow().name();
+        NodeResponse reply = server.ask("PUT", "/" + IndexState.encoded(name) + "/_mapping", JsonObjects.text(change));
+        if (reply instanceof NoResponse none) {
+            return Optional.of(NotReady.of(none));
+        }
+        Response response = (Response) reply;
+        if (response.isOutage()) {
+            return Optional.of(NotReady.outage("the mapping of index " + index + " can't be written: " + response));
+        }
+        IndexInitializer.warnUnlessDone(response, name, ifRefused);
+        requested.add(change);
+        return check(index);
     }
 }

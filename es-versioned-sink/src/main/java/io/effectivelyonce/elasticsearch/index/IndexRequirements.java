@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * @param deletes whether documents are deleted, so that it matters how long the server keeps their versions
  * @param gcDeletes how long to keep the versions of deleted documents; empty for the server's default
  * @param creation how missing indices are created; empty if that is left to the server
- * @param mapsFromSchema whether an index without fields gets those of the record's schema
+ * @param derivedFields which missing fields an index gets from the schemas of records
  */
 public record IndexRequirements(
         String versionSource,
@@ -23,7 +23,7 @@ public record IndexRequirements(
         boolean deletes,
         Optional<Duration> gcDeletes,
         Optional<CreateIndexRequest> creation,
-        boolean mapsFromSchema) {
+        DerivedFields derivedFields) {
 
     /** Why an index can't be written to as it is, by the option that causes the problem. */
     Map<String, String> problems(IndexState state) {

@@ -28,7 +28,7 @@ record IndexState(String name, List<Concrete> indices) {
      * @param syncsLogLater whether it acknowledges writes before its translog is on disk
      * @param gcDeletes how long it keeps the versions of deleted documents, as written in its settings; empty for the server's default
      * @param meta the {@code _meta} of its mapping, which other programs use as well
-     * @param hasFields whether its mapping has any field, or a rule for new ones
+     * @param mapping the types of its fields, and its rules for new ones
      */
     record Concrete(
             String name,
@@ -39,12 +39,13 @@ record IndexState(String name, List<Concrete> indices) {
             boolean syncsLogLater,
             Optional<String> gcDeletes,
             Map<String, Object> meta,
-            boolean hasFields) {}
+            MappedField mapping) {}
 
     /** The path of the request. Its filter keeps the response small even for thousands of fields. */
     static String path(String name) {
         return "/" + encoded(name)
                 + "?filter_path=*.data_stream,*.mappings._meta,*.mappings.properties.**.type,*.mappings.dynamic*,"
+                + "*.mappings.properties.**.format,*.mappings.properties.**.dynamic,*.mappings.properties.**.enabled,*.mappings.enabled,"
                 + "*.mappings.*_detection,*.settings.index";
     }
 
@@ -79,7 +80,7 @@ record IndexState(String name, List<Concrete> indices) {
                 text(child(settings, "translog"), "durability").equalsIgnoreCase("async"),
                 Optional.of(text(settings, "gc_deletes")).filter(value -> !value.isEmpty()),
                 members(child(mapping, "_meta")),
-                mapping.keySet().stream().anyMatch(member -> !member.equals("_meta")));
+                new MappedField(mapping));
     }
 
     private static Map<?, ?> child(Map<?, ?> parent, String name) {
@@ -93,6 +94,11 @@ record IndexState(String name, List<Concrete> indices) {
     @SuppressWarnings("unchecked") // the names in JSON objects are strings
     private static Map<String, Object> members(Map<?, ?> object) {
         return (Map<String, Object>) object;
+    }
+
+    /** The index that takes the writes. */
+    Optional<Concrete> writeIndex() {
+        return indices.stream().findFirst();
     }
 
     /** Why a version would not protect documents with this index name; empty if it would. */

@@ -27,7 +27,7 @@ public final class RefusedField {
             new Reason(
                     "failed\\sto\\sparse\\sfield\\s\\[([^\\]]*)]\\sof\\stype\\s\\[(long|integer|short|byte|double|float)]",
                     in -> "field '" + in.group(1) + "' has the type " + in.group(2)
-                            + " in the mapping, but the value is not such a number (date.format=numeric writes dates as numbers)"),
+                            + " in the mapping, but the value is not such a number (if its type has changed at the source, move to a new index)"),
             new Reason(
                     "failed\\sto\\sparse\\sfield\\s\\[([^\\]]*)]\\sof\\stype\\s\\[keyword]",
                     in -> "field '" + in.group(1)

@@ -1,6 +1,5 @@
 package io.effectivelyonce.elasticsearch.index;
 
-import io.effectivelyonce.sink.json.JsonObjects;
 import java.math.BigInteger;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -26,13 +25,13 @@ final class SchemaMapping {
     }
 
     /**
-     * The body of a request that adds the fields to a mapping and leaves the rest of it unchanged.
+     * The mapping that fits records of this schema.
      *
      * @param schema the schema of a struct
      * @param compactMaps whether maps with text keys are written as objects
      */
-    static String body(Schema schema, boolean compactMaps) {
-        return JsonObjects.text(Map.of("properties", new SchemaMapping(compactMaps).properties(schema)));
+    static MappedField of(Schema schema, boolean compactMaps) {
+        return new MappedField(Map.of("properties", new SchemaMapping(compactMaps).properties(schema)));
     }
 
     private Map<String, Object> properties(Schema struct) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.elasticsearch.client.HttpTransport;
+import io.effectivelyonce.elasticsearch.document.DocumentAdapter;
 import io.effectivelyonce.elasticsearch.integration.ElasticsearchExtension;
 import io.effectivelyonce.elasticsearch.integration.TestConfigs;
 import io.effectivelyonce.sink.testing.FakeSinkTaskContext;
@@ -70,6 +71,7 @@ public final class BulkProbeSender implements AutoCloseable {
         BulkClient client = new BulkClient(
                 transport,
                 TestConfigs.INDICES,
+                new DocumentAdapter(TestConfigs.CONFIG, TestConfigs.INDICES),
                 PATIENCE,
                 TestConfigs.CONFIG.connection().credentialsKey(),
                 false,

@@ -72,7 +72,7 @@ class IndexRegistryTest {
         try {
             List<Future<Optional<NotReady>>> admitted = threads.invokeAll(Collections.nCopies(senders, () -> {
                 together.await();
-                return shared.ensureReady("products");
+                return shared.ensureReady("products", List.of());
             }));
             for (Future<Optional<NotReady>> each : admitted) {
                 assertThat(each.get()).isEmpty();
@@ -204,31 +204,25 @@ class IndexRegistryTest {
 
     @Test
     void anIndexThatIsCreatedAgainGetsTheFieldsOfTheSchemaAgain() throws InterruptedException {
-        indices.registerSchema("products", PRODUCT);
+        String marked = index("\"_meta\":" + mark("header.version"));
         for (int time = 0; time < 2; time++) {
             server.then(404, MISSING)
                     .then(200, DONE)
-                    .then(200, index("\"_meta\":" + mark("header.version")))
-                    .then(200, DONE);
-            assertThat(admit()).isEmpty();
-            assertThat(server.questions().get(4 * time + 3)).contains("\"stock\":{\"type\":\"long\"}");
+                    .then(200, marked)
+                    .then(200, DONE)
+                    .then(200, marked);
+            assertThat(indices.ensureReady("products", List.of(PRODUCT))).isEmpty();
+            assertThat(server.questions().get(5 * time + 3)).contains("\"stock\":{\"type\":\"long\"}");
             indices.recheck("products");
         }
     }
 
     @Test
-    void onlyAnIndexWithoutFieldsGetsThoseOfTheSchema() throws InterruptedException {
-        server.then(200, index("\"_meta\":" + mark("header.version"))).then(200, DONE);
-        indices.registerSchema("products", PRODUCT);
-        assertThat(admit()).isEmpty();
-        assertThat(server.questions().get(1))
-                .isEqualTo("PUT /products/_mapping {\"properties\":{\"stock\":{\"type\":\"long\"}}}");
-        server.then(
-                200,
-                index("\"_meta\":" + mark("header.version") + ",\"properties\":{\"stock\":{\"type\":\"long\"}}")
-                        .replace("products", "others"));
-        indices.registerSchema("others", PRODUCT);
-        assertThat(indices.ensureReady("others")).isEmpty();
+    void fieldsThatMayNotBeAddedAreNotRequestedForEachBatch() throws InterruptedException {
+        String marked = index("\"_meta\":" + mark("header.version"));
+        server.then(200, marked).then(403, "{}").then(200, marked);
+        assertThat(indices.ensureReady("products", List.of(PRODUCT))).isEmpty();
+        assertThat(indices.ensureReady("products", List.of(PRODUCT))).isEmpty();
         assertThat(server.questions()).hasSize(3);
     }
 
@@ -236,8 +230,7 @@ class IndexRegistryTest {
     @ValueSource(strings = {"\"dynamic\":\"false\"", "\"dynamic_templates\":[{\"a\":{}}]", "\"date_detection\":false"})
     void aTemplatesRuleForNewFieldsIsNotOverridden(String mapping) throws InterruptedException {
         server.then(200, index("\"_meta\":" + mark("header.version") + "," + mapping));
-        indices.registerSchema("products", PRODUCT);
-        assertThat(admit()).isEmpty();
+        assertThat(indices.ensureReady("products", List.of(PRODUCT))).isEmpty();
         assertThat(server.questions()).hasSize(1);
     }
 
@@ -261,8 +254,8 @@ class IndexRegistryTest {
     void aMissingIndexMayBeLeftToTheServer() throws InterruptedException {
         server.then(404, MISSING).then(404, MISSING);
         IndexRegistry left = registry(false);
-        assertThat(left.ensureReady("products")).isEmpty();
-        assertThat(left.ensureReady("products")).isEmpty();
+        assertThat(left.ensureReady("products", List.of())).isEmpty();
+        assertThat(left.ensureReady("products", List.of())).isEmpty();
         assertThat(server.questions()).hasSize(2);
     }
 
@@ -288,7 +281,7 @@ class IndexRegistryTest {
     }
 
     private Optional<NotReady> admit() throws InterruptedException {
-        return indices.ensureReady("products");
+        return indices.ensureReady("products", List.of());
     }
 
     private IndexRegistry registry(boolean creates) {
@@ -307,7 +300,7 @@ class IndexRegistryTest {
                 true,
                 Optional.of(Duration.ofHours(1)),
                 creates ? Optional.of(new CreateIndexRequest(Map.of(), Map.of())) : Optional.empty(),
-                true);
+                DerivedFields.ALL);
     }
 
     private static String mark(String source) {

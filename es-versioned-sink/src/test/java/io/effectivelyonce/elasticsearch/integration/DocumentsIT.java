@@ -88,7 +88,7 @@ class DocumentsIT {
     }
 
     @Test
-    void anIndexWithNumericTimesGetsNumbersAndTheErrorForTextNamesTheOption() {
+    void anIndexWithNumericTimesGetsNumbersWithoutAnOption() {
         server.ask("PUT", "/" + topic.name(), "{\"mappings\":{\"properties\":{\"changed\":{\"type\":\"long\"}}}}");
         Struct product = new Struct(PRODUCT)
                 .put("name", "Pan")
@@ -97,14 +97,7 @@ class DocumentsIT {
                 .put("version", 3L);
         SinkRecord record = new SinkRecord(topic.name(), 0, null, "p1", PRODUCT, product, 0);
         try (SinkTaskHarness task = TestConfigs.start(server.url(), Map.of("version.from", "value.version"))) {
-            task.write(record);
-            assertThat(task.deadLetters())
-                    .singleElement()
-                    .satisfies(dead -> assertThat(dead.reason())
-                            .contains("field 'changed' has the type long", "date.format=numeric"));
-        }
-        Map<String, String> numeric = Map.of("version.from", "value.version", "date.format", "numeric");
-        try (SinkTaskHarness task = TestConfigs.start(server.url(), numeric)) {
+
             task.write(record);
             assertThat(task.deadLetters()).isEmpty();
         }
@@ -131,7 +124,7 @@ class DocumentsIT {
     }
 
     @Test
-    void aMappingWithOnlyObjectsStaysAsItIs() {
+    void aMappingWithOnlyObjectsGetsTheOtherFieldsOfTheSchema() {
         server.ask(
                 "PUT",
                 "/" + topic.name(),
@@ -148,8 +141,7 @@ class DocumentsIT {
         assertThat(server.ask("GET", "/" + topic.name() + "/_mapping", "")
                         .at("/" + topic.name() + "/mappings/properties/price/type")
                         .asText())
-                .as("the server's own choice, not the double of the schema")
-                .isEqualTo("float");
+                .isEqualTo("double");
     }
 
     @Test

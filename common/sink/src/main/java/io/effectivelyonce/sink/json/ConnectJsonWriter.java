@@ -18,6 +18,7 @@ import java.util.Date;
 import java.util.Map;
 import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.errors.DataException;
 
@@ -68,6 +69,10 @@ public final class ConnectJsonWriter {
 
     /** Calls itself for each nesting level, so it makes few calls in between to save stack. */
     private void value(Schema schema, Object given) throws IOException {
+        if (given instanceof SchemaAndValue own) { // a part of a map or list that brings its own schema
+            value(own.schema(), own.value());
+            return;
+        }
         Object value = given == null ? null : converted(schema, given);
         if (value == null) {
             json.writeNull();

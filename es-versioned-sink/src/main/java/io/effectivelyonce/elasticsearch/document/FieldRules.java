@@ -1,0 +1,129 @@
+package io.effectivelyonce.elasticsearch.document;
+
+import io.effectivelyonce.core.RepeatedWarning;
+import io.effectivelyonce.elasticsearch.index.MappedField;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import org.apache.kafka.connect.data.Field;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaAndValue;
+import org.apache.kafka.connect.data.Struct;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Compares a schema with the fields of an index. The result is a rule that gives each value the {@link FieldForms form} that its field takes, and
+ * warns of {@link Coercion}. A rule returns a {@link SchemaAndValue} to write instead, or the value itself if that stays. Thread-safe.
+ */
+final class FieldRules {
+    private static final Logger LOG = LoggerFactory.getLogger(FieldRules.class);
+
+    private final String index;
+    private final boolean numericDates;
+    private final Map<String, RepeatedWarning> coerced = new ConcurrentHashMap<>();
+    private final Map<String, String> timeTypes = new ConcurrentHashMap<>();
+
+    FieldRules(String index, boolean numericDates) {
+        this.index = index;
+        this.numericDates = numericDates;
+    }
+
+    /** Empty if all values fit as they are, which is the usual case. */
+    Optional<UnaryOperator<Object>> of(Schema struct, MappedField mapping) {
+        return ofStruct(struct, mapping, "");
+    }
+
+    private Optional<UnaryOperator<Object>> ofField(Schema schema, MappedField field, String path) {
+        if (schema.type() == Schema.Type.ARRAY) {
+            return ofField(schema.valueSchema(), field, path)
+                    .map(rule -> list -> elements((List<?>) list, schema.valueSchema(), rule));
+        }
+        if (FieldForms.takesTimeAsNumber(schema, field)) {
+            warnOfUnit(schema, field, path);
+            return numericDates ? Optional.empty() : FieldForms.of(schema, field);
+        }
+        return FieldForms.of(schema, field)
+                .or(() -> schema.type() == Schema.Type.STRUCT && field.isObject()
+                        ? ofStruct(schema, field, path + ".")
+                        : Coercion.of(schema, field).map(changes -> warnIf(changes, field, path)));
+    }
+
+    private Optional<UnaryOperator<Object>> ofStruct(Schema schema, MappedField object, String prefix) {
+        Map<String, UnaryOperator<Object>> rules = new HashMap<>();
+        for (Field member : schema.fields()) {
+            object.field(member.name())
+                    .flatMap(field -> ofField(member.schema(), field, prefix + member.name()))
+                    .ifPresent(rule -> rules.put(member.name(), rule));
+        }
+        return rules.isEmpty() ? Optional.empty() : Optional.of(struct -> members((Struct) struct, rules));
+    }
+
+    private static Object members(Struct struct, Map<String, UnaryOperator<Object>> rules) {
+        Map<String, Object> members = new LinkedHashMap<>();
+        boolean changed = false;
+        for (Field field : struct.schema().fields()) {
+            Object value = apply(
+                    rules.getOrDefault(field.name(), UnaryOperator.identity()), struct.getWithoutDefault(field.name()));
+            changed |= value instanceof SchemaAndValue;
+            members.put(field.name(), withSchema(field.schema(), value));
+        }
+        return changed ? new SchemaAndValue(null, members) : struct;
+    }
+
+    private static Object elements(List<?> list, Schema schema, UnaryOperator<Object> rule) {
+        List<Object> elements =
+                list.stream().map(element -> apply(rule, element)).toList();
+        return elements.stream().anyMatch(SchemaAndValue.class::isInstance)
+                ? new SchemaAndValue(
+                        null,
+                        elements.stream()
+                                .map(element -> withSchema(schema, element))
+                                .toList())
+                : list;
+    }
+
+    private static Object apply(UnaryOperator<Object> rule, Object value) {
+        return value == null ? null : rule.apply(value);
+    }
+
+    private static SchemaAndValue withSchema(Schema schema, Object value) {
+        return value instanceof SchemaAndValue changed ? changed : new SchemaAndValue(schema, value);
+    }
+
+    private UnaryOperator<Object> warnIf(Predicate<Object> changes, MappedField field, String path) {
+        RepeatedWarning warning = coerced.computeIfAbsent(path, absent -> new RepeatedWarning(InstantSource.system()));
+        return value -> {
+            if (changes.test(value) && warning.isDue(path)) {
+                LOG.warn(
+                        "Field '{}' of index {} has the type {}, which can't hold a value that a record has for it. A document that"
+                                + " the server accepts keeps its value, but searches, sorting and aggregations see another number. The type"
+                                + " of a field can't be changed: move to a new index",
+                        path,
+                        index,
+                        field.type());
+            }
+            return value;
+        };
+    }
+
+    /** A number doesn't show its unit, so days and microseconds would mix unnoticed after the source has changed the type. */
+    private void warnOfUnit(Schema schema, MappedField field, String path) {
+        String before = timeTypes.put(path, schema.name());
+        if (before == null ? !numericDates : !before.equals(schema.name())) {
+            LOG.warn(
+                    "Field '{}' of index {} has the type {} and takes no times as text, so it gets numbers in the unit of {}. If the"
+                            + " source had another type before, older documents have another unit: then move to a new index",
+                    path,
+                    index,
+                    field.type(),
+                    schema.name());
+        }
+    }
+}

@@ -1,0 +1,40 @@
+package io.effectivelyonce.elasticsearch.index;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** Which fields of a record's schema are added to a mapping that lacks them. Existing fields, and rules for new ones, are left alone. */
+enum DerivedFields {
+    NONE,
+    /** Only numbers with fractions: dynamic mapping makes them whole numbers if the first value has no fraction. */
+    FRACTIONAL,
+    ALL;
+
+    /** The part of the derived mapping that has to be added to the existing one; empty if there is none. */
+    Map<String, Object> missing(MappedField derived, MappedField existing) {
+        if (this == NONE || !existing.isObject() || existing.hasRuleForNewFields()) {
+            return Map.of();
+        }
+        Map<Object, Object> properties = new LinkedHashMap<>();
+        derived.properties().forEach((name, definition) -> {
+            Map<?, ?> added = toAdd(new MappedField((Map<?, ?>) definition), existing.field((String) name));
+            if (!added.isEmpty()) {
+                properties.put(name, added);
+            }
+        });
+        if (properties.isEmpty()) {
+            return Map.of();
+        }
+        return existing.type().equals("nested")
+                ? Map.of("type", "nested", "properties", properties)
+                : Map.of("properties", properties);
+    }
+
+    private Map<?, ?> toAdd(MappedField derived, Optional<MappedField> existing) {
+        if (existing.isEmpty() && (this == ALL || derived.type().equals("double"))) {
+            return derived.definition();
+        }
+        return missing(derived, existing.orElse(MappedField.EMPTY));
+    }
+}
