@@ -45,8 +45,11 @@ class ClaimsRunbookIT extends Runbook {
             awaitInvoices(orders);
             awaitEnd("sink-business", Topic.ORDERS);
             follow("horizon", 1);
-            assertThat(pipeline.rest().config("sink-business").has("behavior.on.too.old"))
-                    .isFalse();
+            assertThat(pipeline.rest()
+                            .config("sink-business")
+                            .path("behavior.on.too.old")
+                            .asText())
+                    .isEqualTo("fail");
 
             assertEachOrderIsAppliedOnceIncludingNewOnes("sink-business");
         } finally {

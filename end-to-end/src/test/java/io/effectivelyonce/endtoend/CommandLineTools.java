@@ -28,6 +28,11 @@ final class CommandLineTools {
         shell.environment().merge("PATH", tools, (path, own) -> own + File.pathSeparator + path);
     }
 
+    /** A PATH with Kafka's scripts, for commands that repeat their requests themselves. */
+    static String path(Checkout checkout) throws IOException {
+        return folder(checkout) + File.pathSeparator + System.getenv("PATH");
+    }
+
     /** The scripts are written only once, because another test class may be running one. */
     private static synchronized Path folder(Checkout checkout) throws IOException {
         if (folder == null) {

@@ -16,6 +16,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.MemberDescription;
@@ -58,11 +59,33 @@ abstract class Runbook {
     }
 
     final void follow(String page) throws Exception {
-        RunbookPage.named(checkout, page).follow(checkout, pipeline.stack());
+        int blocks = RunbookPage.named(checkout, page).blocks("sh").size();
+        assertThat(blocks).isPositive();
+        for (int block = 0; block < blocks; block++) {
+            follow(page, block);
+        }
     }
 
     final void follow(String page, int block) throws Exception {
-        RunbookPage.named(checkout, page).follow(block, checkout, pipeline.stack());
+        ProgramOutput output = paste(page, block);
+        assertThat(output.code()).as(page + ": " + output.text()).isZero();
+    }
+
+    final void assertStops(String page, int block, String message) throws Exception {
+        ProgramOutput output = paste(page, block);
+        assertThat(output.code()).as(page + ": " + output.text()).isNotZero();
+        assertThat(output.text()).containsOnlyOnce(message);
+    }
+
+    private ProgramOutput paste(String name, int block) throws Exception {
+        RunbookPage page = RunbookPage.named(checkout, name);
+        return page.paste(
+                page.blocks("sh").get(block),
+                Map.of(
+                        "CONNECT", pipeline.stack().connect().url(),
+                        "KAFKA", pipeline.stack().kafka().bootstrapServers(),
+                        "ELASTICSEARCH", pipeline.stack().elasticsearch().url(),
+                        "PATH", CommandLineTools.path(checkout)));
     }
 
     final void placeOrders(int more) throws SQLException {

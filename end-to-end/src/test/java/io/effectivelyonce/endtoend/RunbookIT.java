@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.MemberDescription;
@@ -56,8 +57,8 @@ class RunbookIT extends Runbook {
     }
 
     @Test
-    void aRenamedConnectorKeepsItsClaims() throws Exception {
-        int before = orders;
+    void aRenamedConnectorKeepsItsConsumerAndItsOffsets() throws Exception {
+        awaitEnd("sink-business", Topic.ORDERS);
 
         follow("rename-connector");
 
@@ -67,11 +68,49 @@ class RunbookIT extends Runbook {
                         .contains("sink-orders")
                         .doesNotContain("sink-business"));
         assertEachOrderIsAppliedOnceIncludingNewOnes("sink-orders");
-        assertEventsWereRepeated("sink-orders", before);
+        assertThat(pipeline.rest().config("sink-orders").path("dedupe.consumer").asText())
+                .isEqualTo("business");
+        assertThat(pipeline.stack()
+                        .connect()
+                        .metrics()
+                        .sum("kafka.connect:type=plugins,connector=sink-orders,outcome=duplicate,*", "records-total"))
+                .isZero();
     }
 
     @Test
-    void aSecondConsumerAppliesPastOrdersAndTheFirstDoesNotRepeatThem() throws Exception {
+    void aBlockWhosePreconditionFailsStopsBeforeItChangesAnything() throws Exception {
+        Map<String, String> idle = checkout.config(Connector.SINK_BUSINESS);
+        idle.put("topics", prefix + "idle");
+        pipeline.rest().put("sink-orders", idle);
+        assertStops("rename-connector", 0, "already exists");
+        assertStops("grow-partitions", 1, "Stop source-outbox first");
+
+        Map<String, String> applying = checkout.config(Connector.SINK_BUSINESS);
+        applying.put("behavior.on.too.old", "apply");
+        pipeline.rest().put("sink-business", applying);
+        for (String page : List.of("replay", "reset-one-partition", "redrive")) {
+            assertStops(page, 0, "behavior.on.too.old is apply");
+        }
+        assertEachOrderIsAppliedOnceIncludingNewOnes("sink-business");
+
+        pipeline.rest().delete("sink-business");
+        for (String page : List.of(
+                "replay",
+                "reset-one-partition",
+                "redrive",
+                "rename-connector",
+                "horizon",
+                "second-consumer",
+                "growing-events",
+                "fewer-rebalances",
+                "rebuild-table")) {
+            assertStops(page, 0, " failed: ");
+        }
+        assertThat(pipeline.rest().connectors()).doesNotContain("sink-business", "sink-customers", "redrive-business");
+    }
+
+    @Test
+    void aSecondConsumerAppliesPastOrdersAndCanBeRebuiltWhileTheFirstRepeatsNothing() throws Exception {
         for (String sql : RunbookPage.named(checkout, "second-consumer").blocks("sql")) {
             pipeline.business().run("drop table if exists customers;" + sql);
         }
@@ -83,6 +122,14 @@ class RunbookIT extends Runbook {
                 .untilAsserted(
                         () -> assertThat(number("select orders from customers where customer = '" + prefix + "ann'"))
                                 .isEqualTo(orders));
+
+        pipeline.business().run("update customers set orders = -1");
+        assertStops("rebuild-table", 1, "must be in the STOPPED state");
+        follow("rebuild-table", 0);
+        pipeline.business()
+                .run(RunbookPage.named(checkout, "rebuild-table").blocks("sql").get(0));
+        follow("rebuild-table", 1);
+
         assertEachOrderIsAppliedOnceIncludingNewOnes("sink-customers");
         assertThat(number("select orders from customers where customer = '" + prefix + "ann'"))
                 .isEqualTo(orders);

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /** The exit code of a program, and its output. */
-record ProgramOutput(int code, String text) {
+public record ProgramOutput(int code, String text) {
 
     /** Runs a program and waits for its end. */
     static ProgramOutput of(ProcessBuilder program, Duration atMost) throws IOException, InterruptedException {
