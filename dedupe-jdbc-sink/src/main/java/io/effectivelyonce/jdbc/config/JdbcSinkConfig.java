@@ -9,6 +9,7 @@ import io.effectivelyonce.sink.RecordException.Reaction;
 import io.effectivelyonce.sink.config.RedriveOptions;
 import io.effectivelyonce.sink.event.EventIdExtractor;
 import io.effectivelyonce.sink.event.EventIdType;
+import io.effectivelyonce.sink.filter.TypeCondition;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
 import io.effectivelyonce.sink.selector.Selector;
 import java.time.Duration;
@@ -166,8 +167,9 @@ public record JdbcSinkConfig(
                 position,
                 name,
                 sql,
-                Selector.parse(options.getString(StatementOptions.whenFromOf(name))),
-                Set.copyOf(options.getList(StatementOptions.whenInOf(name))),
+                new TypeCondition(
+                        Selector.parse(options.getString(StatementOptions.whenFromOf(name))),
+                        Set.copyOf(options.getList(StatementOptions.whenInOf(name)))),
                 forEach.isEmpty() ? Optional.empty() : Optional.of(Selector.parse(forEach)),
                 sql.named(options.getList(StatementOptions.mayBeMissingOf(name))),
                 StatementConfig.ExpectedRows.of(options.getString(StatementOptions.rowsOf(name))),

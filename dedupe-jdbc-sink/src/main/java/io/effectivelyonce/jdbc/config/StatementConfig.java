@@ -4,7 +4,7 @@ import io.effectivelyonce.jdbc.event.SortKey;
 import io.effectivelyonce.jdbc.sql.NamedParameter;
 import io.effectivelyonce.jdbc.sql.ParsedSql;
 import io.effectivelyonce.sink.RecordException;
-import io.effectivelyonce.sink.selector.IdText;
+import io.effectivelyonce.sink.filter.TypeCondition;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import io.effectivelyonce.sink.selector.Selector;
 import java.util.Arrays;
@@ -21,8 +21,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * @param position its index among the statements
  * @param name the name under {@code statements}
  * @param sql the statement
- * @param whenFrom where a record carries its kind
- * @param whenIn the kinds of record that the statement matches; empty for all
+ * @param when the records that the statement matches
  * @param forEach the array for whose elements the statement runs; empty to run once
  * @param mayBeMissing the parameters for which a record may have no value
  * @param rows how many rows each execution must affect
@@ -32,8 +31,7 @@ public record StatementConfig(
         int position,
         String name,
         ParsedSql sql,
-        Selector whenFrom,
-        Set<String> whenIn,
+        TypeCondition when,
         Optional<Selector> forEach,
         Set<NamedParameter> mayBeMissing,
         ExpectedRows rows,
@@ -81,11 +79,7 @@ public record StatementConfig(
     }
 
     public boolean matches(SinkRecord record) {
-        if (whenIn.isEmpty()) {
-            return true;
-        }
-        SelectedValue kind = whenFrom.select(record);
-        return kind.hasValue() && whenIn.contains(IdText.ofKind(whenFrom, kind));
+        return when.holds(record);
     }
 
     /** The elements for which the statement runs; a single missing one if it runs once. */

@@ -11,12 +11,12 @@ import io.effectivelyonce.jdbc.statement.RowPreEncoder;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import io.effectivelyonce.jdbc.table.RowChange;
 import io.effectivelyonce.jdbc.table.RowChangeConverter;
-import io.effectivelyonce.sink.Coordinates;
 import io.effectivelyonce.sink.RecordConverter;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.RecordException.Reaction;
 import io.effectivelyonce.sink.event.EventId;
 import io.effectivelyonce.sink.event.EventIdExtractor;
+import io.effectivelyonce.sink.filter.FilteredTypes;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -24,12 +24,9 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.sink.SinkRecord;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Converts a record to the statements that match it, with their arguments, or in table mode to the change of a row. */
 public final class JdbcRecordConverter implements RecordConverter<JdbcEvent> {
-    private static final Logger LOG = LoggerFactory.getLogger(JdbcRecordConverter.class);
 
     private final List<StatementConfig> statements;
     private final RowPreEncoder preEncoder;
@@ -40,8 +37,7 @@ public final class JdbcRecordConverter implements RecordConverter<JdbcEvent> {
     private final boolean needsTime;
     private final Reaction onMissingId;
     private final Optional<Reaction> onUnmatched;
-    private boolean warned;
-    private boolean hasLoggedUnmatched;
+    private final FilteredTypes filtered = new FilteredTypes("statements.NAME.when.in");
 
     /** @param preEncoder encodes the rows to insert in advance, if possible */
     public JdbcRecordConverter(JdbcSinkConfig config, RowPreEncoder preEncoder) {
@@ -108,9 +104,7 @@ public final class JdbcRecordConverter implements RecordConverter<JdbcEvent> {
 
     private Conversion<JdbcEvent> unmatched(SinkRecord record) {
         if (onUnmatched.isEmpty()) {
-            if (!warned) {
-                logUnmatched(record);
-            }
+            statements.forEach(statement -> filtered.add(record, statement.when()));
             return new Filtered<>();
         }
         throw new RecordException(
@@ -120,27 +114,6 @@ public final class JdbcRecordConverter implements RecordConverter<JdbcEvent> {
                                 + " is false; set it to true, or behavior.on.unmatched=ignore"
                         : "no statement matches this record; add its kind to a statements.NAME.when.in, or set"
                                 + " behavior.on.unmatched=ignore");
-    }
-
-    /** It is normal that no statement matches some kinds of records, but a missing kind may be a mistake. */
-    private void logUnmatched(SinkRecord record) {
-        Optional<StatementConfig> withoutKind = statements.stream()
-                .filter(statement -> !statement.whenFrom().select(record).hasValue())
-                .findFirst();
-        if (withoutKind.isPresent()) {
-            warned = true;
-            LOG.warn(
-                    "A record has no value at {}, by which statement '{}' selects records. No statement matches it, so it is"
-                            + " counted as filtered. Others like it are not logged.",
-                    withoutKind.get().whenFrom(),
-                    withoutKind.get().name());
-        } else if (!hasLoggedUnmatched && rows.isEmpty()) {
-            hasLoggedUnmatched = true;
-            LOG.info(
-                    "{}: the record is counted as filtered, because its kind is in no statements.NAME.when.in. Others like it"
-                            + " are not logged.",
-                    Coordinates.of(record));
-        }
     }
 
     private static RecordException missing(SinkRecord record, NamedParameter parameter, StatementConfig statement) {

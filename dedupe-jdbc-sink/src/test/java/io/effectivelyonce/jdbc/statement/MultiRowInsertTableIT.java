@@ -7,6 +7,7 @@ import io.effectivelyonce.jdbc.config.StatementConfig.ExpectedRows;
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.jdbc.sql.ParsedSql;
 import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.sink.filter.TypeCondition;
 import io.effectivelyonce.sink.selector.Selector;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
@@ -40,8 +41,7 @@ class MultiRowInsertTableIT {
                 0,
                 "one",
                 ParsedSql.parse(sql),
-                Selector.parse("topic"),
-                Set.of(),
+                new TypeCondition(Selector.parse("topic"), Set.of()),
                 Optional.empty(),
                 Set.of(),
                 rows,

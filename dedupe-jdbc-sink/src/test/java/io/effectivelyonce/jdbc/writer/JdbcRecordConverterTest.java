@@ -112,12 +112,14 @@ class JdbcRecordConverterTest {
         try (LogCapture log = new LogCapture()) {
             converter.convert(SinkRecords.event(0, null, "Shipped", ORDER));
             converter.convert(SinkRecords.event(1, null, "Shipped", ORDER));
+            converter.convert(SinkRecords.event(2, null, "Returned", ORDER));
             assertThat(log.text())
-                    .containsOnlyOnce("INFO")
+                    .containsOnlyOnce("'Shipped'")
+                    .containsOnlyOnce("'Returned'")
                     .contains("offset 0: the record is counted as filtered", "statements.NAME.when.in");
             converter.convert(SinkRecords.record(0, new ConnectHeaders(), ORDER));
             converter.convert(SinkRecords.record(1, new ConnectHeaders(), ORDER));
-            assertThat(log.text()).containsOnlyOnce("no value at header.eventType, by which statement 'order' selects");
+            assertThat(log.text()).containsOnlyOnce("no value at header.eventType");
         }
     }
 

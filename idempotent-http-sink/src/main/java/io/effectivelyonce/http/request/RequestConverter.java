@@ -6,6 +6,7 @@ import io.effectivelyonce.http.config.RequestConfig;
 import io.effectivelyonce.http.config.RequestConfig.NullValues;
 import io.effectivelyonce.http.config.RequestOptions;
 import io.effectivelyonce.http.template.ValueWriter;
+import io.effectivelyonce.sink.Coordinates;
 import io.effectivelyonce.sink.RecordConverter;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.RecordException.Reaction;
@@ -13,12 +14,15 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.kafka.connect.sink.SinkRecord;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Converts a record to its request. The result depends only on the record and the configuration, because receivers refuse a repeated idempotency
  * key with a different body, or ignore the new body.
  */
 public final class RequestConverter implements RecordConverter<DeliveryRequest> {
+    private static final Logger LOG = LoggerFactory.getLogger(RequestConverter.class);
     private static final String DELETE = "DELETE";
     private static final byte[] NO_BODY = new byte[0];
 
@@ -30,6 +34,7 @@ public final class RequestConverter implements RecordConverter<DeliveryRequest> 
     private final RequestBody body;
     private final RequestIdentity identity;
     private final RequestHeaders headers;
+    private boolean hasLoggedTombstone;
 
     public RequestConverter(HttpSinkConfig config) {
         this.config = config.request();
@@ -45,6 +50,7 @@ public final class RequestConverter implements RecordConverter<DeliveryRequest> 
         if (record.value() == null) {
             NullValues reaction = config.onNull();
             if (reaction == NullValues.IGNORE) {
+                logFirstTombstone(record);
                 return new Filtered<>();
             }
             if (reaction != NullValues.DELETE) {
@@ -70,6 +76,16 @@ public final class RequestConverter implements RecordConverter<DeliveryRequest> 
                 recordKey(record),
                 render(DeliveryOptions.RECONCILE_URL, () -> outcomeQuery(record)));
         return new Converted<>(request, content.bytes().length + OVERHEAD);
+    }
+
+    private void logFirstTombstone(SinkRecord record) {
+        if (!hasLoggedTombstone) {
+            hasLoggedTombstone = true;
+            LOG.warn(
+                    "{}: the record is counted as filtered, because its value is null. Set behavior.on.null.values=delete to send DELETE"
+                            + " requests for such records. Others like it are not logged.",
+                    Coordinates.of(record));
+        }
     }
 
     /** Renders a part of the request, and adds its option to the message if that fails. */

@@ -9,6 +9,7 @@ import io.effectivelyonce.sink.RecordConverter.Converted;
 import io.effectivelyonce.sink.RecordConverter.Filtered;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.RecordException.Reaction;
+import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -263,5 +264,17 @@ class RequestConverterTest {
         assertThat(query.wasDone(200, "[]")).contains(false);
         assertThat(query.wasDone(404, "")).contains(false);
         assertThat(query.wasDone(500, "")).isEmpty();
+    }
+
+    @Test
+    void onlyTheFirstIgnoredTombstoneIsLogged() {
+        RequestConverter converter = new RequestConverter(new HttpSinkConfig(Map.of("http.api.url", URL)));
+
+        String log = LogCapture.during(() -> {
+            converter.convert(Records.of(null));
+            converter.convert(Records.of(null));
+        });
+
+        assertThat(log).containsOnlyOnce("behavior.on.null.values");
     }
 }

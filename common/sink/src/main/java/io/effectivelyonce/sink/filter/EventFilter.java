@@ -1,0 +1,72 @@
+package io.effectivelyonce.sink.filter;
+
+import io.effectivelyonce.core.config.OptionGroup;
+import io.effectivelyonce.sink.RecordConverter;
+import io.effectivelyonce.sink.config.SelectorValidator;
+import io.effectivelyonce.sink.selector.Selector;
+import io.effectivelyonce.sink.selector.SelectorRoot;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigDef.Importance;
+import org.apache.kafka.connect.sink.SinkRecord;
+
+/** Passes only the records that {@code when.in} chooses to a sink's converter. */
+public final class EventFilter<E> implements RecordConverter<E> {
+    private static final String FROM = "when.from";
+    private static final String IN = "when.in";
+    private static final String DEFAULT_FROM = "header.eventType";
+
+    private final TypeCondition condition;
+    private final RecordConverter<E> converter;
+    private final FilteredTypes filtered = new FilteredTypes(IN);
+
+    private EventFilter(TypeCondition condition, RecordConverter<E> converter) {
+        this.condition = condition;
+        this.converter = converter;
+    }
+
+    public static void define(OptionGroup group) {
+        group.add(
+                        IN,
+                        ConfigDef.Type.LIST,
+                        "",
+                        null,
+                        Importance.MEDIUM,
+                        "The types of event that the sink handles, such as OrderPlaced,OrderPaid; empty for all. Other records are counted as"
+                                + " filtered, and each of their types is logged once. A tombstone without a type is always handled.")
+                .add(
+                        FROM,
+                        ConfigDef.Type.STRING,
+                        DEFAULT_FROM,
+                        SelectorValidator.startingAt(
+                                SelectorRoot.KEY, SelectorRoot.VALUE, SelectorRoot.HEADER, SelectorRoot.TOPIC),
+                        Importance.LOW,
+                        "Selector of the value that is compared with when.in.");
+    }
+
+    /** The converter behind the filter that a task's configuration asks for, if it does. */
+    public static <E> RecordConverter<E> around(Map<String, String> props, RecordConverter<E> converter) {
+        ConfigDef definitions = new ConfigDef();
+        define(new OptionGroup(definitions, ""));
+        AbstractConfig values = new AbstractConfig(definitions, props, false);
+        Set<String> types = Set.copyOf(values.getList(IN));
+        String from = values.getString(FROM);
+        return types.isEmpty()
+                ? converter
+                : new EventFilter<>(
+                        new TypeCondition(Selector.parse(from.isEmpty() ? DEFAULT_FROM : from), types), converter);
+    }
+
+    @Override
+    public Conversion<E> convert(SinkRecord record) {
+        // what a filtered tombstone deletes would stay for ever
+        if (condition.holds(record)
+                || (record.value() == null && condition.typeOf(record).isEmpty())) {
+            return converter.convert(record);
+        }
+        filtered.add(record, condition);
+        return new Filtered<>();
+    }
+}

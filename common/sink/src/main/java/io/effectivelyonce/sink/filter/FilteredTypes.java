@@ -1,0 +1,48 @@
+package io.effectivelyonce.sink.filter;
+
+import io.effectivelyonce.sink.Coordinates;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Warns once about each type of record that is filtered, so that a new or misspelt type is noticed. Used only by the task thread. */
+public final class FilteredTypes {
+    private static final Logger LOG = LoggerFactory.getLogger(FilteredTypes.class);
+    private static final int MAX_TYPES = 50;
+
+    /** Other text is not logged, because it may be a person's data or break the line. */
+    private static final Pattern TYPE_NAME = Pattern.compile("[\\p{L}\\p{N} ._:/$-]{0,120}");
+
+    private final String option;
+    private final Set<String> logged = new HashSet<>();
+
+    /** @param option the option that lists the wanted types */
+    public FilteredTypes(String option) {
+        this.option = option;
+    }
+
+    /** To be called with each record that was filtered because a condition doesn't hold. */
+    public void add(SinkRecord record, TypeCondition condition) {
+        if (logged.size() == MAX_TYPES) {
+            return;
+        }
+        String found = condition
+                        .typeOf(record)
+                        .map(type -> TYPE_NAME.matcher(type).matches()
+                                ? "the type '" + type + "'"
+                                : "a text that is no name of a type")
+                        .orElse("no value")
+                + " at " + condition.from();
+        if (logged.add(found)) {
+            LOG.warn(
+                    "{}: the record is counted as filtered, because it has {}, so {} doesn't choose it. {} not logged.",
+                    Coordinates.of(record),
+                    found,
+                    option,
+                    logged.size() == MAX_TYPES ? "Further types are" : "Others like it are");
+        }
+    }
+}

@@ -1,0 +1,26 @@
+package io.effectivelyonce.sink.filter;
+
+import io.effectivelyonce.sink.selector.IdText;
+import io.effectivelyonce.sink.selector.SelectedValue;
+import io.effectivelyonce.sink.selector.Selector;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.kafka.connect.sink.SinkRecord;
+
+/**
+ * Chooses records by their type: the options {@code when.from} and {@code when.in}.
+ *
+ * @param from where a record carries its type
+ * @param in the types for which it holds; empty for all records
+ */
+public record TypeCondition(Selector from, Set<String> in) {
+    public boolean holds(SinkRecord record) {
+        return in.isEmpty() || typeOf(record).filter(in::contains).isPresent();
+    }
+
+    /** The record's type; empty if it has none. */
+    public Optional<String> typeOf(SinkRecord record) {
+        SelectedValue type = from.select(record);
+        return type.hasValue() ? Optional.of(IdText.ofKind(from, type)) : Optional.empty();
+    }
+}
