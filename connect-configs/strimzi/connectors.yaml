@@ -102,7 +102,9 @@ spec:
       name: sink-business-replay
   config:
     topics: outbox.event.order
+    key.converter: org.apache.kafka.connect.storage.StringConverter
     value.converter: io.effectivelyonce.sink.json.ExactJsonConverter
+    header.converter: org.apache.kafka.connect.storage.StringConverter
     connection.url: 'jdbc:postgresql://${env:POSTGRES_HOST}:${env:POSTGRES_PORT}/business'
     connection.user: '${env:POSTGRES_USER}'
     connection.password: '${env:POSTGRES_PASSWORD}'
@@ -127,7 +129,7 @@ spec:
     statements.release.order.by: item.sku
     statements.release.sql: 'insert into inventory (sku, reserved, movements) values (:item.sku, -(:item.quantity::bigint), 1) on conflict (sku) do update set reserved = inventory.reserved + excluded.reserved, movements = inventory.movements + 1'
     statements.email.when.in: OrderPaid
-    statements.email.sql: 'insert into email_outbox (aggregatetype, aggregateid, type, payload) values (''email'', :orderId, ''SendInvoice'', jsonb_build_object(''orderId'', :orderId::text, ''to'', :customer::text, ''amountCents'', :totalCents::bigint))'
+    statements.email.sql: 'insert into email_outbox (aggregatetype, aggregateid, type, payload) values (''email'', :orderId, ''SendInvoice'', jsonb_build_object(''orderId'', :orderId::text, ''to'', :customer::text, ''amountCents'', :totalCents::bigint, ''lines'', :lines::jsonb))'
     errors.tolerance: all
     errors.deadletterqueue.topic.name: 'dead-letters.business'
     errors.deadletterqueue.topic.replication.factor: -1
@@ -149,6 +151,10 @@ spec:
       name: sink-products-offsets
   config:
     topics: outbox.event.product
+    key.converter: org.apache.kafka.connect.storage.StringConverter
+    value.converter: org.apache.kafka.connect.json.JsonConverter
+    value.converter.schemas.enable: false
+    header.converter: org.apache.kafka.connect.storage.StringConverter
     connection.url: '${env:ELASTICSEARCH_URL}'
     index.name.format: products
     document.id.from: key
@@ -285,11 +291,15 @@ spec:
       name: sink-emails-offsets
   config:
     topics: outbox.event.email
+    when.in: SendInvoice
+    key.converter: org.apache.kafka.connect.storage.StringConverter
     value.converter: io.effectivelyonce.sink.json.ExactJsonConverter
+    header.converter: org.apache.kafka.connect.storage.StringConverter
     http.api.url: '${env:MAIL_API_URL}/emails'
     auth.type: BEARER
     bearer.token: '${env:MAIL_API_KEY}'
-    request.body: '{"from": "Shop <invoices@shop.example>", "to": "${value.to}@customers.example", "subject": "Your order ${value.orderId}", "text": "Thank you. The invoice for order ${value.orderId} comes to ${value.amountCents} cents."}'
+    request.body: '{"from": "Shop <invoices@shop.example>", "to": "${value.to}@customers.example", "subject": "Your order ${value.orderId}", "text": "Thank you. The invoice for order ${value.orderId} comes to ${value.amountCents} cents.", "html": "${template.html}"}'
+    template.html: '<p>Hello {{to}},</p><p>thank you for your order {{orderId}}.</p><table>{{#lines?}}<tr><td>{{quantity}}</td><td>{{sku}}</td><td>{{#priceCents?}}{{#format.cents}}{{priceCents}}{{/format.cents}} EUR each{{/priceCents?}}</td></tr>{{/lines?}}</table><p>Total: {{#format.cents}}{{amountCents}}{{/format.cents}} EUR</p>'
     event.id.from: header.id
     idempotency.key.header: Idempotency-Key
     key.window.ms: 86400000

@@ -102,8 +102,12 @@ class ArchivesIT {
                 assertThat(listed).contains(jar);
             }
             if (!jar.matches("[a-z]+-common-.*") && PLUGINS.stream().noneMatch(jar::startsWith)) {
-                assertThat(names(files, folder + "doc/licences/" + jar.replace(".jar", "-jar/")))
+                boolean hasLicence = names(files, folder + "doc/licences/" + jar.replace(".jar", "-jar/"))
                         .anyMatch(name -> name.contains("LICENSE"));
+                if (!hasLicence) { // the jar contains none
+                    assertThat(new String(files.get(folder + "doc/NOTICE"), StandardCharsets.UTF_8))
+                            .contains(jar.substring(0, jar.lastIndexOf('-')));
+                }
             }
         }
     }

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class ConnectConfigsTest {
     private static final Pattern REFERENCE = Pattern.compile("\\$\\{env:([^}]*)}");
@@ -71,8 +72,8 @@ class ConnectConfigsTest {
         Pattern allowed = Pattern.compile(worker().getProperty("config.providers.env.param.allowlist.pattern"));
         List<String> files =
                 new ArrayList<>(List.of(Files.readString(checkout.configs().resolve("worker.properties"))));
-        for (Connector connector : Connector.SHIPPED) {
-            files.add(checkout.connector(connector));
+        for (Path sample : samples()) {
+            files.add(Files.readString(sample));
         }
 
         List<String> referenced = files.stream()
@@ -94,6 +95,27 @@ class ConnectConfigsTest {
                 .containsEntry("exactly.once.source.support", "enabled")
                 .containsEntry("consumer.isolation.level", "read_committed")
                 .containsEntry("header.converter", "org.apache.kafka.connect.storage.StringConverter");
+    }
+
+    /** A stock worker reads keys and values as JSON with schemas, and guesses the types of headers. */
+    @ParameterizedTest
+    @MethodSource("samples")
+    void noSampleDependsOnTheConvertersOfTheWorker(Path sample) throws IOException {
+        JsonNode config = new ObjectMapper().readTree(sample.toFile()).path("config");
+
+        assertThat(config.fieldNames()).toIterable().contains("key.converter", "value.converter");
+        if (config.valueStream().anyMatch(value -> value.asText().contains("header."))) {
+            assertThat(config.path("header.converter").asText()).endsWith(".StringConverter");
+        }
+    }
+
+    static List<Path> samples() throws IOException {
+        Path configs = Checkout.find().configs();
+        try (Stream<Path> files = Files.walk(configs)) {
+            return files.filter(file ->
+                            file.toString().endsWith(".json") && !file.startsWith(configs.resolve("monitoring")))
+                    .toList();
+        }
     }
 
     private Properties worker() throws IOException {

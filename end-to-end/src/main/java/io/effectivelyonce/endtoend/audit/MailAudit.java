@@ -8,15 +8,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/** Audits the e-mails that a provider accepted: one for each order, with the right customer and amount. */
+/** Audits the e-mails that a provider accepted: one for each order, with the right customer, amount and line items. */
 final class MailAudit {
-    /** The subject and text of e-mails according to sink-emails.json. */
+    /** The subject, text and line items of e-mails according to sink-emails.json. */
     private static final String EXPECTED = """
             select 'Your order ' || id, customer || '@customers.example: Thank you. The invoice for order ' || id || ' comes to '
-            || total_cents || ' cents.' from orders""";
+            || total_cents || ' cents.' || coalesce((
+              select string_agg(' ' || sku || ' ' || quantity || ' ' || round(price_cents / 100.0, 2), '' order by sku collate "C")
+              from order_lines where order_id = orders.id), '')
+            from orders""";
+
+    private static final Pattern LINE_ITEM = Pattern.compile("<tr><td>([0-9]+)</td><td>([^<]+)</td><td>([0-9.]+) EUR");
 
     /** One row for each repetition of an e-mail whose first result was unknown, recorded by a trigger on the delivery table. */
     private static final String UNKNOWN = """
@@ -36,7 +42,7 @@ final class MailAudit {
                 .compare(
                         Fact.query(shop, EXPECTED),
                         provider.accepted().stream()
-                                .map(mail -> new Fact(mail.subject(), mail.to() + ": " + mail.text()))
+                                .map(mail -> new Fact(mail.subject(), mail.to() + ": " + mail.text() + lineItems(mail)))
                                 .toList());
     }
 
@@ -58,5 +64,14 @@ final class MailAudit {
                 .filter(each -> each.kind() != ViolationKind.DOUBLED || !forgiven.remove(each.what()))
                 .toList();
         return new AuditResult(all.where(), all.expected(), all.found(), left);
+    }
+
+    private static String lineItems(Mail mail) {
+        return LINE_ITEM
+                .matcher(mail.html())
+                .results()
+                .map(line -> " " + line.group(2) + " " + line.group(1) + " " + line.group(3))
+                .sorted()
+                .collect(Collectors.joining());
     }
 }

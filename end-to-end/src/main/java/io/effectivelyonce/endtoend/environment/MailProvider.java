@@ -228,7 +228,8 @@ public final class MailProvider implements AutoCloseable {
                     ? Optional.of(new Mail(
                             mail.path("to").asText(),
                             mail.path("subject").asText(),
-                            mail.path("text").asText()))
+                            mail.path("text").asText(),
+                            mail.path("html").asText()))
                     : Optional.empty();
         } catch (IOException e) {
             return Optional.empty();

@@ -26,7 +26,7 @@ class MailProviderTest {
             assertThat(first.statusCode()).isEqualTo(200);
             assertThat(second.statusCode()).isEqualTo(200);
             assertThat(second.body()).isEqualTo(first.body());
-            assertThat(provider.accepted()).containsExactly(new Mail("ada", "Your order", "Thank you"));
+            assertThat(provider.accepted()).containsExactly(new Mail("ada", "Your order", "Thank you", ""));
         }
     }
 
@@ -38,7 +38,7 @@ class MailProviderTest {
                     .build();
 
             assertThat(client.send(request, BodyHandlers.ofString()).body())
-                    .isEqualTo("[{\"to\":\"ada\",\"subject\":\"Your order\",\"text\":\"Thank you\"}]\n");
+                    .isEqualTo("[{\"to\":\"ada\",\"subject\":\"Your order\",\"text\":\"Thank you\",\"html\":\"\"}]\n");
         }
     }
 

@@ -46,6 +46,18 @@ class SamplesTest {
         assertThat(mail.path("text").textValue()).contains("order-1").contains("4200");
     }
 
+    @Test
+    void theMailListsTheLineItemsAsText() throws IOException {
+        DeliveryRequest request = request("sink-emails.json", """
+                {"orderId": "order-1", "to": "tom&co", "amountCents": 4200, "lines": [{"sku": "<b>", "quantity": 2, "priceCents": 2100}]}""");
+
+        assertThat(JSON.readTree(request.body()).path("html").textValue())
+                .contains(
+                        "Hello tom&amp;co",
+                        "<tr><td>2</td><td>&lt;b&gt;</td><td>21.00 EUR each</td></tr>",
+                        "Total: 42.00 EUR");
+    }
+
     /**
      * github.com/stripe/openapi, openapi/spec3.yaml, POST /v1/payment_intents: amount, a whole number in the smallest unit, and currency; a form
      * without fields that it doesn't know.
