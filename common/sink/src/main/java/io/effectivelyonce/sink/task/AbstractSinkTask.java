@@ -10,6 +10,7 @@ import io.effectivelyonce.sink.RecordConverter;
 import io.effectivelyonce.sink.SinkWriter;
 import io.effectivelyonce.sink.StartedSinkTask;
 import io.effectivelyonce.sink.config.RedriveOptions;
+import io.effectivelyonce.sink.filter.EventFilter;
 import java.util.Collection;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -54,7 +55,7 @@ public abstract class AbstractSinkTask<E> extends SinkTask {
         TaskMetrics metrics = TaskMetrics.of(context);
         outcomes.showIn(metrics);
         Parts<E> parts = startParts(props, tolerance, metrics);
-        RecordConverter<E> converter = parts.converter();
+        RecordConverter<E> converter = EventFilter.around(props, parts.converter());
         if (RedriveOptions.isEnabled(props)) {
             converter = new DeadLetterConverter<>(converter);
         }

@@ -5,6 +5,7 @@ import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.core.connector.ConnectorOptions;
 import io.effectivelyonce.sink.ErrorTolerance;
 import io.effectivelyonce.sink.config.RedriveOptions;
+import io.effectivelyonce.sink.filter.EventFilter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.apache.kafka.common.config.ConfigDef;
 public abstract class SinkOptions extends ConnectorOptions {
     /** Adds the options of every sink. */
     protected static void defineShared(ConfigDef definitions) {
+        EventFilter.define(new OptionGroup(definitions, "Choosing events"));
         RetryConfig.define(new OptionGroup(definitions, "Retries"));
         RedriveOptions.define(new OptionGroup(definitions, "Dead letters"));
     }
