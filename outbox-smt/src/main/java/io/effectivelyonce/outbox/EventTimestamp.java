@@ -1,5 +1,7 @@
 package io.effectivelyonce.outbox;
 
+import io.effectivelyonce.core.data.LogicalType;
+import io.effectivelyonce.core.data.TimeValues;
 import io.effectivelyonce.outbox.config.OutboxOptions;
 import io.effectivelyonce.outbox.row.OutboxRow;
 import io.effectivelyonce.outbox.row.TypeDescription;
@@ -7,6 +9,7 @@ import java.time.Clock;
 import java.time.DateTimeException;
 import java.time.OffsetDateTime;
 import java.util.Date;
+import org.apache.kafka.connect.data.Schema;
 
 /**
  * The Kafka timestamp of an event, in milliseconds: from a column of the row, or otherwise the time at which the connector processed the
@@ -48,20 +51,10 @@ final class EventTimestamp {
         if (stored == null) {
             return null;
         }
-        String type = row.schema(column).name();
-        if (stored instanceof Long epoch) {
-            if (type == null || type.equals("io.debezium.time.Timestamp")) {
-                return epoch;
-            }
-            if (type.equals("io.debezium.time.MicroTimestamp")) {
-                return epoch / 1_000;
-            }
-            if (type.equals("io.debezium.time.NanoTimestamp")) {
-                return epoch / 1_000_000;
-            }
-        }
-        if (stored instanceof Date date && org.apache.kafka.connect.data.Timestamp.LOGICAL_NAME.equals(type)) {
-            return org.apache.kafka.connect.data.Timestamp.fromLogical(row.schema(column), date);
+        Schema schema = row.schema(column);
+        boolean timestamp = LogicalType.of(schema).isTimestamp();
+        if ((stored instanceof Long && (timestamp || schema.name() == null)) || (stored instanceof Date && timestamp)) {
+            return TimeValues.unit(schema).toMillis(TimeValues.count(schema, stored));
         }
         if (stored instanceof String text) {
             return parse(row, text);

@@ -1,104 +1,53 @@
 package io.effectivelyonce.jdbc.encoding;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.exc.StreamConstraintsException;
-import io.effectivelyonce.sink.RecordException;
-import java.io.IOException;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
+import io.effectivelyonce.core.data.ConnectValues;
+import io.effectivelyonce.sink.json.ConnectJsonWriter;
+import io.effectivelyonce.sink.json.UnavailableValue;
+import io.effectivelyonce.sink.json.ValueFormat;
 import java.util.Date;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.data.Struct;
 
-/** Encodes a Connect value as JSON: numbers with every digit, bytes in base64, dates and times as ISO 8601 strings. */
+/** Gives values the forms that they have in a JSON column. Debezium's types, except for decimals, stay what they consist of. */
 public final class JsonEncoder {
-    private static final JsonFactory JSON = new JsonFactory();
+    private static final ValueFormat FORMAT = new ValueFormat(true, false, new UnavailableValue("", ""));
 
-    private final JsonGenerator out;
-
-    private JsonEncoder(JsonGenerator out) {
-        this.out = out;
-    }
+    private JsonEncoder() {}
 
     public static String of(Schema schema, Object value) {
-        StringWriter text = new StringWriter();
-        try (JsonGenerator out = JSON.createGenerator(text)) {
-            new JsonEncoder(out).write(schema, value);
-        } catch (StreamConstraintsException e) {
-            throw new RecordException("a value is nested deeper than "
-                    + JSON.streamWriteConstraints().getMaxNestingDepth()
-                    + " levels, the limit for JSON");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return text.toString();
+        return ConnectJsonWriter.text(schema, value, FORMAT, JsonEncoder::form);
     }
 
-    private void write(Schema schema, Object value) throws IOException {
-        if (value == null) {
-            out.writeNull();
-        } else if (value instanceof Struct struct) {
-            struct(struct);
-        } else if (value instanceof Map<?, ?> map) {
-            map(schema == null ? null : schema.valueSchema(), map);
-        } else if (value instanceof List<?> list) {
-            list(schema == null ? null : schema.valueSchema(), list);
-        } else if (value instanceof Boolean bool) {
-            out.writeBoolean(bool);
-        } else if (value instanceof Number number) {
-            number(number);
-        } else if (value instanceof byte[] bytes) {
-            out.writeBinary(bytes);
-        } else if (value instanceof ByteBuffer bytes) {
-            byte[] copy = new byte[bytes.remaining()];
-            bytes.duplicate().get(copy);
-            out.writeBinary(copy);
-        } else if (value instanceof Date date) {
-            out.writeString(ValueEncoder.time(schema, date));
-        } else {
-            out.writeString(value.toString());
+    private static Object form(Schema schema, Object value) {
+        if (value instanceof String || value instanceof Boolean) {
+            return value;
         }
+        if (value instanceof Number number) {
+            return NumberEncoder.withoutExponent(number);
+        }
+        if (value instanceof Date) {
+            return TimeEncoder.of(schema, value);
+        }
+        if (value instanceof Struct) {
+            return ConnectValues.decimal(value).map(Object.class::cast).orElse(value);
+        }
+        if (value instanceof Map<?, ?> map) {
+            return withTextKeys(schema, map);
+        }
+        return value instanceof List || ConnectValues.isBytes(value) ? value : value.toString();
     }
 
-    private void struct(Struct struct) throws IOException {
-        if (LogicalTypeEncoder.VARIABLE_SCALE_DECIMAL.equals(struct.schema().name())) {
-            number(LogicalTypeEncoder.decimal(struct));
-            return;
+    private static Map<?, ?> withTextKeys(Schema schema, Map<?, ?> map) {
+        if (schema == null && ConnectJsonWriter.hasTextKeys(map)) {
+            return map;
         }
-        out.writeStartObject();
-        for (Field field : struct.schema().fields()) {
-            out.writeFieldName(field.name());
-            write(field.schema(), struct.getWithoutDefault(field.name()));
-        }
-        out.writeEndObject();
-    }
-
-    private void map(Schema each, Map<?, ?> map) throws IOException {
-        out.writeStartObject();
-        for (Map.Entry<?, ?> entry : map.entrySet()) {
-            out.writeFieldName(String.valueOf(entry.getKey()));
-            write(each, entry.getValue());
-        }
-        out.writeEndObject();
-    }
-
-    private void list(Schema each, List<?> list) throws IOException {
-        out.writeStartArray();
-        for (Object item : list) {
-            write(each, item);
-        }
-        out.writeEndArray();
-    }
-
-    private void number(Number number) throws IOException {
-        if (!NumberEncoder.isFinite(number)) {
-            throw new RecordException("a number is NaN or infinite, which JSON can't represent");
-        }
-        out.writeNumber(NumberEncoder.plain(number.toString(), number));
+        Schema each = schema == null ? null : schema.valueSchema();
+        Map<String, Object> object = new LinkedHashMap<>();
+        map.forEach((key, value) -> object.put(String.valueOf(key), new SchemaAndValue(each, value)));
+        return object;
     }
 }

@@ -1,24 +1,18 @@
 package io.effectivelyonce.jdbc.encoding;
 
+import io.effectivelyonce.core.data.ConnectValues;
+import io.effectivelyonce.core.data.LogicalType;
+import io.effectivelyonce.core.data.TimeValues;
 import io.effectivelyonce.sink.RecordException;
-import io.effectivelyonce.sink.event.TextValidator;
 import java.math.BigDecimal;
-import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.time.DateTimeException;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeFormatter;
-import java.time.temporal.ChronoUnit;
 import java.util.BitSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.StringJoiner;
-import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 
@@ -27,10 +21,6 @@ import org.apache.kafka.connect.data.Struct;
  * converters. Integers for a numeric column are left as they are.
  */
 final class LogicalTypeEncoder {
-    private static final String TIME = "io.debezium.time.";
-    private static final String DATA = "io.debezium.data.";
-
-    static final String VARIABLE_SCALE_DECIMAL = DATA + "VariableScaleDecimal";
 
     /** Structs with one field for each branch of a union. Only the field of the branch in use is not null. */
     private static final Set<String> UNIONS =
@@ -49,78 +39,39 @@ final class LogicalTypeEncoder {
         if (schema == null || schema.name() == null) {
             return Optional.empty();
         }
+        LogicalType logical = LogicalType.of(schema);
         try {
-            if (value instanceof Long || value instanceof Integer) {
-                return type.number() ? Optional.empty() : time(schema.name(), ((Number) value).longValue(), type);
+            if (logical.isTemporal()) {
+                return time(logical, schema, value, type);
             }
             if (value instanceof Struct struct) {
-                return struct(struct, type);
+                return struct(logical, struct, type);
             }
-            if (value instanceof String text && type.time()) {
-                return time(schema.name(), text);
+            if (logical == LogicalType.BITS && type.bits() && ConnectValues.isBytes(value)) {
+                return Optional.of(bits(ConnectValues.bytes(value), schema));
             }
-            return schema.name().startsWith(DATA) ? data(schema, value, type) : Optional.empty();
-        } catch (DateTimeException | ArithmeticException | NumberFormatException e) {
+            if (logical == LogicalType.ENUM_SET && type.array() && value instanceof String set) {
+                return Optional.of(ValueEncoder.of(null, set.isEmpty() ? List.of() : List.of(set.split(",")), type));
+            }
+            return Optional.empty();
+        } catch (DateTimeException | ArithmeticException | NumberFormatException | ClassCastException e) {
             throw new RecordException("a " + schema.name() + " is out of range for " + type.name());
         }
     }
 
-    /** The field of the union's branch that is in use; empty if the struct isn't a union. */
-    static Optional<Field> branch(Struct struct) {
-        return UNIONS.contains(String.valueOf(struct.schema().name()))
-                ? struct.schema().fields().stream()
-                        .filter(field -> struct.getWithoutDefault(field.name()) != null)
-                        .findFirst()
-                : Optional.empty();
-    }
-
-    private static Optional<String> time(String name, long count, PostgresType type) {
-        return Optional.ofNullable(
-                switch (name) {
-                    case TIME + "Date" -> TimeEncoder.date(LocalDate.ofEpochDay(count));
-                    case TIME + "Time" -> timeOfDay(count, 3, type);
-                    case TIME + "MicroTime" -> timeOfDay(count, 6, type);
-                    case TIME + "NanoTime" -> timeOfDay(count, 9, type);
-                    case TIME + "Timestamp" -> TimeEncoder.moment(Instant.ofEpochMilli(count));
-                    case TIME + "MicroTimestamp" -> TimeEncoder.moment(Instant.EPOCH.plus(count, ChronoUnit.MICROS));
-                    case TIME + "NanoTimestamp" -> TimeEncoder.ofNanos(count);
-                    case TIME + "MicroDuration" -> TimeEncoder.duration(count, 6);
-                    case TIME + "NanoDuration" -> TimeEncoder.duration(count, 9);
-                    default -> null;
-                });
-    }
-
-    /** A time in MySQL may be negative or longer than a day. Only a column of type interval can hold such a value. */
-    private static String timeOfDay(long count, int digits, PostgresType type) {
-        return type.interval()
-                ? TimeEncoder.duration(count, digits)
-                : TimeEncoder.timeOfDay(Math.multiplyExact(count, (long) Math.pow(10, 9 - digits)));
-    }
-
-    /** Converts strings of Debezium that the server can't parse: dates with a zone, and years of more than four digits. */
-    private static Optional<String> time(String name, String text) {
-        return switch (name) {
-            case TIME + "IsoDate" -> Optional.of(TimeEncoder.date(LocalDate.parse(text, DateTimeFormatter.ISO_DATE)));
-            case TIME + "IsoTimestamp", TIME + "ZonedTimestamp" ->
-                text.startsWith("+") || (text.startsWith("-") && Character.isDigit(text.charAt(1)))
-                        ? Optional.of(
-                                TimeEncoder.moment(OffsetDateTime.parse(text).toInstant()))
-                        : Optional.empty();
-            default -> Optional.empty();
-        };
-    }
-
-    private static Optional<String> data(Schema schema, Object value, PostgresType type) {
-        if (schema.name().equals(DATA + "Bits") && type.bits()) {
-            return bytes(value).map(bytes -> bits(bytes, schema));
+    private static Optional<String> time(LogicalType logical, Schema schema, Object value, PostgresType type) {
+        boolean decoded;
+        if (value instanceof String text) {
+            // the server reads all strings except dates with a zone, and years with a sign
+            decoded = type.time()
+                    && (logical == LogicalType.DATE || (logical.isTimestamp() && TimeValues.isUnusual(text)));
+        } else if (value instanceof Number && logical == LogicalType.TIME && type.interval()) {
+            // a time in MySQL may be negative or longer than a day
+            return Optional.of(TimeEncoder.duration(schema, value));
+        } else {
+            decoded = value instanceof Number ? !type.number() : !type.json();
         }
-        if (schema.name().equals(DATA + "EnumSet") && type.array() && value instanceof String set) {
-            StringJoiner array = new StringJoiner(",", "{", "}");
-            List.of(set.isEmpty() ? new String[0] : set.split(","))
-                    .forEach(member -> array.add(ValueEncoder.element(TextValidator.demand("a string", member))));
-            return Optional.of(array.toString());
-        }
-        return Optional.empty();
+        return decoded ? Optional.of(TimeEncoder.of(schema, value)) : Optional.empty();
     }
 
     /**
@@ -140,43 +91,38 @@ final class LogicalTypeEncoder {
         return bits.toString();
     }
 
-    private static Optional<String> struct(Struct struct, PostgresType type) {
-        String name = struct.schema().name();
-        if (name.equals(VARIABLE_SCALE_DECIMAL)) {
-            return Optional.of(NumberEncoder.of(struct.schema(), decimal(struct), type));
+    private static Optional<String> struct(LogicalType logical, Struct struct, PostgresType type) {
+        if (logical == LogicalType.DECIMAL) {
+            BigDecimal number = ConnectValues.decimal(struct).orElseThrow(NumberFormatException::new);
+            return Optional.of(NumberEncoder.of(struct.schema(), number, type));
         }
-        if (name.startsWith(TIME)) {
-            return type.json() ? Optional.empty() : StructuredTimeEncoder.of(struct);
+        if (logical == LogicalType.CIRCLE && type.name().equals("circle")) {
+            return Optional.of("<" + point(struct.getStruct("center")) + "," + struct.get("radius") + ">");
         }
-        if (name.startsWith(DATA + "geometry.")) {
-            return geometry(struct, type);
+        if (logical == LogicalType.LINE && type.name().equals("line")) {
+            return Optional.of("{" + struct.get("a") + "," + struct.get("b") + "," + struct.get("c") + "}");
         }
-        return type.json()
-                ? Optional.empty()
-                : branch(struct)
-                        .map(field -> ValueEncoder.of(field.schema(), struct.getWithoutDefault(field.name()), type));
+        return logical == LogicalType.GEOMETRY ? geometry(struct, type) : branch(struct, type);
     }
 
-    /** A decimal whose scale is part of the value, with every digit. */
-    static BigDecimal decimal(Struct variable) {
-        byte[] unscaled = bytes(variable.getWithoutDefault("value"))
-                .orElseThrow(() -> new RecordException("a decimal has no value"));
-        return new BigDecimal(new BigInteger(unscaled), variable.getInt32("scale"));
+    /** The branch of a union that is in use; empty if the struct isn't a union. */
+    private static Optional<String> branch(Struct struct, PostgresType type) {
+        if (type.json() || !UNIONS.contains(String.valueOf(struct.schema().name()))) {
+            return Optional.empty();
+        }
+        return struct.schema().fields().stream()
+                .filter(field -> struct.getWithoutDefault(field.name()) != null)
+                .findFirst()
+                .map(field -> ValueEncoder.of(field.schema(), struct.getWithoutDefault(field.name()), type));
     }
 
     private static Optional<String> geometry(Struct struct, PostgresType type) {
         if (type.name().equals("point") && struct.schema().field("x") != null) {
             return Optional.of(point(struct));
         }
-        if (type.name().equals("circle") && struct.schema().field("center") != null) {
-            return Optional.of("<" + point(struct.getStruct("center")) + "," + struct.get("radius") + ">");
-        }
-        if (type.name().equals("line") && struct.schema().field("a") != null) {
-            return Optional.of("{" + struct.get("a") + "," + struct.get("b") + "," + struct.get("c") + "}");
-        }
-        Optional<byte[]> wkb = struct.schema().field("wkb") == null ? Optional.empty() : bytes(struct.get("wkb"));
+        Optional<byte[]> wkb = Optional.ofNullable(ConnectValues.bytes(ConnectValues.part(struct, "wkb")));
         if (wkb.isPresent() && type.spatial()) {
-            Object srid = struct.schema().field("srid") == null ? null : struct.get("srid");
+            Object srid = ConnectValues.part(struct, "srid");
             return Optional.of(HexFormat.of()
                     .formatHex(srid instanceof Integer known ? withReference(wkb.get(), known) : wkb.get()));
         }
@@ -204,14 +150,5 @@ final class LogicalTypeEncoder {
                 .putInt(srid)
                 .put(wkb, 5, wkb.length - 5)
                 .array();
-    }
-
-    static Optional<byte[]> bytes(Object value) {
-        if (value instanceof ByteBuffer buffer) {
-            byte[] copy = new byte[buffer.remaining()];
-            buffer.duplicate().get(copy);
-            return Optional.of(copy);
-        }
-        return value instanceof byte[] bytes ? Optional.of(bytes) : Optional.empty();
     }
 }

@@ -1,8 +1,8 @@
 package io.effectivelyonce.jdbc.encoding;
 
+import io.effectivelyonce.core.data.ConnectValues;
 import io.effectivelyonce.sink.RecordException;
 import java.math.BigDecimal;
-import java.math.BigInteger;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.connect.data.Schema;
 import org.slf4j.Logger;
@@ -11,9 +11,6 @@ import org.slf4j.LoggerFactory;
 /** Encodes numbers for a PostgreSQL type without losing digits. */
 final class NumberEncoder {
     private static final Logger LOG = LoggerFactory.getLogger(NumberEncoder.class);
-
-    /** A short number can have a huge exponent. It keeps the exponent if it would need more zeros than this without it. */
-    private static final int MOST_ZEROS = 1_000;
 
     /** A double keeps 15 decimal digits. If its text is longer than that and a decimal point, digits may have been lost. */
     private static final int SURE_LENGTH = 16;
@@ -36,8 +33,9 @@ final class NumberEncoder {
                 throw withoutUnit(type);
             }
             case "time", "timetz", "timestamp", "timestamptz", "interval" -> throw withoutUnit(type);
-            case "numeric", "float4", "float8" -> exact(schema, number);
-            case "int2", "int4", "int8", "oid" -> whole(exact(schema, number), number);
+            case "numeric" -> number instanceof BigDecimal ? number.toString() : plain(exact(schema, number), number);
+            case "float4", "float8" -> exact(schema, number);
+            case "int2", "int4", "int8", "oid" -> whole(exact(schema, number));
             default -> plain(exact(schema, number), number);
         };
     }
@@ -71,30 +69,25 @@ final class NumberEncoder {
     }
 
     /** The server's integer types accept neither a decimal point nor an exponent. */
-    private static String whole(String text, Number number) {
+    private static String whole(String text) {
         if (text.indexOf('.') < 0 && text.indexOf('E') < 0) {
             return text;
         }
-        BigDecimal decimal = decimal(text, number).stripTrailingZeros();
-        return decimal.scale() > 0 ? text : plain(decimal);
+        BigDecimal decimal = new BigDecimal(text).stripTrailingZeros();
+        return decimal.scale() > 0 ? text : ConnectValues.plain(decimal);
     }
 
-    /** The text of the number without an exponent. */
-    static String plain(String text, Number number) {
-        return text.indexOf('E') < 0 ? text : plain(decimal(text, number));
+    private static String plain(String text, Number number) {
+        return text.indexOf('E') < 0 ? text : ConnectValues.plain((BigDecimal) withoutExponent(number));
     }
 
-    /** The number without an exponent, unless that would add too many zeros. */
-    private static String plain(BigDecimal number) {
-        return Math.abs((long) number.scale()) > MOST_ZEROS ? number.toString() : number.toPlainString();
-    }
-
-    private static BigDecimal decimal(String text, Number number) {
-        return number instanceof BigDecimal decimal ? decimal : new BigDecimal(text);
-    }
-
-    /** Whether JSON can represent the number. */
-    static boolean isFinite(Number number) {
-        return number instanceof BigDecimal || number instanceof BigInteger || Double.isFinite(number.doubleValue());
+    /** A decimal for a floating-point number that Java writes with an exponent. The last zero in 5.0E-4 is Java's, not the producer's. */
+    static Number withoutExponent(Number number) {
+        if (!(number instanceof Double || number instanceof Float)) {
+            return number;
+        }
+        double size = Math.abs(number.doubleValue());
+        boolean exponent = size > 0 && Double.isFinite(size) && (size < 1e-3 || size >= 1e7);
+        return exponent ? new BigDecimal(number.toString()).stripTrailingZeros() : number;
     }
 }

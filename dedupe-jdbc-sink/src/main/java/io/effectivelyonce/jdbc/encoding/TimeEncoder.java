@@ -1,16 +1,18 @@
 package io.effectivelyonce.jdbc.encoding;
 
+import io.effectivelyonce.core.data.ConnectValues;
+import io.effectivelyonce.core.data.LogicalType;
+import io.effectivelyonce.core.data.TimeValues;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
-import java.time.temporal.ChronoUnit;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.LongStream;
-import org.postgresql.PGStatement;
+import java.util.List;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.Struct;
 
 /**
  * Formats dates and times in ISO 8601. Years before 1 or after 9999 are in the format that PostgreSQL reads: without a sign, and
@@ -19,62 +21,40 @@ import org.postgresql.PGStatement;
 final class TimeEncoder {
     private static final long DAY = 86_400_000_000_000L;
 
-    private static final Instant NEXT_DAY = Instant.EPOCH.plusNanos(DAY);
-
-    private static final String INFINITY = "infinity";
-
-    /** The driver represents infinity as a number of milliseconds. Debezium may treat the same number as microseconds. */
-    private static final Set<Instant> LAST = bothUnits(PGStatement.DATE_POSITIVE_INFINITY);
-
-    private static final Set<Instant> FIRST = bothUnits(PGStatement.DATE_NEGATIVE_INFINITY);
-
-    /**
-     * The days that Debezium sends for infinity. While streaming, they are the server's values after an integer overflow. In a snapshot they
-     * are the driver's values, and the worker's time zone decides which of two it is.
-     */
-    private static final Set<LocalDate> LAST_DAYS = days(-2_147_472_692, -622_191_234, -622_191_233);
-
-    private static final Set<LocalDate> FIRST_DAYS = days(-2_147_472_691, -625_821_272, -625_821_271);
-
     private TimeEncoder() {}
 
-    private static Set<Instant> bothUnits(long count) {
-        return Set.of(Instant.ofEpochMilli(count), Instant.EPOCH.plus(count, ChronoUnit.MICROS));
-    }
-
-    private static Set<LocalDate> days(long... since1970) {
-        return LongStream.of(since1970).mapToObj(LocalDate::ofEpochDay).collect(Collectors.toUnmodifiableSet());
+    /** The text of a date, time or interval in any of its forms. One of Connect's dates without a schema is a timestamp. */
+    static String of(Schema schema, Object value) {
+        return switch (LogicalType.of(schema)) {
+            case DATE -> date(TimeValues.date(schema, value));
+            case TIME ->
+                value instanceof Struct parts
+                        ? TimeValues.time(parts).toLocalTime().toString()
+                        : timeOfDay(TimeValues.duration(schema, value).toNanos());
+            case ZONED_TIME -> TimeValues.time((Struct) value).toString();
+            case INTERVAL -> value instanceof Struct parts ? interval(parts) : duration(schema, value);
+            default -> moment(TimeValues.instant(schema, value));
+        };
     }
 
     static String date(LocalDate date) {
         if (ordinary(date)) {
             return date.toString();
         }
-        if (LAST_DAYS.contains(date)) {
-            return INFINITY;
+        if (date.equals(LocalDate.MAX)) {
+            return "infinity";
         }
-        return FIRST_DAYS.contains(date) ? '-' + INFINITY : day(date) + era(date);
-    }
-
-    /** A timestamp in nanoseconds. The smallest and the largest number represent infinity. */
-    static String ofNanos(long count) {
-        if (count == Long.MAX_VALUE) {
-            return INFINITY;
-        }
-        return count == Long.MIN_VALUE ? '-' + INFINITY : moment(Instant.EPOCH.plusNanos(count));
+        return date.equals(LocalDate.MIN) ? "-infinity" : day(date) + era(date);
     }
 
     /** Includes the offset of UTC. A column without time zone ignores it; others would apply the session's zone without it. */
     static String moment(Instant instant) {
+        if (instant.equals(Instant.MAX) || instant.equals(Instant.MIN)) {
+            return instant.equals(Instant.MAX) ? "infinity" : "-infinity";
+        }
         LocalDateTime utc = LocalDateTime.ofInstant(instant, ZoneOffset.UTC);
         LocalDate date = utc.toLocalDate();
-        if (ordinary(date)) {
-            return instant.toString();
-        }
-        if (LAST.contains(instant)) {
-            return INFINITY;
-        }
-        return FIRST.contains(instant) ? '-' + INFINITY : day(date) + ' ' + utc.toLocalTime() + "+00" + era(date);
+        return ordinary(date) ? instant.toString() : day(date) + ' ' + utc.toLocalTime() + "+00" + era(date);
     }
 
     /** A time of day. The end of the day is 24:00:00, not 00:00:00. */
@@ -82,12 +62,10 @@ final class TimeEncoder {
         return nanos == DAY ? "24:00:00" : LocalTime.ofNanoOfDay(nanos).toString();
     }
 
-    /**
-     * A length of time, which may be negative and longer than a day.
-     *
-     * @param digits how many of the last digits of {@code count} are decimals of a second
-     */
-    static String duration(long count, int digits) {
+    /** A length of time, which may be negative and longer than a day. */
+    static String duration(Schema schema, Object value) {
+        long count = TimeValues.count(schema, value);
+        int digits = (int) Math.log10((double) TimeValues.unit(schema).convert(Duration.ofSeconds(1)));
         BigDecimal[] seconds = BigDecimal.valueOf(count, digits).abs().divideAndRemainder(BigDecimal.ONE);
         long whole = seconds[0].longValueExact();
         return (count < 0 ? "-" : "")
@@ -98,11 +76,19 @@ final class TimeEncoder {
                 + seconds[1].add(BigDecimal.valueOf(whole % 60));
     }
 
-    /** A time of day in Connect's representation: an instant on 1970-01-01 in UTC. */
-    static String timeOfDay(Instant instant) {
-        return instant.equals(NEXT_DAY)
-                ? timeOfDay(DAY)
-                : LocalTime.ofInstant(instant, ZoneOffset.UTC).toString();
+    private static String interval(Struct parts) {
+        StringBuilder text = new StringBuilder();
+        for (String unit : List.of("years", "months", "days", "hours", "minutes")) {
+            text.append(part(parts, unit)).append(' ').append(unit).append(' ');
+        }
+        return text
+                + part(parts, "seconds")
+                        .add(part(parts, "nanos").movePointLeft(9))
+                        .toPlainString() + " seconds";
+    }
+
+    private static BigDecimal part(Struct parts, String name) {
+        return BigDecimal.valueOf(ConnectValues.part(parts, name) instanceof Number number ? number.longValue() : 0);
     }
 
     private static boolean ordinary(LocalDate date) {

@@ -1,10 +1,10 @@
 package io.effectivelyonce.jdbc.encoding;
 
+import io.effectivelyonce.core.data.ConnectValues;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.event.TextValidator;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.Date;
 import java.util.HexFormat;
 import java.util.List;
@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.StringJoiner;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
-import org.apache.kafka.connect.data.Time;
 
 /**
  * Encodes a value for a PostgreSQL type. Values are sent as text of unspecified type, so the server converts them to the type
@@ -51,15 +50,14 @@ public final class ValueEncoder {
         if (value instanceof Map || value instanceof Struct || value instanceof List || type.json()) {
             return storable(JsonEncoder.of(schema, value));
         }
-        Optional<byte[]> bytes = LogicalTypeEncoder.bytes(value);
-        if (bytes.isPresent()) {
-            return hex(bytes.get(), type);
+        if (ConnectValues.isBytes(value)) {
+            return hex(ConnectValues.bytes(value), type);
         }
         if (value instanceof Boolean bit && type.bits()) {
             return bit ? "1" : "0";
         }
-        if (value instanceof Date date) {
-            return time(schema, date);
+        if (value instanceof Date) {
+            return TimeEncoder.of(schema, value);
         }
         return value instanceof Number number ? NumberEncoder.of(schema, number, type) : value.toString();
     }
@@ -69,18 +67,6 @@ public final class ValueEncoder {
         return millis instanceof Long epoch && type.time()
                 ? TimeEncoder.moment(Instant.ofEpochMilli(epoch))
                 : of(null, millis, type);
-    }
-
-    /** Encodes the dates and times of Connect's logical types, which are in UTC. */
-    static String time(Schema schema, Date date) {
-        Instant instant = date.toInstant();
-        if (schema != null && Time.LOGICAL_NAME.equals(schema.name())) {
-            return TimeEncoder.timeOfDay(instant);
-        }
-        if (schema != null && org.apache.kafka.connect.data.Date.LOGICAL_NAME.equals(schema.name())) {
-            return TimeEncoder.date(instant.atZone(ZoneOffset.UTC).toLocalDate());
-        }
-        return TimeEncoder.moment(instant);
     }
 
     private static String storable(String text) {

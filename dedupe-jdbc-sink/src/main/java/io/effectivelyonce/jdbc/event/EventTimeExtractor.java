@@ -1,5 +1,7 @@
 package io.effectivelyonce.jdbc.event;
 
+import io.effectivelyonce.core.data.LogicalType;
+import io.effectivelyonce.core.data.TimeValues;
 import io.effectivelyonce.jdbc.encoding.IsoTimestamp;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.config.SelectorValidator;
@@ -18,8 +20,6 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
-import org.apache.kafka.connect.data.Schema;
-import org.apache.kafka.connect.data.Time;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
@@ -123,12 +123,9 @@ public final class EventTimeExtractor {
 
     private static Instant instant(Selector selector, SelectedValue selected) {
         Object value = selected.value();
-        String schemaName = selected.schema() == null ? null : selected.schema().name();
-        if (value instanceof Date date && !Time.LOGICAL_NAME.equals(schemaName)) {
-            return date.toInstant();
-        }
-        if (value instanceof Long || value instanceof Integer) {
-            return ofNumber(selected.schema(), ((Number) value).longValue());
+        boolean date = value instanceof Date && LogicalType.of(selected.schema()) != LogicalType.TIME;
+        if (date || value instanceof Long || value instanceof Integer) {
+            return TimeValues.instant(selected.schema(), value);
         }
         if (value instanceof String text) {
             // the general parser takes more than ten times as long
@@ -139,15 +136,5 @@ public final class EventTimeExtractor {
         }
         throw new RecordException(
                 selector + " is not a time: it is neither a string nor an integer nor a timestamp" + REMEDY);
-    }
-
-    /** Debezium's time types are numbers whose schema name defines their unit. */
-    private static Instant ofNumber(Schema schema, long number) {
-        return switch (schema == null || schema.name() == null ? "" : schema.name()) {
-            case "io.debezium.time.MicroTimestamp" -> Instant.EPOCH.plus(number, ChronoUnit.MICROS);
-            case "io.debezium.time.NanoTimestamp" -> Instant.EPOCH.plusNanos(number);
-            case "io.debezium.time.Date" -> Instant.EPOCH.plus(number, ChronoUnit.DAYS);
-            default -> Instant.ofEpochMilli(number);
-        };
     }
 }

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.Date;
+import org.apache.kafka.connect.data.SchemaBuilder;
+import org.apache.kafka.connect.data.Time;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,6 +27,7 @@ class TimeEncoderTest {
 
     @ParameterizedTest
     @CsvSource({
+        "2146033979, infinity",
         "-2147472692, infinity",
         "-2147472691, -infinity",
         "-622191234, infinity",
@@ -32,7 +36,7 @@ class TimeEncoderTest {
         "-625821271, -infinity"
     })
     void infiniteDatesOfChangesAndSnapshotsAreRecognised(long days, String text) {
-        assertThat(TimeEncoder.date(LocalDate.ofEpochDay(days))).isEqualTo(text);
+        assertThat(encode("Date", days)).isEqualTo(text);
     }
 
     @Test
@@ -44,21 +48,27 @@ class TimeEncoderTest {
 
     @Test
     void theLimitsOfNanosecondsMeanInfinity() {
-        assertThat(TimeEncoder.ofNanos(Long.MAX_VALUE)).isEqualTo("infinity");
-        assertThat(TimeEncoder.ofNanos(Long.MIN_VALUE)).isEqualTo("-infinity");
-        assertThat(TimeEncoder.ofNanos(1)).isEqualTo("1970-01-01T00:00:00.000000001Z");
+        assertThat(encode("NanoTimestamp", Long.MAX_VALUE)).isEqualTo("infinity");
+        assertThat(encode("NanoTimestamp", Long.MIN_VALUE)).isEqualTo("-infinity");
+        assertThat(encode("NanoTimestamp", 1)).isEqualTo("1970-01-01T00:00:00.000000001Z");
     }
 
     @Test
     void theEndOfADayIsTwentyFourHours() {
         assertThat(TimeEncoder.timeOfDay(86_400_000_000_000L)).isEqualTo("24:00:00");
-        assertThat(TimeEncoder.timeOfDay(Instant.EPOCH.plusSeconds(86_400))).isEqualTo("24:00:00");
+        assertThat(TimeEncoder.of(Time.SCHEMA, Date.from(Instant.EPOCH.plusSeconds(86_400))))
+                .isEqualTo("24:00:00");
         assertThat(TimeEncoder.timeOfDay(0)).isEqualTo("00:00");
     }
 
     @ParameterizedTest
     @CsvSource({"0, 0:0:0.000000", "-1, -0:0:0.000001", "90061000001, 25:1:1.000001", "-3600000000, -1:0:0.000000"})
     void durationsMayBeNegativeAndLongerThanADay(long micros, String text) {
-        assertThat(TimeEncoder.duration(micros, 6)).isEqualTo(text);
+        assertThat(encode("MicroDuration", micros)).isEqualTo(text);
+    }
+
+    private static String encode(String type, long count) {
+        return TimeEncoder.of(
+                SchemaBuilder.int64().name("io.debezium.time." + type).build(), count);
     }
 }

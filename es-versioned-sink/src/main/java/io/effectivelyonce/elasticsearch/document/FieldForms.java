@@ -3,13 +3,12 @@ package io.effectivelyonce.elasticsearch.document;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.effectivelyonce.core.data.LogicalType;
+import io.effectivelyonce.core.data.TimeValues;
 import io.effectivelyonce.elasticsearch.index.MappedField;
 import java.io.IOException;
-import java.time.Duration;
-import java.util.Date;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -31,46 +30,35 @@ final class FieldForms {
     /** The rule for values of this schema, if the field needs one. It returns the value itself to keep the usual form. */
     static Optional<UnaryOperator<Object>> of(Schema schema, MappedField field) {
         UnaryOperator<Object> plain = value -> new SchemaAndValue(null, value);
-        return switch (Objects.requireNonNullElse(schema.name(), "")) {
-            case "io.debezium.data.Json" ->
+        return switch (LogicalType.of(schema)) {
+            case JSON ->
                 when(TEXT.contains(field.type()), value -> hasObject((String) value) ? plain.apply(value) : value);
-            case "io.debezium.data.VariableScaleDecimal" ->
-                when(field.field("scale").isPresent(), FieldForms::members);
-            case "io.debezium.data.Bits" -> when(field.type().equals("binary"), plain);
-            case "io.debezium.data.geometry.Geometry",
-                    "io.debezium.data.geometry.Geography",
-                    "io.debezium.data.geometry.Point" ->
+            case DECIMAL ->
+                when(schema.type() == Schema.Type.STRUCT && field.field("scale").isPresent(), FieldForms::members);
+            case BITS -> when(field.type().equals("binary"), plain);
+            case GEOMETRY ->
                 when(
                         field.field("wkb").isPresent()
                                 && field.field("coordinates").isEmpty(),
                         FieldForms::members);
-            default -> when(takesTimeAsNumber(schema, field), value -> plain.apply(number(schema, value)));
+            default -> when(takesTimeAsNumber(schema, field), value -> plain.apply(TimeValues.count(schema, value)));
         };
     }
 
     /** Whether the schema is that of a date, time or duration, and the field refuses it as text. */
     static boolean takesTimeAsNumber(Schema schema, MappedField field) {
-        String name = Objects.requireNonNullElse(schema.name(), "");
+
         boolean time = (schema.type() == Schema.Type.INT32 || schema.type() == Schema.Type.INT64)
-                && (name.startsWith("io.debezium.time.") || name.startsWith("org.apache.kafka.connect.data."));
+                && LogicalType.of(schema).isTemporal();
         return time
                 && (Coercion.isNumber(field)
                         || field.isEpochDate()
-                        || (name.equals(Time.LOGICAL_NAME) && field.type().equals("date")));
+                        || (Time.LOGICAL_NAME.equals(schema.name())
+                                && field.type().equals("date")));
     }
 
     private static Optional<UnaryOperator<Object>> when(boolean applies, UnaryOperator<Object> rule) {
         return applies ? Optional.of(rule) : Optional.empty();
-    }
-
-    private static Object number(Schema schema, Object value) {
-        if (!(value instanceof Date date)) {
-            return value;
-        }
-        long millis = date.toInstant().toEpochMilli();
-        return schema.name().equals(org.apache.kafka.connect.data.Date.LOGICAL_NAME)
-                ? Math.floorDiv(millis, Duration.ofDays(1).toMillis())
-                : millis;
     }
 
     private static Object members(Object value) {

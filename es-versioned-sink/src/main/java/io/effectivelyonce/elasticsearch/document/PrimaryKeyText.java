@@ -1,7 +1,8 @@
 package io.effectivelyonce.elasticsearch.document;
 
+import io.effectivelyonce.core.data.ConnectValues;
+import io.effectivelyonce.core.data.LogicalType;
 import java.math.BigDecimal;
-import java.math.BigInteger;
 import java.util.Date;
 import java.util.Optional;
 import org.apache.kafka.connect.data.Struct;
@@ -11,7 +12,6 @@ import org.apache.kafka.connect.data.Struct;
  * keeps its document when the scale of the column changes.
  */
 final class PrimaryKeyText {
-    private static final String VARIABLE_SCALE_DECIMAL = "io.debezium.data.VariableScaleDecimal";
 
     /** No id has more digits. A decimal such as 1E+999999999 would need a gigabyte. */
     private static final int MAX_DIGITS = 512;
@@ -20,24 +20,19 @@ final class PrimaryKeyText {
 
     /** Empty for values of other types. */
     static Optional<String> of(Object value) {
-        if (value instanceof BigDecimal decimal) {
-            return plain(decimal);
-        }
-        if (isDecimal(value)) {
-            Struct number = (Struct) value;
-            return plain(new BigDecimal(new BigInteger(number.getBytes("value")), number.getInt32("scale")));
-        }
+
         if (value instanceof Date date) {
             // a number, like Debezium's own types for times
             return Optional.of(Long.toString(date.toInstant().toEpochMilli()));
         }
-        return value instanceof Boolean ? Optional.of(value.toString()) : Optional.empty();
+        return value instanceof Boolean
+                ? Optional.of(value.toString())
+                : ConnectValues.decimal(value).flatMap(PrimaryKeyText::plain);
     }
 
     /** Whether a struct is a single number and not an object with fields. */
     static boolean isDecimal(Object value) {
-        return value instanceof Struct struct
-                && VARIABLE_SCALE_DECIMAL.equals(struct.schema().name());
+        return value instanceof Struct struct && LogicalType.of(struct.schema()) == LogicalType.DECIMAL;
     }
 
     private static Optional<String> plain(BigDecimal decimal) {

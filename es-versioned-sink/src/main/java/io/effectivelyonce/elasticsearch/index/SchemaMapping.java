@@ -1,14 +1,12 @@
 package io.effectivelyonce.elasticsearch.index;
 
+import io.effectivelyonce.core.data.LogicalType;
 import java.math.BigInteger;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.kafka.connect.data.Date;
-import org.apache.kafka.connect.data.Decimal;
+import java.util.UUID;
 import org.apache.kafka.connect.data.Schema;
-import org.apache.kafka.connect.data.Time;
-import org.apache.kafka.connect.data.Timestamp;
 
 /**
  * Creates a mapping from the schema of records. Follows Confluent's rules where documents look the same: strings also get a keyword field, and a
@@ -46,37 +44,16 @@ final class SchemaMapping {
 
     /** Empty if the schema doesn't define the fields, as for JSON: they are left to dynamic mapping. */
     private Optional<Map<String, Object>> field(Schema schema) {
-        return switch (schema.name() == null ? "" : schema.name()) {
-            case "io.debezium.data.Json",
-                    "io.debezium.data.DoubleVector",
-                    "io.debezium.data.FloatVector",
-                    "io.debezium.data.geometry.Geography",
-                    "io.debezium.data.geometry.Geometry",
-                    "io.debezium.data.geometry.Point" -> Optional.empty();
-            case Decimal.LOGICAL_NAME, "io.debezium.data.VariableScaleDecimal" -> Optional.of(type("double"));
-            case Date.LOGICAL_NAME,
-                    Timestamp.LOGICAL_NAME,
-                    "io.debezium.time.Date",
-                    "io.debezium.time.IsoDate",
-                    "io.debezium.time.Timestamp",
-                    "io.debezium.time.MicroTimestamp",
-                    "io.debezium.time.NanoTimestamp",
-                    "io.debezium.time.IsoTimestamp",
-                    "io.debezium.time.ZonedTimestamp" -> Optional.of(type("date"));
-            case Time.LOGICAL_NAME, // a date field needs a day
-                    "io.debezium.time.Time",
-                    "io.debezium.time.MicroTime",
-                    "io.debezium.time.NanoTime",
-                    "io.debezium.time.IsoTime",
-                    "io.debezium.time.ZonedTime",
-                    "io.debezium.time.Interval",
-                    "io.debezium.time.MicroDuration",
-                    "io.debezium.time.NanoDuration",
-                    "io.debezium.data.Bits",
-                    "io.debezium.data.Enum",
-                    "io.debezium.data.EnumSet",
-                    "io.debezium.data.Ltree",
-                    "io.debezium.data.Uuid" -> Optional.of(type("keyword"));
+        LogicalType type = LogicalType.of(schema);
+        if (type.isTemporal() && schema.type() == Schema.Type.STRUCT) {
+            return plain(schema);
+        }
+        return switch (type) {
+            case JSON, VECTOR, GEOMETRY -> Optional.empty();
+            case DECIMAL -> Optional.of(type("double"));
+            case DATE, TIMESTAMP, ZONED_TIMESTAMP -> Optional.of(type("date"));
+            // a date field needs a day
+            case TIME, ZONED_TIME, INTERVAL, BITS, ENUM, ENUM_SET, LTREE, UUID -> Optional.of(type("keyword"));
             default -> plain(schema);
         };
     }

@@ -1,5 +1,6 @@
 package io.effectivelyonce.outbox.row;
 
+import io.effectivelyonce.core.data.ConnectValues;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
@@ -89,7 +90,7 @@ public final class EventIdReader {
         if (id instanceof ByteBuffer bytes) {
             return Optional.of(textOf(bytes.duplicate()));
         }
-        return VariableScaleDecimal.in(id).map(BigDecimal::toPlainString);
+        return ConnectValues.decimal(id).map(BigDecimal::toPlainString);
     }
 
     private static String textOf(ByteBuffer bytes) {

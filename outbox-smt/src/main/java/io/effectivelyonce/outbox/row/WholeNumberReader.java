@@ -1,5 +1,6 @@
 package io.effectivelyonce.outbox.row;
 
+import io.effectivelyonce.core.data.ConnectValues;
 import java.math.BigDecimal;
 import java.util.Optional;
 
@@ -63,7 +64,7 @@ public record WholeNumberReader(long min, long max) {
             double number = ((Number) value).doubleValue();
             return Math.abs(number) < EXACT_DOUBLES ? Optional.of(new BigDecimal(number)) : Optional.empty();
         }
-        return VariableScaleDecimal.in(value);
+        return ConnectValues.decimal(value);
     }
 
     /** Whether the text is a number without leading zeros, so that different strings are different numbers. */

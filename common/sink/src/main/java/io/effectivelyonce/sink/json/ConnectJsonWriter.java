@@ -2,20 +2,19 @@ package io.effectivelyonce.sink.json;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.effectivelyonce.core.data.ConnectValues;
 import io.effectivelyonce.sink.RecordException;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.Date;
 import java.util.Map;
+import java.util.function.BiFunction;
 import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
@@ -36,14 +35,16 @@ import org.apache.kafka.connect.errors.DataException;
  * </ul>
  */
 public final class ConnectJsonWriter {
-    private static final JsonFactory KEYS = new JsonFactory();
+    private static final JsonFactory JSON = new JsonFactory();
 
     private final JsonGenerator json;
     private final ValueFormat format;
+    private final BiFunction<Schema, Object, Object> forms;
 
-    private ConnectJsonWriter(JsonGenerator json, ValueFormat format) {
+    private ConnectJsonWriter(JsonGenerator json, ValueFormat format, BiFunction<Schema, Object, Object> forms) {
         this.json = json;
         this.format = format;
+        this.forms = forms;
     }
 
     /**
@@ -53,18 +54,38 @@ public final class ConnectJsonWriter {
      */
     public static void write(Schema schema, Object value, ValueFormat format, JsonGenerator json) {
         try {
-            ConnectJsonWriter writer = new ConnectJsonWriter(json, format);
+            ConnectJsonWriter writer =
+                    new ConnectJsonWriter(json, format, (type, part) -> LogicalValue.of(type, part, format));
             if (value instanceof Map<?, ?> document) {
                 writer.object(schema, document); // the value itself is always an object, also if the maps in it aren't
             } else {
                 writer.value(schema, value);
             }
         } catch (IOException e) {
-            // when writing to memory only the generator itself can fail, for data that is nested too deeply; its
-            // message may quote the data
-            throw new RecordException("the value can't be written as JSON ("
-                    + e.getClass().getSimpleName() + "); data nested more than a thousand levels deep is one reason");
+            throw tooDeep();
         }
+    }
+
+    /**
+     * The value as JSON, for a target that has its own forms of values.
+     *
+     * @param forms returns what to write for a value that is not null, which may be the value itself
+     */
+    public static String text(
+            Schema schema, Object value, ValueFormat format, BiFunction<Schema, Object, Object> forms) {
+        StringWriter text = new StringWriter();
+        try (JsonGenerator json = JSON.createGenerator(text)) {
+            new ConnectJsonWriter(json, format, forms).value(schema, value);
+        } catch (IOException e) {
+            throw tooDeep();
+        }
+        return text.toString();
+    }
+
+    /** In memory the generator fails for no other reason. */
+    private static RecordException tooDeep() {
+        return new RecordException("the value can't be written as JSON: it is nested deeper than "
+                + JSON.streamWriteConstraints().getMaxNestingDepth() + " levels; flatten it in the producer");
     }
 
     /** Calls itself for each nesting level, so it makes few calls in between to save stack. */
@@ -88,14 +109,8 @@ public final class ConnectJsonWriter {
             map(value == given ? schema : null, map);
         } else if (value instanceof Iterable<?> list) {
             list(value == given ? schema : null, list);
-        } else if (value instanceof Date date) {
-            timestamp(date);
-        } else if (value instanceof byte[] bytes) {
-            json.writeBinary(bytes);
-        } else if (value instanceof ByteBuffer buffer) {
-            byte[] bytes = new byte[buffer.remaining()];
-            buffer.duplicate().get(bytes);
-            json.writeBinary(bytes);
+        } else if (ConnectValues.isBytes(value)) {
+            json.writeBinary(ConnectValues.bytes(value));
         } else if (value instanceof LogicalValue.Json text) {
             json(text.text());
         } else {
@@ -107,11 +122,9 @@ public final class ConnectJsonWriter {
         if (format.unavailable().is(value)) {
             throw format.unavailable().fault(pointer());
         }
-        if (schema == null || schema.name() == null) {
-            return value;
-        }
+
         try {
-            return LogicalValue.of(schema, value, format.numericDates());
+            return forms.apply(schema, value);
         } catch (DateTimeException | ArithmeticException | ClassCastException | DataException e) {
             throw invalid("is not a valid value of its type " + schema.name());
         }
@@ -159,7 +172,7 @@ public final class ConnectJsonWriter {
         if (format.base64Decimals()) {
             json.writeBinary(decimal.unscaledValue().toByteArray());
         } else {
-            json.writeNumber(decimal);
+            json.writeNumber(format.repeatable() ? decimal.toString() : ConnectValues.plain(decimal));
         }
     }
 
@@ -179,15 +192,23 @@ public final class ConnectJsonWriter {
     }
 
     private void map(Schema schema, Map<?, ?> map) throws IOException {
-        boolean stringKeys = schema == null
-                ? map.keySet().stream().allMatch(String.class::isInstance)
-                : schema.keySchema().type() == Schema.Type.STRING;
+        boolean stringKeys =
+                schema == null ? hasTextKeys(map) : schema.keySchema().type() == Schema.Type.STRING;
         // an object in JSON without a schema is read as a map too, and must stay an object
         if (stringKeys && (format.compactMaps() || schema == null)) {
             object(schema, map);
         } else {
             entries(schema, map);
         }
+    }
+
+    public static boolean hasTextKeys(Map<?, ?> map) {
+        for (Object key : map.keySet()) {
+            if (!(key instanceof String)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private void object(Schema schema, Map<?, ?> map) throws IOException {
@@ -204,7 +225,7 @@ public final class ConnectJsonWriter {
     }
 
     private Collection<? extends Map.Entry<?, ?>> inOrder(Schema schema, Map<?, ?> map) {
-        if (!format.sortedMaps() || map.size() < 2) {
+        if (!format.repeatable() || map.size() < 2) {
             return map.entrySet();
         }
         Schema keys = schema == null ? null : schema.keySchema();
@@ -214,16 +235,7 @@ public final class ConnectJsonWriter {
     }
 
     private String keyText(Schema schema, Object key) {
-        if (key instanceof String text) {
-            return text;
-        }
-        StringWriter text = new StringWriter();
-        try (JsonGenerator out = KEYS.createGenerator(text)) {
-            write(schema, key, format, out);
-        } catch (IOException e) {
-            throw new UncheckedIOException("writing to memory does not fail", e);
-        }
-        return text.toString();
+        return key instanceof String text ? text : text(schema, key, format, forms);
     }
 
     private void entries(Schema schema, Map<?, ?> map) throws IOException {
@@ -246,14 +258,6 @@ public final class ConnectJsonWriter {
             value(elements, element);
         }
         json.writeEndArray();
-    }
-
-    private void timestamp(Date date) throws IOException {
-        if (format.numericDates()) {
-            json.writeNumber(date.toInstant().toEpochMilli());
-        } else {
-            json.writeString(TemporalText.timestamp(date.toInstant()));
-        }
     }
 
     /** The position in the value as a JSON pointer; empty for the value itself. */

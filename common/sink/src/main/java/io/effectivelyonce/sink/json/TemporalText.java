@@ -1,37 +1,34 @@
 package io.effectivelyonce.sink.json;
 
+import io.effectivelyonce.core.data.LogicalType;
+import io.effectivelyonce.core.data.TimeValues;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
-import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.time.temporal.ChronoField;
-import java.util.Set;
+import java.time.temporal.Temporal;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.connect.data.Schema;
 
 /**
  * Formats dates and times in ISO 8601, which servers accept in fields of the type {@code date}. Years have four digits there, so
  * PostgreSQL's infinity becomes the last day of the year 9999, and minus infinity the first day of the year 1.
  */
 final class TemporalText {
-    private static final String LAST_DAY = "9999-12-31";
-    private static final String FIRST_DAY = "0001-01-01";
-    private static final String LAST_TIME = LAST_DAY + "T23:59:59.999Z";
-    private static final String FIRST_TIME = FIRST_DAY + "T00:00:00.000Z";
-
-    /** Debezium sends infinity as a time in the year 294247 or 292278994, far after the last one that PostgreSQL has. */
-    private static final long SECONDS_TO_INFINITY = 9_000_000_000_000L;
-
-    /** Far before the first date that databases have. */
-    private static final long DAYS_TO_FIRST_DATE = -3_000_000L;
-
-    /**
-     * For infinite dates Debezium's number of days overflows. Changes and snapshots have different numbers, and in a snapshot the worker's
-     * time zone decides between two.
-     */
-    private static final Set<Long> DAYS_TO_INFINITY = Set.of(-2_147_472_692L, -622_191_234L, -622_191_233L);
+    private static final Map<Temporal, String> INFINITE = Map.of(
+            LocalDate.MAX,
+            "9999-12-31",
+            LocalDate.MIN,
+            "0001-01-01",
+            Instant.MAX,
+            "9999-12-31T23:59:59.999Z",
+            Instant.MIN,
+            "0001-01-01T00:00:00.000Z");
 
     private static final int MILLIS = 3;
     private static final int NANOS = 9;
@@ -51,46 +48,45 @@ final class TemporalText {
 
     private TemporalText() {}
 
-    static String date(long daysSince1970) {
-        if (daysSince1970 < DAYS_TO_FIRST_DATE) {
-            return DAYS_TO_INFINITY.contains(daysSince1970) ? LAST_DAY : FIRST_DAY;
+    /** The text of a number, a string or one of Connect's dates. */
+    static String of(Schema schema, Object value) {
+        LogicalType type = LogicalType.of(schema);
+        if (value instanceof String text) {
+            return ofText(type, schema, text);
         }
-        return LocalDate.ofEpochDay(daysSince1970).toString();
-    }
-
-    /** With milliseconds, and with more digits only if they aren't zero. */
-    static String timestamp(Instant at) {
-        if (Math.abs(at.getEpochSecond()) > SECONDS_TO_INFINITY) {
-            return at.getEpochSecond() > 0 ? LAST_TIME : FIRST_TIME;
-        }
-        return TIMESTAMP.format(at);
-    }
-
-    /** For a time that is already text. */
-    static String timestamp(String text) {
-        if (text.startsWith("+29") || text.startsWith("-29")) {
-            return timestamp(OffsetDateTime.parse(text).toInstant());
-        }
-        return switch (text) {
-            case "infinity" -> LAST_TIME;
-            case "-infinity" -> FIRST_TIME;
-            default -> text;
+        return switch (type) {
+            case DATE -> date(TimeValues.date(schema, value));
+            case TIME -> time(TimeValues.duration(schema, value).toNanos());
+            case INTERVAL -> TimeValues.duration(schema, value).toString();
+            // nanoseconds end in the year 2262, as fields of the type date_nanos do, so their infinity stays there
+            default ->
+                timestamp(
+                        TimeValues.unit(schema) == TimeUnit.NANOSECONDS
+                                ? Instant.EPOCH.plus(TimeValues.duration(schema, value))
+                                : TimeValues.instant(schema, value));
         };
     }
 
-    /**
-     * A time since 1970.
-     *
-     * @param unitsPerSecond 1000 for milliseconds, and so on
-     */
-    static String timestamp(long since1970, long unitsPerSecond) {
-        return timestamp(Instant.ofEpochSecond(
-                Math.floorDiv(since1970, unitsPerSecond),
-                Math.floorMod(since1970, unitsPerSecond) * (1_000_000_000L / unitsPerSecond)));
+    private static String ofText(LogicalType type, Schema schema, String text) {
+        if (type == LogicalType.DATE) {
+            return TimeValues.isUnusual(text) ? date(TimeValues.date(schema, text)) : text.replace("Z", "");
+        }
+        return type.isTimestamp() && TimeValues.isUnusual(text)
+                ? INFINITE.getOrDefault(TimeValues.instant(schema, text), text)
+                : text;
+    }
+
+    private static String date(LocalDate date) {
+        return INFINITE.containsKey(date) ? INFINITE.get(date) : date.toString();
+    }
+
+    /** With milliseconds, and with more digits only if they aren't zero. */
+    private static String timestamp(Instant at) {
+        return INFINITE.containsKey(at) ? INFINITE.get(at) : TIMESTAMP.format(at);
     }
 
     /** A time of day. PostgreSQL also has 24:00, which Java can't represent. */
-    static String time(long nanosSinceMidnight) {
+    private static String time(long nanosSinceMidnight) {
         return nanosSinceMidnight == NANOS_OF_A_DAY
                 ? "24:00:00.000"
                 : TIME.format(LocalTime.ofNanoOfDay(nanosSinceMidnight));

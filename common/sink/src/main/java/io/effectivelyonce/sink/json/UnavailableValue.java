@@ -1,5 +1,6 @@
 package io.effectivelyonce.sink.json;
 
+import io.effectivelyonce.core.data.ConnectValues;
 import io.effectivelyonce.sink.RecordException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -98,11 +99,8 @@ public final class UnavailableValue {
     }
 
     private static boolean isNumber(Object element, byte expected) {
-        Object number = element instanceof Struct struct
-                        && LogicalValue.VARIABLE_SCALE_DECIMAL.equals(
-                                struct.schema().name())
-                ? LogicalValue.decimal(struct)
-                : element;
+        Object number =
+                element instanceof Struct ? ConnectValues.decimal(element).orElse(null) : element;
         return number instanceof Number known && known.doubleValue() == expected;
     }
 

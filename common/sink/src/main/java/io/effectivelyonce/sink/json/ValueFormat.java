@@ -7,14 +7,15 @@ package io.effectivelyonce.sink.json;
  * @param numericDates whether dates and times are written as numbers instead of text
  * @param unavailable the placeholder for values that the database did not send
  * @param base64Decimals whether decimals are written as base64 of their digits, as Connect's own converter does, instead of numbers
- * @param sortedMaps whether maps are written in the order of their keys, because their own order may differ each time the record is read
+ * @param repeatable whether a record must give the same bytes each time and in every version, as under an idempotency key: maps are
+ *     written in the order of their keys, decimals keep their exponent, and years after 9999 their sign
  */
 public record ValueFormat(
         boolean compactMaps,
         boolean numericDates,
         UnavailableValue unavailable,
         boolean base64Decimals,
-        boolean sortedMaps) {
+        boolean repeatable) {
 
     /** With decimals as numbers, and maps in their own order. */
     public ValueFormat(boolean compactMaps, boolean numericDates, UnavailableValue unavailable) {

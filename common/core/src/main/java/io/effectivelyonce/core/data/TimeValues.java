@@ -1,0 +1,118 @@
+package io.effectivelyonce.core.data;
+
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.OffsetDateTime;
+import java.time.OffsetTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Date;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.Struct;
+
+/**
+ * Decodes dates and times in each of Debezium's {@code time.precision.mode}s. PostgreSQL's infinity becomes the {@code MAX} or {@code MIN}
+ * of the Java type. An invalid value causes a {@link DateTimeException}.
+ */
+public final class TimeValues {
+    /** Debezium sends an infinite timestamp as nearly the largest number of microseconds or milliseconds. */
+    private static final long INFINITE_SECONDS = 9_223_372_036_000L;
+
+    /** It sends an infinite date as one that PostgreSQL doesn't have. */
+    private static final long LAST_DAY = LocalDate.of(5_874_897, 12, 31).toEpochDay();
+
+    private static final long FIRST_DAY = -3_000_000L;
+
+    /** Up to Debezium 3.6, positive infinity is negative too: one number in changes, and one of two, by time zone, in snapshots. */
+    private static final Set<Long> OVERFLOWN_DAYS = Set.of(-2_147_472_692L, -622_191_234L, -622_191_233L);
+
+    private TimeValues() {}
+
+    /** What a number with this schema counts; milliseconds unless the schema names another unit. */
+    public static TimeUnit unit(Schema schema) {
+        String name = schema == null || schema.name() == null ? "" : schema.name();
+        if (name.startsWith("io.debezium.time.Micro")) {
+            return TimeUnit.MICROSECONDS;
+        }
+        if (name.startsWith("io.debezium.time.Nano")) {
+            return TimeUnit.NANOSECONDS;
+        }
+        return LogicalType.of(schema) == LogicalType.DATE ? TimeUnit.DAYS : TimeUnit.MILLISECONDS;
+    }
+
+    /** A number or one of Connect's dates, in its {@link #unit}. */
+    public static long count(Schema schema, Object value) {
+        return value instanceof Date date
+                ? Math.floorDiv(date.toInstant().toEpochMilli(), unit(schema).toMillis(1))
+                : ((Number) value).longValue();
+    }
+
+    /** A number or one of Connect's dates as a length of time: an interval, or the time since midnight or 1970. */
+    public static Duration duration(Schema schema, Object value) {
+        return Duration.of(count(schema, value), unit(schema).toChronoUnit());
+    }
+
+    public static LocalDate date(Schema schema, Object value) {
+        if (value instanceof Struct parts) {
+            return infinity(parts, LocalDate.MAX, LocalDate.MIN)
+                    .orElseGet(() -> LocalDate.of(part(parts, "year"), part(parts, "month"), part(parts, "day")));
+        }
+        long day = value instanceof String text
+                ? LocalDate.parse(text, DateTimeFormatter.ISO_DATE).toEpochDay()
+                : count(schema, value);
+        if (day < FIRST_DAY) {
+            return OVERFLOWN_DAYS.contains(day) ? LocalDate.MAX : LocalDate.MIN;
+        }
+        return day > LAST_DAY ? LocalDate.MAX : LocalDate.ofEpochDay(day);
+    }
+
+    public static Instant instant(Schema schema, Object value) {
+        if (value instanceof Struct parts) {
+            return infinity(parts, Instant.MAX, Instant.MIN)
+                    .orElseGet(() -> date(schema, parts).atTime(time(parts)).toInstant());
+        }
+        if (value.equals("infinity") || value.equals(Long.MAX_VALUE)) {
+            return Instant.MAX;
+        }
+        if (value.equals("-infinity") || value.equals(Long.MIN_VALUE)) {
+            return Instant.MIN;
+        }
+        Instant at = value instanceof String text
+                ? OffsetDateTime.parse(text).toInstant()
+                : Instant.EPOCH.plus(count(schema, value), unit(schema).toChronoUnit());
+        if (Math.abs(at.getEpochSecond()) > INFINITE_SECONDS) {
+            return at.getEpochSecond() > 0 ? Instant.MAX : Instant.MIN;
+        }
+        return at;
+    }
+
+    /** The time of day in a struct; in UTC if it has no offset. */
+    public static OffsetTime time(Struct parts) {
+        ZoneOffset offset = ZoneOffset.ofTotalSeconds(part(parts, "offsetSeconds"));
+        return OffsetTime.of(
+                part(parts, "hour"), part(parts, "minute"), part(parts, "second"), part(parts, "nanos"), offset);
+    }
+
+    /** Whether an ISO 8601 text has a sign, which it needs outside of the years 0 to 9999, or is infinite. */
+    public static boolean isUnusual(String text) {
+        return text.startsWith("+") || text.startsWith("-") || text.equals("infinity");
+    }
+
+    private static <T> Optional<T> infinity(Struct parts, T positive, T negative) {
+        return Optional.ofNullable(ConnectValues.part(parts, "specialValue"))
+                .map(special -> switch (special.toString()) {
+                    case "POSITIVE_INFINITY" -> positive;
+                    case "NEGATIVE_INFINITY" -> negative;
+                    default -> throw new DateTimeException("unknown special value");
+                });
+    }
+
+    private static int part(Struct parts, String name) {
+        return ConnectValues.part(parts, name) instanceof Number number ? number.intValue() : 0;
+    }
+}
