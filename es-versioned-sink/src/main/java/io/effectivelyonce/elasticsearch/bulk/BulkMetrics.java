@@ -5,6 +5,7 @@ import io.effectivelyonce.core.metrics.TaggedCounter;
 import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.core.metrics.WaitingMetrics;
 import io.effectivelyonce.core.metrics.WindowedStat;
+import io.effectivelyonce.sink.replay.ReusedOffsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -107,6 +108,11 @@ public final class BulkMetrics {
                 retries.add(cause);
             }
         });
+    }
+
+    /** Publishes the number of records that seem to be from a recreated topic. */
+    ReusedOffsets showReusedOffsets() {
+        return new ReusedOffsets(RecreatedTopics.REMEDY, metrics);
     }
 
     void superseded(int records) {

@@ -16,18 +16,25 @@ final class BulkResultHandler {
     private final OperationQueue queue;
     private final ErrorTolerance tolerance;
     private final BulkMetrics metrics;
+    private final RecreatedTopics recreatedTopics;
     private final StaleWriteMonitor staleWrites = new StaleWriteMonitor();
 
     BulkResultHandler(
-            ResultQueue<BulkOperation> results, OperationQueue queue, ErrorTolerance tolerance, BulkMetrics metrics) {
+            ResultQueue<BulkOperation> results,
+            OperationQueue queue,
+            ErrorTolerance tolerance,
+            BulkMetrics metrics,
+            RecreatedTopics recreatedTopics) {
         this.results = results;
         this.queue = queue;
         this.tolerance = tolerance;
         this.metrics = metrics;
+        this.recreatedTopics = recreatedTopics;
     }
 
     /** Applies the results of one request. This also completes older operations on the same documents. */
     void completed(ItemResults items) {
+        items.checkConflicts(recreatedTopics);
         List<CompletedOperation> completed = items.completed();
         completed.forEach(each ->
                 staleWrites.onResult(each.operation(), each.outcome(), items.existingVersion(each.operation())));

@@ -61,7 +61,9 @@ public final class ElasticsearchSinkWriter implements SinkWriter<BulkOperation> 
                 inFlight,
                 metrics);
         ShardClient shards = new ShardClient(transport, config.readTimeout());
-        BulkResultHandler resultHandler = new BulkResultHandler(results, queue, tolerance, metrics);
+        RecreatedTopics recreatedTopics =
+                new RecreatedTopics(indices.offsets(), metrics.showReusedOffsets(), config.onTooOld());
+        BulkResultHandler resultHandler = new BulkResultHandler(results, queue, tolerance, metrics, recreatedTopics);
         LastProgress progress = new LastProgress();
         RepeatedWarning warning = new RepeatedWarning(InstantSource.system());
         UnavailableIndices unavailableIndices = new UnavailableIndices(

@@ -100,6 +100,18 @@ final class ItemResults {
         retryReason = Optional.of(reason);
     }
 
+    /** Makes those duplicate and stale operations invalid for which the check returns an error. */
+    void checkConflicts(RecreatedTopics topics) {
+        for (CompletedOperation each : completed) {
+            if (each.outcome() != Outcome.APPLIED) {
+                topics.check(each.operation().record()).ifPresent(error -> invalid.put(each.operation(), error));
+            }
+        }
+        if (!invalid.isEmpty()) {
+            completed.removeIf(each -> invalid.containsKey(each.operation()));
+        }
+    }
+
     List<CompletedOperation> completed() {
         return completed;
     }

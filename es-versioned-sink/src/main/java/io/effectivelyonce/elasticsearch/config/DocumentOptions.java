@@ -5,6 +5,7 @@ import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.elasticsearch.index.IndexOptions;
 import io.effectivelyonce.sink.config.SelectorValidator;
 import io.effectivelyonce.sink.json.PlaceholderValidator;
+import io.effectivelyonce.sink.replay.TooOldBehavior;
 import io.effectivelyonce.sink.selector.SelectorRoot;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
@@ -213,6 +214,15 @@ public final class DocumentOptions {
                         Importance.MEDIUM,
                         "What to do with a record whose version is missing or invalid. reject: apply errors.tolerance, with the"
                                 + " dead letter queue. fail: stop the task at this record. The version is never taken from another field"
-                                + " instead.");
+                                + " instead.")
+                .add(
+                        TooOldBehavior.OPTION,
+                        ConfigDef.Type.STRING,
+                        "fail",
+                        ChoiceValidator.of("fail", "skip", "reject"),
+                        Importance.LOW,
+                        "What to do with a record of a recreated topic that the index refuses as a duplicate or as stale, if ids or versions are"
+                                + " made of offsets. fail: the task stops at it. skip: it is logged and counted in reused-offsets-total. reject:"
+                                + " errors.tolerance and the dead letter queue apply.");
     }
 }

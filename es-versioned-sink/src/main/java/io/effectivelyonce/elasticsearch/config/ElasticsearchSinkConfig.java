@@ -6,8 +6,10 @@ import io.effectivelyonce.elasticsearch.index.IndexOptions;
 import io.effectivelyonce.elasticsearch.index.IndexRequirements;
 import io.effectivelyonce.sink.Limits;
 import io.effectivelyonce.sink.RecordException.Reaction;
+import io.effectivelyonce.sink.config.RedriveOptions;
 import io.effectivelyonce.sink.json.UnavailableValue;
 import io.effectivelyonce.sink.json.ValueFormat;
+import io.effectivelyonce.sink.replay.TooOldBehavior;
 import io.effectivelyonce.sink.selector.Selector;
 import io.effectivelyonce.sink.selector.SelectorRoot;
 import java.net.URI;
@@ -138,6 +140,18 @@ public final class ElasticsearchSinkConfig {
         return versionFrom().root() == SelectorRoot.OFFSET
                 && !ignoresKey()
                 && idFrom().stream().noneMatch(selector -> selector.root() == SelectorRoot.TOPIC);
+    }
+
+    /** Whether ids or versions consist of the offsets that this connector reads, which a recreated topic would use again. */
+    public boolean dependsOnOffsets() {
+        boolean ofOffsets = ignoresKey()
+                || versionFrom().root() == SelectorRoot.OFFSET
+                || idFrom().stream().anyMatch(selector -> selector.root() == SelectorRoot.OFFSET);
+        return ofOffsets && !RedriveOptions.isEnabled(values.originalsStrings());
+    }
+
+    public TooOldBehavior onTooOld() {
+        return TooOldBehavior.of(values.getString(TooOldBehavior.OPTION), TooOldBehavior.FAIL);
     }
 
     public VersionType versionType() {

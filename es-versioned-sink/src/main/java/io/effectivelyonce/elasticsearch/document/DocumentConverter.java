@@ -5,6 +5,7 @@ import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkConfig;
 import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkConfig.NullValues;
 import io.effectivelyonce.elasticsearch.config.IndexNameFormat;
 import io.effectivelyonce.elasticsearch.index.IndexRegistry;
+import io.effectivelyonce.elasticsearch.index.OffsetMarks;
 import io.effectivelyonce.sink.RecordConverter;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.RecordException.Reaction;
@@ -35,6 +36,7 @@ public final class DocumentConverter implements RecordConverter<BulkOperation> {
     private final BulkOperationSerializer writer;
     private final Optional<OffsetSource> source;
 
+    private final Optional<OffsetMarks> marks;
     private boolean warned;
 
     public DocumentConverter(ElasticsearchSinkConfig config, IndexRegistry indices) {
@@ -50,10 +52,12 @@ public final class DocumentConverter implements RecordConverter<BulkOperation> {
         this.writer = new BulkOperationSerializer(
                 config.versionType(), config.pipeline(), config.valueFormat(), config.softDeleteField());
         this.source = config.comparesOffsets() ? Optional.of(new OffsetSource()) : Optional.empty();
+        this.marks = config.dependsOnOffsets() ? Optional.of(indices.offsets()) : Optional.empty();
     }
 
     @Override
     public Conversion<BulkOperation> convert(SinkRecord record) {
+        marks.ifPresent(offsets -> offsets.read(record));
         boolean delete = deleteWhen.holds(record);
         if (record.value() == null && !delete) {
             if (onNull != NullValues.DELETE) {
@@ -66,6 +70,7 @@ public final class DocumentConverter implements RecordConverter<BulkOperation> {
         }
         DocumentKey key = new DocumentKey(index.of(record), id.of(record), routing(record));
         source.ifPresent(offsets -> offsets.check(key.index(), record));
+        marks.ifPresent(offsets -> offsets.writes(key.index(), record));
         long recordVersion = version.of(record);
         BulkOperation operation = delete
                 ? writer.delete(key, recordVersion)

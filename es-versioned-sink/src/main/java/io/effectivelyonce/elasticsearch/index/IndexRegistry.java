@@ -27,10 +27,16 @@ public final class IndexRegistry {
     private static final Duration RECHECK_AFTER = Duration.ofMinutes(5);
     private static final Duration RECHECK_AFTER_MARKING = Duration.ofSeconds(10);
 
+    /** A write of {@code _meta} replaces all of it. After this time, one that another task began at the same moment has usually ended. */
+    private static final Duration CONCURRENT_WRITE = Duration.ofMillis(200);
+
+    private static final int MARKING_ATTEMPTS = 3;
+
     private final ClusterClient server;
     private final IndexRequirements rules;
     private final IndexInitializer initializer;
     private final boolean compactMaps;
+    private final OffsetMarks offsets = new OffsetMarks();
 
     private final Map<String, Checked> checked = new ConcurrentHashMap<>();
 
@@ -41,7 +47,7 @@ public final class IndexRegistry {
      * What the last check of an index has found.
      *
      * @param until when the next check is due, on the clock of {@link System#nanoTime()}
-     * @param requested the fields that were requested since; if the server has refused them, they aren't requested again until then
+     * @param requested the changes that were requested since; if the server has refused them, they aren't requested again until then
      */
     private record Checked(IndexState state, long until, Set<Map<String, Object>> requested) {
         boolean isCurrent() {
@@ -75,7 +81,7 @@ public final class IndexRegistry {
             for (Iterator<Schema> each = schemas.iterator(); problem.isEmpty() && each.hasNext(); ) {
                 problem = addFields(index, each.next());
             }
-            return problem;
+            return problem.isPresent() ? problem : markOffsets(index);
         }
     }
 
@@ -92,6 +98,10 @@ public final class IndexRegistry {
     /** Whether this index acknowledges writes before its translog is on disk. Known once it is ready; the setting may change. */
     public boolean syncsLogLater(String index) {
         return writeIndex(index).filter(IndexState.Concrete::syncsLogLater).isPresent();
+    }
+
+    public OffsetMarks offsets() {
+        return offsets;
     }
 
     /** The fields of an index. Known once it is ready. */
@@ -131,11 +141,38 @@ public final class IndexRegistry {
                 rules.derivedFields().missing(SchemaMapping.of(schema, compactMaps), mapping(index));
         return missing.isEmpty()
                 ? Optional.empty()
-                : changeMapping(index, missing, "its new fields are left to dynamic mapping");
+                : changeMapping(index, missing, "its new fields are left to dynamic mapping", Duration.ZERO);
     }
 
-    /** Reads the index again afterwards, because another task may have changed the mapping as well. */
-    private Optional<NotReady> changeMapping(String index, Map<String, Object> change, String ifRefused)
+    /** A mark that another task has overwritten in all attempts is written again with a later request. */
+    private Optional<NotReady> markOffsets(String index) throws InterruptedException {
+        Optional<NotReady> problem = Optional.empty();
+        for (int attempt = 0;
+                attempt < MARKING_ATTEMPTS
+                        && problem.isEmpty()
+                        && missingMarks(index).isPresent();
+                attempt++) {
+            problem = check(index); // for the marks that other tasks have written since the last check
+            Optional<Map<String, Object>> change = missingMarks(index);
+            if (problem.isEmpty() && change.isPresent()) {
+                problem = changeMapping(
+                        index,
+                        change.get(),
+                        "a recreated topic would not be noticed after a restart",
+                        CONCURRENT_WRITE);
+            }
+        }
+        return problem;
+    }
+
+    private Optional<Map<String, Object>> missingMarks(String index) {
+        return writeIndex(index)
+                .flatMap(concrete -> offsets.compare(index, concrete.meta()))
+                .filter(change -> !checked.get(index).requested().contains(change));
+    }
+
+    /** Reads the index again after the pause, because another task may have changed the mapping as well. */
+    private Optional<NotReady> changeMapping(String index, Map<String, Object> change, String ifRefused, Duration pause)
             throws InterruptedException {
         Set<Map<String, Object>> requested = checked.get(index).requested();
         if (requested.contains(change)) {
@@ -152,6 +189,7 @@ public final class IndexRegistry {
         }
         IndexInitializer.warnUnlessDone(response, name, ifRefused);
         requested.add(change);
+        Thread.sleep(pause.toMillis());
         return check(index);
     }
 }

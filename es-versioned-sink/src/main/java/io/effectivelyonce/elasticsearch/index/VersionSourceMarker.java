@@ -17,17 +17,24 @@ final class VersionSourceMarker {
 
     /** The recorded version source; empty if there is none. */
     static String in(Map<String, Object> meta) {
-        return meta.get(OURS) instanceof Map<?, ?> ours && ours.get(SOURCE) instanceof String source ? source : "";
+        return entries(meta).get(SOURCE) instanceof String source ? source : "";
     }
 
     /** The same {@code _meta} with this version source. */
     static Map<String, Object> put(Map<String, Object> meta, String source) {
+        return put(meta, SOURCE, source);
+    }
+
+    /** The sink's own entries in {@code _meta}. */
+    static Map<?, ?> entries(Map<String, Object> meta) {
+        return meta.get(OURS) instanceof Map<?, ?> ours ? ours : Map.of();
+    }
+
+    /** The same {@code _meta} with this entry of the sink. */
+    static Map<String, Object> put(Map<String, Object> meta, String entry, Object value) {
         Map<String, Object> changed = new LinkedHashMap<>(meta);
-        Map<String, Object> ours = new LinkedHashMap<>();
-        if (meta.get(OURS) instanceof Map<?, ?> known) {
-            known.forEach((name, value) -> ours.put((String) name, value));
-        }
-        ours.put(SOURCE, source);
+        Map<Object, Object> ours = new LinkedHashMap<>(entries(meta));
+        ours.put(entry, value);
         changed.put(OURS, ours);
         return changed;
     }

@@ -1,0 +1,58 @@
+package io.effectivelyonce.elasticsearch.bulk;
+
+import io.effectivelyonce.elasticsearch.config.DocumentOptions;
+import io.effectivelyonce.elasticsearch.document.BulkOperation;
+import io.effectivelyonce.elasticsearch.index.OffsetMark;
+import io.effectivelyonce.elasticsearch.index.OffsetMarks;
+import io.effectivelyonce.sink.PendingRecord;
+import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.RecordException.Reaction;
+import io.effectivelyonce.sink.replay.ReusedOffsets;
+import io.effectivelyonce.sink.replay.TooOldBehavior;
+import java.time.Instant;
+import java.util.Optional;
+import org.apache.kafka.connect.sink.SinkRecord;
+
+/** Keeps a version conflict from counting as success if the record has the offset of another one, from before its topic was recreated. */
+final class RecreatedTopics {
+    static final String REMEDY = "name a new index in " + DocumentOptions.INDEX;
+
+    private final OffsetMarks marks;
+    private final ReusedOffsets reused;
+    private final TooOldBehavior behavior;
+
+    RecreatedTopics(OffsetMarks marks, ReusedOffsets reused, TooOldBehavior behavior) {
+        this.marks = marks;
+        this.reused = reused;
+        this.behavior = behavior;
+    }
+
+    /** The error for a record that the index has refused as a duplicate or as stale; empty if that outcome stays. */
+    Optional<RecordException> check(PendingRecord<BulkOperation> conflict) {
+        SinkRecord record = conflict.record();
+        String index = conflict.event().key().index();
+        Optional<OffsetMark> mark = marks.of(index, record);
+        if (mark.isEmpty() || record.timestamp() == null) {
+            return Optional.empty();
+        }
+        if (mark.get().comparedWith(conflict.offset(), record.timestamp()).recreated()) {
+            return decide(record, "index " + index + " was written from older records at the same offsets");
+        }
+        if (conflict.offset() < mark.get().from()) {
+            reused.checkMadeBefore(record, Instant.ofEpochMilli(mark.get().newest()));
+        }
+        return Optional.empty();
+    }
+
+    private Optional<RecordException> decide(SinkRecord record, String proof) {
+        if (behavior == TooOldBehavior.SKIP) {
+            reused.suspect(record, proof);
+            return Optional.empty();
+        }
+        return Optional.of(new RecordException(
+                        behavior == TooOldBehavior.FAIL ? Reaction.FAIL : Reaction.REJECT,
+                        reused.error(proof).getMessage() + ". To continue without such records set "
+                                + TooOldBehavior.OPTION + " to reject or skip")
+                .withReason("too-old"));
+    }
+}

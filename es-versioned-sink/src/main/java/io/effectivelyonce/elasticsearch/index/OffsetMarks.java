@@ -1,0 +1,73 @@
+package io.effectivelyonce.elasticsearch.index;
+
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.connect.sink.SinkRecord;
+
+/**
+ * Keeps an {@link OffsetMark} for each partition in the {@code _meta} of the indices whose ids or versions are made of its offsets. A mark is
+ * written before the partition's first document, and changes only if the topic is recreated. Thread-safe.
+ */
+public final class OffsetMarks {
+    private static final String ENTRY = "offsets";
+
+    private final Map<TopicPartition, Run> runs = new HashMap<>();
+
+    /** For each index the partitions that this task writes to it. Their marks are kept here too, in case the index doesn't store them. */
+    private final Map<String, Map<TopicPartition, Optional<OffsetMark>>> marks = new HashMap<>();
+
+    /** What the task has read of a partition since its offset last went back. */
+    private record Run(long from, long firstTimestamp, long to, long newest) {
+        Run then(Run next) {
+            return next.from <= to ? next : new Run(from, firstTimestamp, next.to, Math.max(newest, next.newest));
+        }
+    }
+
+    /** To be called for each record, also for one that is filtered or invalid. */
+    public synchronized void read(SinkRecord record) {
+        Long timestamp = record.timestamp();
+        if (timestamp != null) {
+            long offset = record.originalKafkaOffset();
+            runs.merge(partition(record), new Run(offset, timestamp, offset, timestamp), Run::then);
+        }
+    }
+
+    /** To be called for a record that has been {@link #read} and will be written to this index. */
+    public synchronized void writes(String index, SinkRecord record) {
+        if (record.timestamp() != null) {
+            marks.computeIfAbsent(index, absent -> new HashMap<>()).putIfAbsent(partition(record), Optional.empty());
+        }
+    }
+
+    /** The mark of a record's partition. Known once the index is ready. */
+    public synchronized Optional<OffsetMark> of(String index, SinkRecord record) {
+        return marks.getOrDefault(index, Map.of()).getOrDefault(partition(record), Optional.empty());
+    }
+
+    /** Compares the stored marks with what the task has read. Returns the change of the mapping that stores the result, if one is needed. */
+    synchronized Optional<Map<String, Object>> compare(String index, Map<String, Object> meta) {
+        Map<?, ?> stored = VersionSourceMarker.entries(meta).get(ENTRY) instanceof Map<?, ?> all ? all : Map.of();
+        Map<Object, Object> wanted = new LinkedHashMap<>(stored);
+        for (Map.Entry<TopicPartition, Optional<OffsetMark>> own :
+                marks.getOrDefault(index, Map.of()).entrySet()) {
+            String name = own.getKey().toString();
+            Run run = runs.get(own.getKey());
+            OffsetMark mark = OffsetMark.parse(stored.get(name))
+                    .or(own::getValue)
+                    .orElseGet(() -> new OffsetMark(run.from(), run.to(), run.newest(), false))
+                    .comparedWith(run.from(), run.firstTimestamp());
+            own.setValue(Optional.of(mark));
+            wanted.put(name, mark.json());
+        }
+        return wanted.equals(stored)
+                ? Optional.empty()
+                : Optional.of(Map.of("_meta", VersionSourceMarker.put(meta, ENTRY, wanted)));
+    }
+
+    private static TopicPartition partition(SinkRecord record) {
+        return new TopicPartition(record.originalTopic(), record.originalKafkaPartition());
+    }
+}

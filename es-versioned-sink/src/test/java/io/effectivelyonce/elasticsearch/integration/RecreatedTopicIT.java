@@ -1,0 +1,102 @@
+package io.effectivelyonce.elasticsearch.integration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.effectivelyonce.sink.Outcome;
+import io.effectivelyonce.sink.testing.LogCapture;
+import io.effectivelyonce.sink.testing.SinkRecords;
+import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Ids and versions that are made of offsets, when the offsets begin at 0 again. */
+class RecreatedTopicIT {
+    private static final long OLD = Instant.parse("2026-11-30T10:00:00Z").toEpochMilli();
+    private static final long NEW = OLD + Duration.ofHours(1).toMillis();
+
+    @RegisterExtension
+    static final ElasticsearchExtension server = new ElasticsearchExtension();
+
+    private final String topic = SinkRecords.newTopic().name();
+    private final Map<String, String> config = new HashMap<>(Map.of("version.from", "offset", "key.ignore", "true"));
+
+    @ParameterizedTest
+    @ValueSource(strings = {"true", "false"})
+    void theTaskStopsAtNewRecordsAndAgainAfterARestartButNotInAReplay(String ignoresKey) {
+        config.put("key.ignore", ignoresKey);
+        try (SinkTaskHarness task = start()) {
+            task.write(records(0, 1, OLD)).write(records(1, 300, OLD)).write(records(0, 300, OLD));
+            assertThat(task.count("reused-offsets-total", "")).isZero();
+        }
+        for (int first : List.of(0, 100)) {
+            try (SinkTaskHarness task = start()) {
+                assertThat(task.put(records(first, 200, NEW)).awaitFailure())
+                        .hasMessageContainingAll("recreated", "index.name.format", "behavior.on.too.old");
+                assertThat(task.committable(new TopicPartition(topic, 0))).isEqualTo(first);
+            }
+        }
+        config.put("index.name.format", topic + "-2");
+        try (SinkTaskHarness task = start()) {
+            assertThat(task.write(records(0, 200, NEW)).count(Outcome.APPLIED)).isEqualTo(200);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"reject, 3, 0", "skip, 0, 3"})
+    void recordsThatCollideMayBeRejectedOrSkippedWhileOthersAreWritten(String behavior, int rejected, int counted) {
+        config.put("behavior.on.too.old", behavior);
+        try (SinkTaskHarness task = start()) {
+            task.write(records(0, 3, OLD)).write(records(0, 5, NEW));
+            assertThat(task.deadLetters()).hasSize(rejected);
+            assertThat(task.count("reused-offsets-total", "")).isEqualTo(counted);
+        }
+        assertThat(server.count(topic)).isEqualTo(5);
+    }
+
+    @Test
+    void newRecordsBelowTheMarkOfAnOlderIndexAreCountedWithAWarning() {
+        server.ask("PUT", "/" + topic + "/_doc/" + topic + "%2B0%2B0?version=0&version_type=external", "{}");
+        try (LogCapture log = new LogCapture();
+                SinkTaskHarness task = start()) {
+            task.write(records(300, 301, OLD)).write(records(0, 1, NEW));
+            assertThat(task.count("reused-offsets-total", "")).isEqualTo(1);
+            assertThat(log.text()).contains("probably been recreated", "index.name.format");
+        }
+    }
+
+    @Test
+    void aTaskKeepsTheMarksThatAnotherHasWrittenSinceItsLastCheck() {
+        SinkRecord record = records(0, 1, OLD).get(0);
+        try (SinkTaskHarness one = start();
+                SinkTaskHarness other = start()) {
+            one.write(record);
+            other.write(SinkRecords.at(new TopicPartition(topic, 1), record));
+            one.write(SinkRecords.at(new TopicPartition(topic, 2), record));
+        }
+        assertThat(server.ask("GET", "/" + topic, "").at("/" + topic + "/mappings/_meta/effectively-once/offsets"))
+                .hasSize(3);
+    }
+
+    private SinkTaskHarness start() {
+        return TestConfigs.start(server.url(), config);
+    }
+
+    private List<SinkRecord> records(int from, int until, long time) {
+        return IntStream.range(from, until)
+                .mapToObj(offset -> SinkRecords.timestamped(
+                        time + offset,
+                        new SinkRecord(topic, 0, null, "k" + offset % 7, null, Map.of("at", time), offset)))
+                .toList();
+    }
+}
