@@ -5,7 +5,6 @@ import io.effectivelyonce.elasticsearch.client.SecurityValidator;
 import io.effectivelyonce.elasticsearch.index.IndexOptions;
 import io.effectivelyonce.sink.config.RedriveOptions;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -135,39 +134,12 @@ public final class ConfigValidator {
         } catch (IllegalArgumentException | ConfigException e) {
             return; // reported by the definition of the option
         }
-        offsets(props, format, problems);
+
         for (String topic : topics(props)) {
             format.forTopic(topic)
                     .flatMap(IndexNameFormat::illegal)
                     .ifPresent(why -> problems.putIfAbsent(
                             DocumentOptions.INDEX, "the index name that it gives for topic '" + topic + "' " + why));
-        }
-    }
-
-    /** Refuses offsets as versions if several topics write to one index. If the index depends on the record, each record is checked later. */
-    private static void offsets(Map<String, String> props, IndexNameFormat format, Map<String, String> problems) {
-        boolean offsetOfDocument = text(props, DocumentOptions.VERSION_FROM).equals("offset")
-                && !"true".equalsIgnoreCase(text(props, DocumentOptions.KEY_IGNORE))
-                && !List.of(text(props, DocumentOptions.ID_FROM).split("\\s*,\\s*"))
-                        .contains("topic");
-        if (!offsetOfDocument) {
-            return;
-        }
-        Map<String, String> topicOfIndex = new HashMap<>();
-        for (String topic : topics(props)) {
-            String index = format.forTopic(topic).orElse("");
-            String other = index.isEmpty() ? null : topicOfIndex.putIfAbsent(index, topic);
-            if (other != null && !other.equals(topic)) {
-                problems.putIfAbsent(
-                        DocumentOptions.VERSION_FROM,
-                        "offset can't be the version in index '" + index + "', which topics '" + other + "' and '"
-                                + topic
-                                + "' write to: offsets of different topics can't be compared, so newer documents would be refused"
-                                + " as older ones. Add ${topic} to " + DocumentOptions.INDEX
-                                + ", or choose a version in the records, or give each topic its own connector if the topics have no"
-                                + " keys in common");
-                return;
-            }
         }
     }
 

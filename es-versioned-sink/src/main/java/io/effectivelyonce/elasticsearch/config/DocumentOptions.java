@@ -188,7 +188,7 @@ public final class DocumentOptions {
                         "Where the document's version is: header.version, value.NAME, key.NAME, timestamp or offset. There is no"
                                 + " default because a wrong version silently freezes documents or restores old ones. A version is a whole"
                                 + " number from 0 to 9223372036854775806 that increases with every change of the document; numeric text is"
-                                + " accepted; a Connect timestamp counts in milliseconds. Use offset only for a single topic whose number of"
+                                + " accepted; a Connect timestamp counts in milliseconds. Use offset only for a topic whose number of"
                                 + " partitions never changes and whose key is the document id, and timestamp only if no two changes happen in"
                                 + " the same millisecond.")
                 .add(

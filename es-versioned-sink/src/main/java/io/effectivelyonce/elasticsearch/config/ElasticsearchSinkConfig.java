@@ -48,6 +48,11 @@ public final class ElasticsearchSinkConfig {
         return name;
     }
 
+    /** The topics that the records come from; empty if they aren't listed by name. */
+    public List<String> topics() {
+        return ConfigValidator.topics(values.originalsStrings());
+    }
+
     public List<URI> nodes() {
         return NodeUrlsValidator.parse(values.getList(ConnectionOptions.URL));
     }
@@ -138,6 +143,7 @@ public final class ElasticsearchSinkConfig {
     /** Whether offsets are the versions of documents that could come from several topics. Offsets of two topics can't be compared. */
     public boolean comparesOffsets() {
         return versionFrom().root() == SelectorRoot.OFFSET
+                && topics().size() != 1
                 && !ignoresKey()
                 && idFrom().stream().noneMatch(selector -> selector.root() == SelectorRoot.TOPIC);
     }

@@ -51,7 +51,7 @@ public final class DocumentConverter implements RecordConverter<BulkOperation> {
 
         this.writer = new BulkOperationSerializer(
                 config.versionType(), config.pipeline(), config.valueFormat(), config.softDeleteField());
-        this.source = config.comparesOffsets() ? Optional.of(new OffsetSource()) : Optional.empty();
+        this.source = config.comparesOffsets() ? Optional.of(new OffsetSource(config)) : Optional.empty();
         this.marks = config.dependsOnOffsets() ? Optional.of(indices.offsets()) : Optional.empty();
     }
 
@@ -69,7 +69,7 @@ public final class DocumentConverter implements RecordConverter<BulkOperation> {
             delete = true;
         }
         DocumentKey key = new DocumentKey(index.of(record), id.of(record), routing(record));
-        source.ifPresent(offsets -> offsets.check(key.index(), record));
+        source.ifPresent(offsets -> offsets.check(key, record));
         marks.ifPresent(offsets -> offsets.writes(key.index(), record));
         long recordVersion = version.of(record);
         BulkOperation operation = delete

@@ -223,20 +223,11 @@ class ConfigValidatorTest {
     }
 
     @Test
-    void offsetsOfTwoTopicsAreRefusedAsVersionsOfOneIndex() {
+    void offsetsOfTwoTopicsAreAcceptedAsVersionsOfOneIndex() {
         Map<String, String> config = with("version.from", "offset");
         config.put("topics", "a,b");
-        assertThat(problems(config)).isEmpty();
         config.put("index.name.format", "all");
-        assertThat(problems(config).get("version.from"))
-                .singleElement()
-                .asString()
-                .contains("'a'", "'b'", "'all'");
-        config.put("topics", "x.public.orders,y.public.orders");
-        config.put("index.name.format", "${topic.table}");
-        assertThat(problems(config)).containsOnlyKeys("version.from");
-        assertThat(problems(changed(config, "document.id.from", "topic,key"))).isEmpty();
-        assertThat(problems(changed(config, "key.ignore", "true"))).isEmpty();
+        assertThat(problems(config)).isEmpty();
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.effectivelyonce.sink.RecordConverter.Filtered;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.RecordException.Reaction;
 import io.effectivelyonce.sink.testing.LogCapture;
+import io.effectivelyonce.sink.testing.SinkRecords;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -87,7 +88,7 @@ class DocumentConverterTest {
     }
 
     @Test
-    void offsetsOfASecondTopicAreNotComparedWithThoseOfTheFirst() {
+    void twoTopicsShareAnIndexWithAWarningUntilTheyShareADocument() {
         Map<String, String> config = Map.of(
                 "connection.url",
                 "http://127.0.0.1:1",
@@ -98,6 +99,8 @@ class DocumentConverterTest {
         DocumentConverter converter = new DocumentConverter(new ElasticsearchSinkConfig(config), TestConfigs.INDICES);
         assertThat(converter.convert(of("a", "all"))).isInstanceOf(Converted.class);
         assertThat(converter.convert(of("b", "other"))).isInstanceOf(Converted.class);
+        assertThat(LogCapture.during(() -> converter.convert(SinkRecords.keyed("another", of("b", "all")))))
+                .contains("Index all gets documents from topics 'a' and 'b'");
         assertThatThrownBy(() -> converter.convert(of("b", "all")))
                 .isInstanceOfSatisfying(
                         RecordException.class,
