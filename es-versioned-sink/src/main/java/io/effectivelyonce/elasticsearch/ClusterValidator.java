@@ -7,7 +7,7 @@ import io.effectivelyonce.elasticsearch.client.NodeResponse;
 import io.effectivelyonce.elasticsearch.config.ConnectionOptions;
 import io.effectivelyonce.elasticsearch.config.DocumentOptions;
 import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkConfig;
-import io.effectivelyonce.elasticsearch.config.IndexNameFormat;
+import io.effectivelyonce.elasticsearch.config.IndexNames;
 import io.effectivelyonce.elasticsearch.index.IndexValidator;
 import io.effectivelyonce.httpcommon.HttpResult.Failure;
 import java.io.IOException;
@@ -65,7 +65,24 @@ final class ClusterValidator {
                     response.node() + " doesn't answer like Elasticsearch or OpenSearch (status " + response.status()
                             + "); check the address, and the path if there is a proxy");
         }
+        Optional<String> outdated = outdatedVersion(response);
+        if (outdated.isPresent()) {
+            return Map.of(
+                    ConnectionOptions.URL,
+                    response.node() + " is Elasticsearch " + outdated.get()
+                            + ", which doesn't understand the requests of this connector; upgrade it to 7.17 or newer");
+        }
         return targets(transport, topics);
+    }
+
+    /** Before version 7 each request needs a type of documents. OpenSearch began again at 1, and names its distribution. */
+    private static Optional<String> outdatedVersion(NodeResponse.Response response) {
+        return response.json().get("version") instanceof Map<?, ?> version
+                        && !version.containsKey("distribution")
+                        && version.get("number") instanceof String number
+                        && number.matches("[0-6]\\.[\\w.-]{1,20}")
+                ? Optional.of(number)
+                : Optional.empty();
     }
 
     private Map<String, String> targets(HttpTransport transport, List<String> topics) throws InterruptedException {
@@ -84,7 +101,7 @@ final class ClusterValidator {
 
     /** The indices that are known before there is a record. */
     private List<String> indices(List<String> topics) {
-        IndexNameFormat format = config.index();
+        IndexNames format = config.index();
         return topics.stream()
                 .flatMap(topic -> format.forTopic(topic).stream())
                 .distinct()

@@ -16,9 +16,10 @@ class ClusterValidatorTest {
     @CsvSource(delimiter = '|', textBlock = """
             404 | {}
             200 | {"version":"4.3.1","kafka_cluster_id":"x"}
+            200 | {"version":{"number":"6.8.23"}}
             200 | <html>It works</html>
             """)
-    void aServerOtherThanElasticsearchIsAProblemOfTheUrl(int status, String body) throws IOException {
+    void anOutdatedServerOrOneOtherThanElasticsearchIsAProblemOfTheUrl(int status, String body) throws IOException {
         try (FakeElasticsearch server = greeting(status, body)) {
             assertThat(problems(server)).containsOnlyKeys("connection.url");
         }
@@ -27,6 +28,7 @@ class ClusterValidatorTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             200 | {"version":{"number":"9.5.3"}}
+            200 | {"version":{"distribution":"opensearch","number":"2.19.6"}}
             403 | {}
             405 | {}
             """)

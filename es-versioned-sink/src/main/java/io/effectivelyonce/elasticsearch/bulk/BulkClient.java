@@ -54,7 +54,7 @@ final class BulkClient {
         this.transport = transport;
         this.indices = indices;
         this.documents = documents;
-        this.path = BulkRequest.path(readTimeout);
+        this.path = BulkRequest.path(readTimeout, indices.writesOnce());
         this.credentialsOption = credentialsOption;
         this.compresses = compresses;
         this.inFlight = inFlight;
@@ -73,9 +73,9 @@ final class BulkClient {
 
     /** Sends operations whose indices are ready. */
     BulkReply send(List<QueuedOperation> operations) throws InterruptedException {
+        DocumentAdapter.Request adapter = documents.newRequest();
         List<byte[]> lines = BulkRequest.body(operations.stream()
-                .map(QueuedOperation::toSend)
-                .map(documents.newRequest()::adapt)
+                .map(queued -> adapter.adapt(queued.toSend(), queued.record().record()))
                 .toList());
         RequestBody body = compresses ? RequestBody.compressed(lines) : RequestBody.plain(lines);
         Set<PartitionAssignment> assignments =
@@ -115,6 +115,11 @@ final class BulkClient {
     /** Whether an operation with the same routing as a document may go to a different shard. */
     boolean spreadsRouting(String index) {
         return indices.spreadsRouting(index);
+    }
+
+    /** Whether documents are only created, so that none can be written again. */
+    boolean writesOnce() {
+        return indices.writesOnce();
     }
 
     /** Whether an index acknowledges writes before its translog is on disk. */

@@ -3,6 +3,7 @@ package io.effectivelyonce.elasticsearch.bulk;
 import io.effectivelyonce.elasticsearch.bulk.BulkResponse.Item;
 import io.effectivelyonce.elasticsearch.config.DocumentOptions;
 import io.effectivelyonce.elasticsearch.document.BulkOperation;
+import io.effectivelyonce.elasticsearch.index.IndexOptions;
 import io.effectivelyonce.elasticsearch.index.RefusedField;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.RecordException;
@@ -77,7 +78,8 @@ final class BulkItemClassifier {
         String existing = current.find() ? current.group(1) : "";
         boolean equal = existing.equals(Long.toString(operation.version()));
         ItemResult.Completed completed = new ItemResult.Completed(equal ? Outcome.DUPLICATE : Outcome.STALE, existing);
-        return equal || existing.isEmpty() ? new ItemResult.Unsynced(completed, item.shard()) : completed;
+        Shard shard = new Shard(item.index().isEmpty() ? operation.key().index() : item.index(), item.shard());
+        return equal || existing.isEmpty() ? new ItemResult.Unsynced(completed, shard) : completed;
     }
 
     private static ItemResult forbidden(Item item, String error) {
@@ -134,7 +136,7 @@ final class BulkItemClassifier {
         if (reason.startsWith("only write ops with an op_type of create are allowed in data streams")) {
             return new ItemResult.Misconfigured(error
                     + ": this is a data stream, which takes no writes with versions; name an index in "
-                    + DocumentOptions.INDEX);
+                    + DocumentOptions.INDEX + IndexOptions.WRITE_ONCE_REMEDY);
         }
         return invalid(operation, item);
     }

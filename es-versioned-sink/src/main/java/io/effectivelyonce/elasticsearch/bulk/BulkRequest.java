@@ -27,9 +27,10 @@ final class BulkRequest {
      * update. So the server's timeout has to be well below the client's.
      *
      * @param readTimeout how long the client waits for an answer
+     * @param rollsOver whether a conflict has to name its index, because a name may refer to several
      */
-    static String path(Duration readTimeout) {
-        return path(ANSWER, readTimeout);
+    static String path(Duration readTimeout, boolean rollsOver) {
+        return path(rollsOver ? ANSWER + ",items.*.error.index" : ANSWER, readTimeout);
     }
 
     /** The path of the requests of {@link ShardClient}. */

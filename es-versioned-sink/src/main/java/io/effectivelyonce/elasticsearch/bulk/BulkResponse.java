@@ -25,14 +25,15 @@ final class BulkResponse {
      * @param errorType empty if there is no error
      * @param reason the server's message; never show it, because it may quote the document
      * @param shard the number of the shard where it failed; empty if unknown
+     * @param index the index of that shard; empty if the request didn't ask for it
      */
-    record Item(int status, String errorType, String reason, String shard) {
+    record Item(int status, String errorType, String reason, String shard, String index) {
         /** Any success: it makes no difference whether a document was created, updated or already missing. */
         static final Item SUCCESS = new Item(200, "", "");
 
         /** A result without a shard. */
         Item(int status, String errorType, String reason) {
-            this(status, errorType, reason, "");
+            this(status, errorType, reason, "", "");
         }
 
         boolean isError() {
@@ -113,7 +114,7 @@ final class BulkResponse {
 
     private static Item item(JsonParser json) throws IOException {
         int status = 0;
-        String[] error = {"", "", ""};
+        String[] error = {"", "", "", ""};
         while (json.nextToken() == JsonToken.FIELD_NAME) {
             String field = json.currentName();
             JsonToken value = json.nextToken();
@@ -127,14 +128,15 @@ final class BulkResponse {
             }
         }
         require(status != 0);
-        return status / 100 == 2 ? Item.SUCCESS : new Item(status, error[0], error[1], error[2]);
+        return status / 100 == 2 ? Item.SUCCESS : new Item(status, error[0], error[1], error[2], error[3]);
     }
 
-    /** Type, reason and shard of the error object that the parser has just entered. */
+    /** Type, reason, shard and index of the error object that the parser has just entered. */
     private static String[] error(JsonParser json) throws IOException {
         String type = "no error type";
         String reason = "";
         String shard = "";
+        String index = "";
         while (json.nextToken() == JsonToken.FIELD_NAME) {
             String field = json.currentName();
             JsonToken value = json.nextToken();
@@ -144,11 +146,13 @@ final class BulkResponse {
                 reason = json.getText();
             } else if (field.equals("shard") && value == JsonToken.VALUE_STRING) {
                 shard = json.getText();
+            } else if (field.equals("index") && value == JsonToken.VALUE_STRING) {
+                index = json.getText();
             } else {
                 json.skipChildren();
             }
         }
-        return new String[] {type, reason, shard};
+        return new String[] {type, reason, shard, index};
     }
 
     private static void require(boolean asExpected) throws IOException {

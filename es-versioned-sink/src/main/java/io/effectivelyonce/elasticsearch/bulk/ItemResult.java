@@ -17,9 +17,9 @@ sealed interface ItemResult {
      * The index already has this version, or perhaps a newer one, but may still lose it if a node fails.
      *
      * @param completed the result once the document can't be lost
-     * @param shard the number of the shard; empty if the response doesn't contain it
+     * @param shard the shard with the document; its number is empty if the response doesn't contain it
      */
-    record Unsynced(Completed completed, String shard) implements ItemResult {}
+    record Unsynced(Completed completed, Shard shard) implements ItemResult {}
 
     /** The record is invalid. */
     record Invalid(RecordException error) implements ItemResult {}

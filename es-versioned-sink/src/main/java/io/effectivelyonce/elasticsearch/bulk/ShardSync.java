@@ -25,6 +25,9 @@ import java.util.Set;
  *
  * <p>If this can't be confirmed, the operation is sent again and overwrites the equal version; its success means that all copies have it. The
  * same applies to an operation that this task sent before without getting a response. Each {@link BulkWorker} has its own instance.
+ *
+ * <p>A document that is written once can't be overwritten. Its conflict waits for replicas that are behind, and counts unconfirmed only if the
+ * server refuses these requests.
  */
 final class ShardSync {
     private final BulkClient client;
@@ -50,11 +53,13 @@ final class ShardSync {
         Map<Shard, List<QueuedOperation>> byShard = new LinkedHashMap<>();
         results.unsynced().forEach((queued, conflict) -> {
             String index = queued.operation().key().index();
-            if (queued.isUnacknowledged() || conflict.shard().isEmpty() || client.spreadsRouting(index)) {
+            if ((queued.isUnacknowledged() && !client.writesOnce())
+                    || conflict.shard().number().isEmpty()
+                    || client.spreadsRouting(index)) {
                 overwrite(List.of(queued), toRepeat);
             } else {
-                Shard shard = new Shard(index, conflict.shard());
-                byShard.computeIfAbsent(shard, absent -> new ArrayList<>()).add(queued);
+                byShard.computeIfAbsent(conflict.shard(), absent -> new ArrayList<>())
+                        .add(queued);
             }
         });
         Map<Shard, Long> replicated = new LinkedHashMap<>();
@@ -67,7 +72,13 @@ final class ShardSync {
         });
         if (!replicated.isEmpty()) {
             Set<Shard> behind = checkpoints.await(replicated);
-            behind.forEach(shard -> overwrite(byShard.get(shard), toRepeat));
+            for (Shard shard : behind) {
+                if (client.writesOnce() && shards.hasStatistics(shard.index())) {
+                    results.syncFailed(byShard.get(shard), "the replicas of index " + shard.index() + " are behind");
+                } else {
+                    overwrite(byShard.get(shard), toRepeat);
+                }
+            }
             replicated.keySet().removeAll(behind);
             byShard.keySet().retainAll(replicated.keySet());
             sync(byShard, results, toRepeat).keySet().forEach(shard -> results.synced(byShard.get(shard)));
@@ -88,8 +99,12 @@ final class ShardSync {
         if (conflicts.isEmpty()) {
             return onPrimary;
         }
-        Iterator<SyncResult> answers = shards.sync(conflicts.values().stream()
-                        .map(operations -> operations.get(0).operation().key())
+        Iterator<SyncResult> answers = shards.sync(conflicts.entrySet().stream()
+                        .map(shard -> shard.getValue()
+                                .get(0)
+                                .operation()
+                                .key()
+                                .in(shard.getKey().index()))
                         .toList())
                 .iterator();
         conflicts.forEach((shard, operations) -> {

@@ -27,6 +27,7 @@ public final class ConfigValidator {
                 .forEach(problems::putIfAbsent);
         AwsOptions.problems(props).forEach(problems::putIfAbsent);
         IndexOptions.problems(props).forEach(problems::putIfAbsent);
+        problems.putAll(WriteOnceOptions.problems(props));
         deleteCondition(props, problems);
         softDelete(props, problems);
         buffered(props, problems);
@@ -48,7 +49,7 @@ public final class ConfigValidator {
     private static void versionSource(Map<String, String> props, Map<String, String> problems) {
         String from = text(props, DocumentOptions.VERSION_FROM);
         String header = text(props, DocumentOptions.VERSION_HEADER);
-        if (from.isEmpty() && header.isEmpty()) {
+        if (from.isEmpty() && header.isEmpty() && hasChoiceOfVersions(props)) {
             problems.putIfAbsent(
                     DocumentOptions.VERSION_FROM,
                     "choose where the version of a document is: header.version (a header), value.NAME, key.NAME, timestamp"
@@ -61,6 +62,12 @@ public final class ConfigValidator {
                     DocumentOptions.VERSION_HEADER,
                     "names a different source than " + DocumentOptions.VERSION_FROM + "; remove one of the two");
         }
+    }
+
+    /** A document that only one record writes needs no version to be chosen. */
+    private static boolean hasChoiceOfVersions(Map<String, String> props) {
+        return !"true".equalsIgnoreCase(text(props, DocumentOptions.KEY_IGNORE))
+                && !WriteOnceOptions.target(props).writesOnce();
     }
 
     private static void documentIds(Map<String, String> props, Map<String, String> problems) {
@@ -128,9 +135,9 @@ public final class ConfigValidator {
     }
 
     private static void indexNames(Map<String, String> props, Map<String, String> problems) {
-        IndexNameFormat format;
+        IndexNames format;
         try {
-            format = IndexNameFormat.parse(props.getOrDefault(DocumentOptions.INDEX, "${topic}"));
+            format = new IndexNames(props);
         } catch (IllegalArgumentException | ConfigException e) {
             return; // reported by the definition of the option
         }
@@ -143,7 +150,7 @@ public final class ConfigValidator {
         }
     }
 
-    private static String text(Map<String, String> props, String key) {
+    static String text(Map<String, String> props, String key) {
         String value = props.get(key);
         return value == null ? "" : value.trim();
     }

@@ -2,6 +2,7 @@ package io.effectivelyonce.elasticsearch.config;
 
 import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.core.config.OptionGroup;
+import io.effectivelyonce.core.config.ParsingValidator;
 import io.effectivelyonce.elasticsearch.index.IndexOptions;
 import io.effectivelyonce.sink.config.SelectorValidator;
 import io.effectivelyonce.sink.json.PlaceholderValidator;
@@ -13,6 +14,7 @@ import org.apache.kafka.common.config.ConfigDef.Importance;
 /** Options that determine the index, id, version and content of a document, and deletes. */
 public final class DocumentOptions {
     public static final String INDEX = IndexOptions.INDEX;
+    static final String TOPIC_MAP = "topic.index.map";
     public static final String ID_FROM = "document.id.from";
     static final String KEY_IGNORE = "key.ignore";
     static final String COMPACT_MAPS = "compact.map.entries";
@@ -52,7 +54,14 @@ public final class DocumentOptions {
                                 + " as ${header.tenant} or ${value.region}, or the record's time in UTC, as in ${timestamp.yyyy-MM-dd}. A"
                                 + " document must stay in one index: if a part of the name changes, a copy stays in the old index, so use times"
                                 + " only for documents that are written once. Data streams, aliases of several indices and aliases that a"
-                                + " policy rolls over are refused because a version doesn't protect documents there.")
+                                + " policy rolls over need write.method=create, because a version doesn't protect documents there.")
+                .add(
+                        TOPIC_MAP,
+                        ConfigDef.Type.STRING,
+                        "",
+                        ParsingValidator.of("pairs of topic:index", IndexNames::parse),
+                        Importance.LOW,
+                        "The indices of single topics, as in orders:shop-orders,books:catalogue. Other topics follow index.name.format.")
                 .add(
                         ID_FROM,
                         ConfigDef.Type.LIST,
@@ -78,7 +87,7 @@ public final class DocumentOptions {
                         null,
                         Importance.LOW,
                         "Confluent's option for ids of the form topic+partition+offset, which make each record a separate"
-                                + " document. Use it with version.from=offset.")
+                                + " document. version.from is then offset by default.")
                 .add(
                         COMPACT_MAPS,
                         ConfigDef.Type.BOOLEAN,

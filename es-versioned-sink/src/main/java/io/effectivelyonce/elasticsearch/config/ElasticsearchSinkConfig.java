@@ -4,6 +4,7 @@ import io.effectivelyonce.core.RetryConfig;
 import io.effectivelyonce.elasticsearch.client.ConnectionConfig;
 import io.effectivelyonce.elasticsearch.index.IndexOptions;
 import io.effectivelyonce.elasticsearch.index.IndexRequirements;
+import io.effectivelyonce.elasticsearch.index.WriteTarget;
 import io.effectivelyonce.sink.Limits;
 import io.effectivelyonce.sink.RecordException.Reaction;
 import io.effectivelyonce.sink.config.RedriveOptions;
@@ -70,8 +71,17 @@ public final class ElasticsearchSinkConfig {
         return Duration.ofMillis(values.getInt(ConnectionOptions.READ_TIMEOUT));
     }
 
-    public IndexNameFormat index() {
-        return IndexNameFormat.parse(values.getString(DocumentOptions.INDEX));
+    public IndexNames index() {
+        return new IndexNames(values.originalsStrings());
+    }
+
+    public WriteTarget target() {
+        return WriteOnceOptions.target(values.originalsStrings());
+    }
+
+    /** The fields that may give a document for a data stream its {@code @timestamp}. */
+    public List<String> timestampFields() {
+        return values.getList(WriteOnceOptions.TIMESTAMP_FIELD);
     }
 
     /** Whether topic, partition and offset are the document id instead of {@link #idFrom}. */
@@ -121,19 +131,24 @@ public final class ElasticsearchSinkConfig {
         boolean deletes = softDeleteField().isEmpty()
                 && (onNull() == NullValues.DELETE
                         || !values.getString(DocumentOptions.DELETE_WHEN_FROM).isEmpty());
-        return IndexOptions.rules(values, versionFrom().canonical(), versionKey(), deletes, !numericDates());
+        return IndexOptions.rules(values, versionFrom().canonical(), versionKey(), deletes, !numericDates(), target());
     }
 
     /** The option that gives the version source. */
     private String versionKey() {
         return values.getString(DocumentOptions.VERSION_FROM).isEmpty()
+                        && !values.getString(DocumentOptions.VERSION_HEADER).isEmpty()
                 ? DocumentOptions.VERSION_HEADER
                 : DocumentOptions.VERSION_FROM;
     }
 
     public Selector versionFrom() {
         String from = values.getString(DocumentOptions.VERSION_FROM);
-        return from.isEmpty() ? header(values.getString(DocumentOptions.VERSION_HEADER)) : Selector.parse(from);
+        if (!from.isEmpty()) {
+            return Selector.parse(from);
+        }
+        String header = values.getString(DocumentOptions.VERSION_HEADER);
+        return header.isEmpty() ? Selector.parse("offset") : header(header);
     }
 
     private static Selector header(String header) {
@@ -142,7 +157,7 @@ public final class ElasticsearchSinkConfig {
 
     /** Whether offsets are the versions of documents that could come from several topics. Offsets of two topics can't be compared. */
     public boolean comparesOffsets() {
-        return versionFrom().root() == SelectorRoot.OFFSET
+        return hasOffsetsAsVersions()
                 && topics().size() != 1
                 && !ignoresKey()
                 && idFrom().stream().noneMatch(selector -> selector.root() == SelectorRoot.TOPIC);
@@ -151,7 +166,7 @@ public final class ElasticsearchSinkConfig {
     /** Whether ids or versions consist of the offsets that this connector reads, which a recreated topic would use again. */
     public boolean dependsOnOffsets() {
         boolean ofOffsets = ignoresKey()
-                || versionFrom().root() == SelectorRoot.OFFSET
+                || hasOffsetsAsVersions()
                 || idFrom().stream().anyMatch(selector -> selector.root() == SelectorRoot.OFFSET);
         return ofOffsets && !RedriveOptions.isEnabled(values.originalsStrings());
     }
@@ -160,8 +175,14 @@ public final class ElasticsearchSinkConfig {
         return TooOldBehavior.of(values.getString(TooOldBehavior.OPTION), TooOldBehavior.FAIL);
     }
 
+    private boolean hasOffsetsAsVersions() {
+        return !target().writesOnce() && versionFrom().root() == SelectorRoot.OFFSET;
+    }
+
     public VersionType versionType() {
-        return VersionType.of(values.getString(DocumentOptions.VERSION_TYPE));
+        return target().writesOnce()
+                ? VersionType.INTERNAL
+                : VersionType.of(values.getString(DocumentOptions.VERSION_TYPE));
     }
 
     public Reaction onMissingVersion() {

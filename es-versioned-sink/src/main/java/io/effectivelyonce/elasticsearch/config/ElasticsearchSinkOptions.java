@@ -21,6 +21,7 @@ public final class ElasticsearchSinkOptions extends SinkOptions {
         AwsOptions.addTo(DEFINITIONS);
         DocumentOptions.addTo(DEFINITIONS);
         IndexOptions.addTo(DEFINITIONS);
+        WriteOnceOptions.addTo(DEFINITIONS);
         BatchOptions.addTo(DEFINITIONS);
         defineShared(DEFINITIONS);
     }

@@ -7,7 +7,9 @@ public enum VersionType {
     /** Only a higher version is written. */
     EXTERNAL,
     /** A higher or equal version is written. */
-    EXTERNAL_GTE;
+    EXTERNAL_GTE,
+    /** Only a missing document is written, and the server gives it the version 1. */
+    INTERNAL;
 
     static VersionType of(String word) {
         return valueOf(word.toUpperCase(Locale.ROOT));

@@ -74,6 +74,12 @@ public final class BulkOperation {
         return new BulkOperation(key, version, removes, changed, struct);
     }
 
+    /** The document with its line break. */
+    String document() {
+        int start = documentStart();
+        return new String(lines, start, lines.length - start, StandardCharsets.UTF_8);
+    }
+
     private int documentStart() {
         int end = 0;
         while (lines[end] != '\n') {

@@ -18,11 +18,12 @@ final class BulkOperationSerializer {
     private static final SerializableString VERSION = new SerializedString(",\"version\":");
 
     private final SerializableString versionType;
+    private final boolean creates;
     private final Optional<String> pipeline;
     private final ValueFormat format;
     private final Optional<byte[]> softDeleted;
     private final JsonLineBuffer lines = new JsonLineBuffer();
-    private final ActionPrefix index = new ActionPrefix("index");
+    private final ActionPrefix index;
     private final ActionPrefix delete = new ActionPrefix("delete");
 
     /**
@@ -33,6 +34,8 @@ final class BulkOperationSerializer {
     BulkOperationSerializer(
             VersionType versionType, Optional<String> pipeline, ValueFormat format, Optional<String> softDeleteField) {
         this.versionType = new SerializedString(",\"version_type\":\"" + versionType.word() + "\"");
+        this.creates = versionType == VersionType.INTERNAL;
+        this.index = new ActionPrefix(creates ? "create" : "index");
         this.pipeline = pipeline;
         this.format = format;
         this.softDeleted = softDeleteField.map(this::softDeletedDocument);
@@ -88,9 +91,11 @@ final class BulkOperationSerializer {
         try {
             json.writeRaw(action.of(key.index()));
             json.writeString(key.id());
-            json.writeRaw(VERSION);
-            json.writeNumber(version);
-            json.writeRaw(versionType);
+            if (!creates) {
+                json.writeRaw(VERSION);
+                json.writeNumber(version);
+                json.writeRaw(versionType);
+            }
             if (key.routing().isPresent()) {
                 json.writeRaw(",\"routing\":");
                 json.writeString(key.routing().get());

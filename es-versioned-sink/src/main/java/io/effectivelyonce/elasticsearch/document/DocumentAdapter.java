@@ -13,6 +13,7 @@ import java.util.function.UnaryOperator;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
  * Changes documents that don't fit their index as they are. This happens just before they are sent, because the task thread, which encodes them,
@@ -21,11 +22,13 @@ import org.apache.kafka.connect.data.Struct;
 public final class DocumentAdapter {
     private final IndexRegistry indices;
     private final ValueFormat format;
+    private final TimestampField timestamp;
     private final Map<String, FieldRules> rules = new ConcurrentHashMap<>();
 
     public DocumentAdapter(ElasticsearchSinkConfig config, IndexRegistry indices) {
         this.indices = indices;
         this.format = config.valueFormat();
+        this.timestamp = new TimestampField(config.timestampFields());
     }
 
     /** Begins a request to indices that are ready. */
@@ -43,11 +46,12 @@ public final class DocumentAdapter {
         private Request() {}
 
         /** The operation to send. */
-        public BulkOperation adapt(BulkOperation operation) {
-            return operation
+        public BulkOperation adapt(BulkOperation operation, SinkRecord record) {
+            BulkOperation fitting = operation
                     .struct()
                     .map(struct -> withFittingFields(operation, struct))
                     .orElse(operation);
+            return indices.mayBeDataStream(operation.key().index()) ? timestamp.addTo(fitting, record) : fitting;
         }
 
         private BulkOperation withFittingFields(BulkOperation operation, Struct struct) {

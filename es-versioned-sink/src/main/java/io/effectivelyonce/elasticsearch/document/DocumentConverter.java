@@ -3,7 +3,7 @@ package io.effectivelyonce.elasticsearch.document;
 import io.effectivelyonce.elasticsearch.config.DocumentOptions;
 import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkConfig;
 import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkConfig.NullValues;
-import io.effectivelyonce.elasticsearch.config.IndexNameFormat;
+import io.effectivelyonce.elasticsearch.config.IndexNames;
 import io.effectivelyonce.elasticsearch.index.IndexRegistry;
 import io.effectivelyonce.elasticsearch.index.OffsetMarks;
 import io.effectivelyonce.sink.RecordConverter;
@@ -13,6 +13,7 @@ import io.effectivelyonce.sink.selector.IdText;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import io.effectivelyonce.sink.selector.Selector;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,11 +26,14 @@ public final class DocumentConverter implements RecordConverter<BulkOperation> {
     /** The memory for a record in addition to its document: the record itself, its headers, and its entries in the offset tracker and the queue. */
     private static final int OVERHEAD = 768;
 
+    /** With the version that the server gives a created document, each later record for its id is a duplicate. */
+    private static final long VERSION_OF_CREATED = 1;
+
     private static final Logger LOG = LoggerFactory.getLogger(DocumentConverter.class);
 
-    private final IndexNameFormat index;
+    private final IndexNames index;
     private final DocumentIdExtractor id;
-    private final DocumentVersionExtractor version;
+    private final ToLongFunction<SinkRecord> version;
     private final NullValues onNull;
     private final DeleteCondition deleteWhen;
     private final Optional<Selector> routingFrom;
@@ -42,7 +46,9 @@ public final class DocumentConverter implements RecordConverter<BulkOperation> {
     public DocumentConverter(ElasticsearchSinkConfig config, IndexRegistry indices) {
         this.index = config.index();
         this.id = config.ignoresKey() ? DocumentIdExtractor.ofPosition() : DocumentIdExtractor.from(config.idFrom());
-        this.version = new DocumentVersionExtractor(config.versionFrom(), config.onMissingVersion());
+        this.version = config.target().writesOnce()
+                ? record -> VERSION_OF_CREATED
+                : new DocumentVersionExtractor(config.versionFrom(), config.onMissingVersion())::of;
         this.onNull = config.onNull();
         this.deleteWhen = config.deleteWhenFrom()
                 .map(from -> new DeleteCondition(from, config.deleteWhenIn()))
@@ -71,7 +77,7 @@ public final class DocumentConverter implements RecordConverter<BulkOperation> {
         DocumentKey key = new DocumentKey(index.of(record), id.of(record), routing(record));
         source.ifPresent(offsets -> offsets.check(key, record));
         marks.ifPresent(offsets -> offsets.writes(key.index(), record));
-        long recordVersion = version.of(record);
+        long recordVersion = version.applyAsLong(record);
         BulkOperation operation = delete
                 ? writer.delete(key, recordVersion)
                 : writer.index(key, recordVersion, record.valueSchema(), record.value());

@@ -8,4 +8,9 @@ import java.util.Optional;
  * @param routing the value that selects the shard; empty if the id does. The same id with a different routing value may be in a different
  *     shard, where it is a different document
  */
-public record DocumentKey(String index, String id, Optional<String> routing) {}
+public record DocumentKey(String index, String id, Optional<String> routing) {
+    /** The same document under another name of its index. */
+    public DocumentKey in(String name) {
+        return new DocumentKey(name, id, routing);
+    }
+}

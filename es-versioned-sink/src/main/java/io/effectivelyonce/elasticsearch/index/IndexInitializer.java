@@ -74,7 +74,9 @@ final class IndexInitializer {
                 if (rules.creation().isEmpty()) {
                     return new LeftToServer();
                 }
-                Optional<NotReady> wait = create(index, rules.creation().get(), rules.gcDeletes());
+                Optional<NotReady> wait = rules.target() == WriteTarget.DATA_STREAM
+                        ? createDataStream(index)
+                        : create(index, rules.creation().get(), rules.gcDeletes());
                 if (wait.isPresent()) {
                     return wait.get();
                 }
@@ -91,7 +93,7 @@ final class IndexInitializer {
                     .filter(concrete -> !VersionSourceMarker.in(concrete.meta()).equals(rules.versionSource()))
                     .filter(concrete -> !unmarkable.contains(concrete.name()))
                     .findFirst();
-            if (unmarked.isEmpty()) {
+            if (unmarked.isEmpty() || rules.target().writesOnce()) {
                 state.indices().forEach(one -> markedBefore.add(one.name()));
                 warnIfShortGcDeletes(state);
                 return new Ready(state, marked);
@@ -134,16 +136,20 @@ final class IndexInitializer {
 
     private Optional<NotReady> create(String index, CreateIndexRequest creation, Optional<Duration> gcDeletes)
             throws InterruptedException {
-        NodeResponse reply =
-                server.ask("PUT", "/" + IndexState.encoded(index), creation.body(rules.versionSource(), gcDeletes));
-        if (reply instanceof NoResponse none) {
-            return Optional.of(NotReady.of(none));
+        NodeResponse reply = server.ask(
+                "PUT",
+                "/" + IndexState.encoded(index),
+                creation.body(rules.target().writesOnce() ? "" : rules.versionSource(), gcDeletes));
+        if (reply instanceof Response response && response.reason().contains("creates data streams only")) {
+            return rules.target().writesOnce()
+                    ? createDataStream(index)
+                    : Optional.of(NotReady.misconfigured("'" + index
+                            + "' matches a template that creates data streams only, which take no writes with versions; change "
+                            + IndexOptions.INDEX + IndexOptions.WRITE_ONCE_REMEDY));
         }
-        Response response = (Response) reply;
-        if (response.status() == 200 || exists(response)) {
-            return Optional.empty();
-        }
-        if (gcDeletes.isPresent() && response.reason().matches(".*index\\.gc_deletes.* serverless .*")) {
+        if (reply instanceof Response response
+                && gcDeletes.isPresent()
+                && response.reason().matches(".*index\\.gc_deletes.* serverless .*")) {
             shortGcDeletes.add(index);
             LOG.warn(
                     "Creating index {} without index.gc_deletes, which this serverless project doesn't allow: it keeps the versions of"
@@ -152,6 +158,22 @@ final class IndexInitializer {
                     index,
                     DEFAULT_GC_DELETES.toSeconds());
             return create(index, creation, Optional.empty());
+        }
+        return unlessCreated(index, reply);
+    }
+
+    /** Its settings and mapping come from its template. */
+    private Optional<NotReady> createDataStream(String name) throws InterruptedException {
+        return unlessCreated(name, server.ask("PUT", "/_data_stream/" + IndexState.encoded(name), ""));
+    }
+
+    private Optional<NotReady> unlessCreated(String index, NodeResponse reply) {
+        if (reply instanceof NoResponse none) {
+            return Optional.of(NotReady.of(none));
+        }
+        Response response = (Response) reply;
+        if (response.status() == 200 || exists(response)) {
+            return Optional.empty();
         }
         // validation_exception: the cluster has reached its limit of shards
         if (response.isOutage() || response.errorType().equals("validation_exception")) {

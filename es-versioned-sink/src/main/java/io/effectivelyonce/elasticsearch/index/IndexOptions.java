@@ -16,6 +16,10 @@ public final class IndexOptions {
     /** Defined with the options for documents, because it is used for each document. */
     public static final String INDEX = "index.name.format";
 
+    /** The end of a message that refuses a data stream or an alias that rolls over. */
+    public static final String WRITE_ONCE_REMEDY =
+            ". For events that never change set write.method=create; a record that comes again after a rollover is then written twice";
+
     static final String ON_OTHER_SOURCE = "behavior.on.version.source.change";
 
     private static final String CREATE = "index.create";
@@ -92,7 +96,12 @@ public final class IndexOptions {
      * @param likeSchema whether documents are written as {@link SchemaMapping} expects them
      */
     public static IndexRequirements rules(
-            AbstractConfig values, String versionSource, String versionKey, boolean deletes, boolean likeSchema) {
+            AbstractConfig values,
+            String versionSource,
+            String versionKey,
+            boolean deletes,
+            boolean likeSchema,
+            WriteTarget target) {
         long gcDeletes = values.getLong(GC_DELETES);
         CreateIndexRequest creation = new CreateIndexRequest(json(values, SETTINGS), json(values, MAPPING));
         return new IndexRequirements(
@@ -102,7 +111,8 @@ public final class IndexOptions {
                 deletes,
                 gcDeletes < 0 ? Optional.empty() : Optional.of(Duration.ofMillis(gcDeletes)),
                 values.getBoolean(CREATE) ? Optional.of(creation) : Optional.empty(),
-                derivedFields(values, likeSchema && creation.mapping().isEmpty()));
+                derivedFields(values, likeSchema && creation.mapping().isEmpty()),
+                target);
     }
 
     private static DerivedFields derivedFields(AbstractConfig values, boolean all) {

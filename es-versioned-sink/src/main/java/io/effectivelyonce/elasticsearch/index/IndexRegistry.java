@@ -104,6 +104,17 @@ public final class IndexRegistry {
         return offsets;
     }
 
+    /** Whether a name is that of a data stream, or may become one with its first write. Known once it is ready. */
+    public boolean mayBeDataStream(String index) {
+        return writesOnce()
+                && writeIndex(index).map(IndexState.Concrete::ofDataStream).orElse(true);
+    }
+
+    /** Whether documents are only created, so that the index behind a name may change at any time. */
+    public boolean writesOnce() {
+        return rules.target().writesOnce();
+    }
+
     /** The fields of an index. Known once it is ready. */
     public MappedField mapping(String index) {
         return writeIndex(index).map(IndexState.Concrete::mapping).orElse(MappedField.EMPTY);

@@ -23,13 +23,14 @@ public record IndexRequirements(
         boolean deletes,
         Optional<Duration> gcDeletes,
         Optional<CreateIndexRequest> creation,
-        DerivedFields derivedFields) {
+        DerivedFields derivedFields,
+        WriteTarget target) {
 
     /** Why an index can't be written to as it is, by the option that causes the problem. */
     Map<String, String> problems(IndexState state) {
         Map<String, String> problems = new TreeMap<>();
-        state.unsafeReason().ifPresent(why -> problems.put(IndexOptions.INDEX, why));
-        if (problems.isEmpty() && !acceptsOtherSource) {
+        state.unsafeReason(target).ifPresent(why -> problems.put(IndexOptions.INDEX, why));
+        if (problems.isEmpty() && !acceptsOtherSource && !target.writesOnce()) {
             state.indices().stream()
                     .map(index -> VersionSourceMarker.in(index.meta()))
                     .filter(source -> !source.isEmpty() && !source.equals(versionSource))

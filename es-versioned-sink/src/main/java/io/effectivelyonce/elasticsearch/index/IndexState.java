@@ -3,6 +3,7 @@ package io.effectivelyonce.elasticsearch.index;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +22,7 @@ record IndexState(String name, List<Concrete> indices) {
      * An index.
      *
      * @param name the name of the index itself, not of an alias
+     * @param rank the highest is that of the index that takes the writes: the write index of an alias, or else the newest
      * @param ofDataStream whether it belongs to a data stream
      * @param ofTimeSeries whether it generates the ids of its documents itself
      * @param rollsOver whether a lifecycle policy rolls the alias over to new indices
@@ -32,6 +34,7 @@ record IndexState(String name, List<Concrete> indices) {
      */
     record Concrete(
             String name,
+            long rank,
             boolean ofDataStream,
             boolean ofTimeSeries,
             boolean rollsOver,
@@ -44,7 +47,7 @@ record IndexState(String name, List<Concrete> indices) {
     /** The path of the request. Its filter keeps the response small even for thousands of fields. */
     static String path(String name) {
         return "/" + encoded(name)
-                + "?filter_path=*.data_stream,*.mappings._meta,*.mappings.properties.**.type,*.mappings.dynamic*,"
+                + "?filter_path=*.data_stream,*.aliases.**.is_write_index,*.mappings._meta,*.mappings.properties.**.type,*.mappings.dynamic*,"
                 + "*.mappings.properties.**.format,*.mappings.properties.**.dynamic,*.mappings.properties.**.enabled,*.mappings.enabled,"
                 + "*.mappings.*_detection,*.settings.index";
     }
@@ -73,6 +76,9 @@ record IndexState(String name, List<Concrete> indices) {
                 child(child(settings, "opendistro"), "index_state_management"));
         return new Concrete(
                 index,
+                Boolean.TRUE.equals(child(child(state, "aliases"), name).get("is_write_index"))
+                        ? Long.MAX_VALUE
+                        : created(settings),
                 state.containsKey("data_stream"),
                 text(settings, "mode").equals("time_series"),
                 policies.anyMatch(policy -> text(policy, "rollover_alias").equals(name)),
@@ -81,6 +87,11 @@ record IndexState(String name, List<Concrete> indices) {
                 Optional.of(text(settings, "gc_deletes")).filter(value -> !value.isEmpty()),
                 members(child(mapping, "_meta")),
                 new MappedField(mapping));
+    }
+
+    private static long created(Map<?, ?> settings) {
+        String millis = text(settings, "creation_date");
+        return millis.matches("\\d{1,18}") ? Long.parseLong(millis) : 0;
     }
 
     private static Map<?, ?> child(Map<?, ?> parent, String name) {
@@ -98,19 +109,26 @@ record IndexState(String name, List<Concrete> indices) {
 
     /** The index that takes the writes. */
     Optional<Concrete> writeIndex() {
-        return indices.stream().findFirst();
+        return indices.stream().max(Comparator.comparingLong(Concrete::rank));
     }
 
-    /** Why a version would not protect documents with this index name; empty if it would. */
-    Optional<String> unsafeReason() {
-        if (indices.stream().anyMatch(Concrete::ofDataStream)) {
-            return Optional.of(
-                    "'" + name + "' is a data stream, which takes no writes with versions; name an index instead");
-        }
+    /** Why documents can't be written safely under this name; empty if they can. */
+    Optional<String> unsafeReason(WriteTarget target) {
         if (indices.stream().anyMatch(Concrete::ofTimeSeries)) {
             return Optional.of(
                     "'" + name + "' is an index in time_series mode, which takes no document ids; name another index");
         }
+        return target.writesOnce()
+                ? Optional.empty()
+                : whyVersionsFail().map(why -> why + IndexOptions.WRITE_ONCE_REMEDY);
+    }
+
+    private Optional<String> whyVersionsFail() {
+        if (indices.stream().anyMatch(Concrete::ofDataStream)) {
+            return Optional.of(
+                    "'" + name + "' is a data stream, which takes no writes with versions; name an index instead");
+        }
+
         if (indices.size() > 1) {
             return Optional.of("'" + name + "' is an alias of " + indices.size()
                     + " indices, and a version protects a document within one index only; name one index instead");

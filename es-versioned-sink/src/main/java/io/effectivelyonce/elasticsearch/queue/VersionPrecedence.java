@@ -18,7 +18,7 @@ public enum VersionPrecedence {
 
     /** The server's rule for this version type. */
     public static VersionPrecedence of(VersionType type) {
-        return type == VersionType.EXTERNAL ? FIRST_OF_EQUALS : LAST_OF_EQUALS;
+        return type == VersionType.EXTERNAL_GTE ? LAST_OF_EQUALS : FIRST_OF_EQUALS;
     }
 
     /** Puts the operation that wins last. */

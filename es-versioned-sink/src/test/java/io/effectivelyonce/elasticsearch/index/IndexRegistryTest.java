@@ -300,7 +300,8 @@ class IndexRegistryTest {
                 true,
                 Optional.of(Duration.ofHours(1)),
                 creates ? Optional.of(new CreateIndexRequest(Map.of(), Map.of())) : Optional.empty(),
-                DerivedFields.ALL);
+                DerivedFields.ALL,
+                WriteTarget.SINGLE_INDEX);
     }
 
     private static String mark(String source) {

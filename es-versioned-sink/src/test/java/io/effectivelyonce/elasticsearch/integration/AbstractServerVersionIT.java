@@ -1,7 +1,6 @@
 package io.effectivelyonce.elasticsearch.integration;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.effectivelyonce.elasticsearch.bulk.BulkProbeSender;
@@ -16,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
@@ -52,8 +52,11 @@ abstract class AbstractServerVersionIT {
                     SchemaBuilder.map(Schema.INT32_SCHEMA, Schema.STRING_SCHEMA).build())
             .build();
 
-    private ElasticsearchExtension server;
-    private SinkRecords topic;
+    static final Map<String, String> WRITE_ONCE =
+            Map.of("write.method", "create", "version.from", "", "behavior.on.null.values", "ignore");
+
+    ElasticsearchExtension server;
+    SinkRecords topic;
 
     /** A server of the line, for this class. */
     abstract ElasticsearchExtension server();
@@ -262,24 +265,40 @@ abstract class AbstractServerVersionIT {
     }
 
     @Test
-    void aDataStreamIsRefusedAndSoIsATemplateThatWouldCreateOne() {
-        String template = "{\"index_patterns\":[\"" + topic.name() + "*\"],\"data_stream\":{},\"priority\":900}";
-        assumeThat(server.ask("PUT", "/_index_template/" + topic.name(), template)
-                        .path("acknowledged")
-                        .asBoolean())
-                .isTrue();
-        try (SinkTaskHarness task = start(Map.of())) {
-            task.put(topic.product("p1", 7));
-            assertThat(task.awaitFailure()).hasMessageContaining("data stream");
+    void eventsAreWrittenOnceInEachIndexOfAnAliasThatRollsOver() {
+        server.ask(
+                "PUT",
+                "/" + topic.name() + "-000001",
+                "{\"aliases\":{\"" + topic.name() + "\":{\"is_write_index\":true}}}");
+        assertWrittenOnceUntilARollover(topic.name(), WRITE_ONCE);
+    }
+
+    void assertWrittenOnceUntilARollover(String name, Map<String, String> config) {
+        List<SinkRecord> events = Stream.of("e1", "e2", "e3")
+                .map(id -> SinkRecords.timestamped(1_000, topic.product(id, 1)))
+                .toList();
+        try (SinkTaskHarness task = start(config)) {
+            task.write(events.get(0)).write(events.get(0));
+            assertThat(task.count(Outcome.DUPLICATE)).isEqualTo(1);
         }
-        assumeThat(server.ask("PUT", "/_data_stream/" + topic.name(), "")
-                        .path("acknowledged")
-                        .asBoolean())
-                .isTrue();
-        assertThat(problems(Map.of()).get("index.name.format").toString()).contains("is a data stream");
-        try (SinkTaskHarness task = start(Map.of())) {
-            task.put(topic.product("p1", 7));
-            assertThat(task.awaitFailure()).hasMessageContaining("is a data stream");
+        String next = server.ask("POST", "/" + name + "/_rollover", "")
+                .required("new_index")
+                .asText();
+        assertThat(problems(config)).isEmpty();
+        try (SinkTaskHarness task = start(config)) {
+            server.syncsItsLog(next, false);
+            task.write(events.subList(1, 3));
+            server.syncsItsLog(next, true);
+            task.write(events.subList(1, 3));
+            assertThat(server.hasItsLogOnDisk(next))
+                    .as("a duplicate is on disk")
+                    .isTrue();
+            assertThat(server.count(name)).isEqualTo(3);
+            task.write(events);
+            assertThat(server.count(name))
+                    .as("with the event from before the rollover")
+                    .isEqualTo(4);
+            assertThat(task.deadLetters()).isEmpty();
         }
     }
 
@@ -326,37 +345,18 @@ abstract class AbstractServerVersionIT {
         assertThat(server.count(topic.name())).isEqualTo(2);
     }
 
-    @Test
-    void aReindexWithExternalVersionsKeepsTheProtection() {
-        try (SinkTaskHarness task = start(Map.of())) {
-            task.write(topic.product("p1", 7));
-        }
-        server.ask("POST", "/" + topic.name() + "/_refresh", "");
-        JsonNode copied = server.ask(
-                "POST",
-                "/_reindex?refresh=true",
-                "{\"source\":{\"index\":\"" + topic.name() + "\"},\"dest\":{\"index\":\"" + topic.name()
-                        + "-new\",\"version_type\":\"external\"}}");
-        assumeThat(copied.path("created").asInt()).isEqualTo(1);
-        try (SinkTaskHarness task = start(Map.of("index.name.format", topic.name() + "-new"))) {
-            task.write(topic.product("p1", 6));
-            assertThat(task.count(Outcome.STALE)).isEqualTo(1);
-        }
-        assertThat(server.versionOf(topic.name() + "-new", "p1")).isEqualTo(7);
-    }
-
     private SinkRecord bound(SinkRecord record) {
         record.headers().addString("index", topic.name());
         return record;
     }
 
-    private static Map<String, String> with(Map<String, String> config, String key, String value) {
+    static Map<String, String> with(Map<String, String> config, String key, String value) {
         Map<String, String> changed = new HashMap<>(config);
         changed.put(key, value);
         return changed;
     }
 
-    private SinkTaskHarness start(Map<String, String> changes) {
+    SinkTaskHarness start(Map<String, String> changes) {
         return TestConfigs.start(server.url(), changes);
     }
 
@@ -368,7 +368,7 @@ abstract class AbstractServerVersionIT {
         return index(index).at("/mappings/_meta/effectively-once/version.from").asText();
     }
 
-    private Map<String, List<String>> problems(Map<String, String> changes) {
+    Map<String, List<String>> problems(Map<String, String> changes) {
         return Validation.problems(server.url(), topic.name(), changes);
     }
 }

@@ -18,6 +18,8 @@ import org.apache.kafka.connect.data.Timestamp;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DocumentsIT {
     private static final Schema PRODUCT = SchemaBuilder.struct()
@@ -103,6 +105,21 @@ class DocumentsIT {
         }
         assertThat(server.document(topic.name(), "p1").at("/_source/changed").asLong())
                 .isEqualTo(1500);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"topic.index.map", "topic.to.external.resource.mapping", "topic.to.existing.resource.mapping"})
+    void topicsAreMappedToIndicesAndIgnoredKeysNeedNoVersion(String option) {
+        SinkRecords other = SinkRecords.newTopic();
+        try (SinkTaskHarness task = TestConfigs.start(
+                server.url(),
+                Map.of(option, topic.name() + ":mapped-" + topic.name(), "key.ignore", "true", "version.from", ""))) {
+            task.write(topic.offset(7).value(Map.of()), other.value(Map.of()));
+        }
+        assertThat(server.versionOf("mapped-" + topic.name(), topic.name() + "%2B0%2B7"))
+                .isEqualTo(7);
+        assertThat(server.count(other.name())).isEqualTo(1);
     }
 
     @Test

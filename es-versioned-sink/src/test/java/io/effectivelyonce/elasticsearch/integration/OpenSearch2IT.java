@@ -4,7 +4,7 @@ import io.effectivelyonce.localstack.ElasticsearchVersion;
 import io.effectivelyonce.localstack.Prerequisites;
 import java.util.Map;
 
-class OpenSearch2IT extends AbstractServerVersionIT {
+class OpenSearch2IT extends AbstractOpenSearchIT {
     @Override
     ElasticsearchExtension server() {
         Prerequisites.require(ElasticsearchVersion.OPENSEARCH_2.runsHere(), "no installed JDK runs this server");

@@ -4,28 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.localstack.ElasticsearchVersion;
 import io.effectivelyonce.localstack.Prerequisites;
-import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class OpenSearch3IT extends AbstractServerVersionIT {
+class OpenSearch3IT extends AbstractOpenSearchIT {
     /** It waits for a second node that never comes before it loads its state, so that requests can arrive too early. */
     private static final Map<String, String> READS_ITS_STATE_LATE =
             Map.of("gateway.expected_data_nodes", "2", "gateway.recover_after_time", "2s");
 
-    private ElasticsearchExtension server;
-
     @Override
     ElasticsearchExtension server() {
         Prerequisites.require(ElasticsearchVersion.OPENSEARCH_3.runsHere(), "no installed JDK runs this server");
-        server = ElasticsearchExtension.of(ElasticsearchVersion.OPENSEARCH_3, READS_ITS_STATE_LATE);
-        return server;
+        return ElasticsearchExtension.of(ElasticsearchVersion.OPENSEARCH_3, READS_ITS_STATE_LATE);
     }
 
     @Test
     void anAliasThatAStartingServerDoesNotKnowYetNeitherLosesARecordNorStopsTheTask() {
-        SinkRecords topic = SinkRecords.newTopic();
+
         server.ask("PUT", "/" + topic.name() + "-1", "{\"aliases\":{\"" + topic.name() + "\":{}}}");
         try (SinkTaskHarness writing = TestConfigs.start(server.url(), Map.of());
                 SinkTaskHarness starting = TestConfigs.start(server.url(), Map.of())) {

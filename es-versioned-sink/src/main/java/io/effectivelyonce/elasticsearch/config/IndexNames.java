@@ -1,0 +1,45 @@
+package io.effectivelyonce.elasticsearch.config;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.kafka.connect.sink.SinkRecord;
+
+/** The index for a record: the one that its topic is mapped to, or else the one that the format gives. */
+public final class IndexNames {
+    private final Map<String, String> byTopic;
+    private final IndexNameFormat format;
+
+    /** @throws IllegalArgumentException if one of the options is invalid */
+    IndexNames(Map<String, String> props) {
+        byTopic = parse(props.getOrDefault(DocumentOptions.TOPIC_MAP, ""));
+        format = IndexNameFormat.parse(WriteOnceOptions.dataStreamName(props)
+                .orElse(props.getOrDefault(DocumentOptions.INDEX, "${topic}").trim()));
+    }
+
+    static Map<String, String> parse(String pairs) {
+        Map<String, String> byTopic = new HashMap<>();
+        for (String pair :
+                Stream.of(pairs.split(",", -1)).filter(text -> !text.isBlank()).toList()) {
+            String[] names = pair.trim().split("\\s*:\\s*", -1);
+            if (names.length != 2 || byTopic.put(names[0], names[1]) != null) {
+                throw new IllegalArgumentException("write each topic once, as in orders:shop-orders,books:catalogue");
+            }
+            IndexNameFormat.illegal(names[1]).ifPresent(why -> {
+                throw new IllegalArgumentException("the index name for topic '" + names[0] + "' " + why);
+            });
+        }
+        return byTopic;
+    }
+
+    public String of(SinkRecord record) {
+        String mapped = byTopic.get(record.topic());
+        return mapped == null ? format.of(record) : mapped;
+    }
+
+    /** The name for all records of a topic; empty if it depends on the record. */
+    public Optional<String> forTopic(String topic) {
+        return Optional.ofNullable(byTopic.get(topic)).or(() -> format.forTopic(topic));
+    }
+}
