@@ -1,12 +1,11 @@
 package io.effectivelyonce.outbox;
 
+import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.outbox.config.BehaviorOptions;
 import io.effectivelyonce.outbox.config.CrossOptionValidator;
 import io.effectivelyonce.outbox.config.DeprecatedKeys;
-import io.effectivelyonce.outbox.config.EnumOption;
 import io.effectivelyonce.outbox.config.HeaderNameValidator;
 import io.effectivelyonce.outbox.config.IgnoredKeys;
-import io.effectivelyonce.outbox.config.Misspellings;
 import io.effectivelyonce.outbox.config.OutboxOptions;
 import io.effectivelyonce.outbox.config.RegexOption;
 import io.effectivelyonce.outbox.header.CloudEventsHeaders;
@@ -18,6 +17,8 @@ import io.effectivelyonce.outbox.header.HeaderWriter;
 import io.effectivelyonce.outbox.header.JsonColumnHeaders;
 import io.effectivelyonce.outbox.header.SourceHeaders;
 import io.effectivelyonce.outbox.header.TraceContextHeaders;
+import io.effectivelyonce.outbox.json.FieldNameAdjuster;
+import io.effectivelyonce.outbox.json.JsonExpansion;
 import io.effectivelyonce.outbox.json.JsonSchemaBuilder;
 import io.effectivelyonce.outbox.json.SchemaJsonExpansion;
 import io.effectivelyonce.outbox.json.SchemalessJsonExpansion;
@@ -49,15 +50,14 @@ final class OutboxConfig {
     private final MissingColumnBehavior missing;
 
     OutboxConfig(Map<String, ?> configured) {
-        Misspellings.refuse(configured.keySet());
-        IgnoredKeys.warnOf(configured.keySet());
+        IgnoredKeys.check(configured);
         Map<String, Object> present = DeprecatedKeys.translate(configured);
         this.options = new AbstractConfig(OutboxOptions.DEFINITION, present, false);
         crossCheck();
         this.names = names(present.keySet());
         List<String> placed = options.getList(OutboxOptions.PLACEMENT);
         this.placements = placed == null ? List.of() : ColumnPlacement.parse(OutboxOptions.PLACEMENT, placed);
-        this.missing = choice(OutboxOptions.MISSING, OutboxOptions.ON_MISSING);
+        this.missing = choice(OutboxOptions.MISSING, MissingColumnBehavior.class);
     }
 
     private OutboxColumns.Names names(Set<String> configuredKeys) {
@@ -90,28 +90,28 @@ final class OutboxConfig {
     }
 
     BehaviorOptions.OnOtherTable onOtherTable() {
-        return choice(BehaviorOptions.OTHER_TABLE, BehaviorOptions.ON_OTHER_TABLE);
+        return choice(BehaviorOptions.OTHER_TABLE, BehaviorOptions.OnOtherTable.class);
     }
 
     OperationFilter operations() {
         return new OperationFilter(
-                choice(BehaviorOptions.UPDATE, BehaviorOptions.ON_UPDATE),
-                choice(BehaviorOptions.SNAPSHOT, BehaviorOptions.ON_SNAPSHOT),
-                choice(BehaviorOptions.DELETE, BehaviorOptions.ON_DELETE),
-                choice(BehaviorOptions.TRUNCATE, BehaviorOptions.ON_TRUNCATE));
+                choice(BehaviorOptions.UPDATE, BehaviorOptions.OnUpdate.class),
+                choice(BehaviorOptions.SNAPSHOT, BehaviorOptions.OnSnapshot.class),
+                choice(BehaviorOptions.DELETE, BehaviorOptions.OnDelete.class),
+                choice(BehaviorOptions.TRUNCATE, BehaviorOptions.OnTruncate.class));
     }
 
     LogicalMessageOutbox messages() {
         List<String> prefixes = options.getList(OutboxOptions.MESSAGE_PREFIXES);
         return new LogicalMessageOutbox(
                 prefixes == null ? List.of() : RegexOption.compile(OutboxOptions.MESSAGE_PREFIXES, prefixes, 0),
-                choice(OutboxOptions.BEHAVIOR_ON_NONTRANSACTIONAL, OutboxOptions.ON_NONTRANSACTIONAL),
+                choice(OutboxOptions.BEHAVIOR_ON_NONTRANSACTIONAL, LogicalMessageOutbox.OnNonTransactional.class),
                 OutboxOptions.BEHAVIOR_ON_NONTRANSACTIONAL,
                 names.standard());
     }
 
     InvalidRowHandler invalidRows() {
-        return switch (choice(BehaviorOptions.INVALID_ROW, BehaviorOptions.ON_INVALID_ROW)) {
+        return switch (choice(BehaviorOptions.INVALID_ROW, BehaviorOptions.OnInvalidRow.class)) {
             case FAIL -> new InvalidRowHandler.Fail();
             case DROP -> new InvalidRowHandler.Drop();
             case QUARANTINE ->
@@ -136,7 +136,7 @@ final class OutboxConfig {
     }
 
     private BinaryIds binaryIds() {
-        return new BinaryIds(choice(BinaryIds.OPTION, OutboxOptions.BINARY_IDS));
+        return new BinaryIds(choice(BinaryIds.OPTION, BinaryIds.Mode.class));
     }
 
     private ProducerLimits limits() {
@@ -147,13 +147,13 @@ final class OutboxConfig {
         if (!options.getBoolean(OutboxOptions.EXPAND)) {
             return new PayloadConverter(null);
         }
-        return switch (choice(OutboxOptions.EXPANSION_FORM, OutboxOptions.FORM)) {
+        return switch (choice(OutboxOptions.EXPANSION_FORM, JsonExpansion.Form.class)) {
             case SCHEMA ->
                 new PayloadConverter(new SchemaJsonExpansion(
                         new JsonSchemaBuilder(
-                                choice(OutboxOptions.JSON_NULL, OutboxOptions.ON_JSON_NULL),
-                                choice(OutboxOptions.JSON_EMPTY_ARRAY, OutboxOptions.ON_JSON_EMPTY_ARRAY)),
-                        choice(OutboxOptions.FIELD_NAMES, OutboxOptions.ON_FIELD_NAMES)));
+                                choice(OutboxOptions.JSON_NULL, JsonSchemaBuilder.NullField.class),
+                                choice(OutboxOptions.JSON_EMPTY_ARRAY, JsonSchemaBuilder.EmptyArray.class)),
+                        choice(OutboxOptions.FIELD_NAMES, FieldNameAdjuster.class)));
             case SCHEMALESS -> new PayloadConverter(new SchemalessJsonExpansion());
         };
     }
@@ -184,7 +184,9 @@ final class OutboxConfig {
 
     private EventHeaders headers() {
         return new EventHeaders(
-                new EventIdReader(choice(OutboxOptions.ID_FORMAT, OutboxOptions.FORMAT)), binaryIds(), headerParts());
+                new EventIdReader(choice(OutboxOptions.ID_FORMAT, EventIdReader.Format.class)),
+                binaryIds(),
+                headerParts());
     }
 
     private List<HeaderWriter> headerParts() {
@@ -231,8 +233,8 @@ final class OutboxConfig {
                 .toList();
     }
 
-    private <E extends Enum<E>> E choice(String key, EnumOption<E> choice) {
-        return choice.parse(key, options.getString(key));
+    private <E extends Enum<E>> E choice(String key, Class<E> type) {
+        return ChoiceValidator.parse(type, key, options.getString(key));
     }
 
     private void crossCheck() {

@@ -1,21 +1,18 @@
 package io.effectivelyonce.postgres;
 
+import io.effectivelyonce.core.config.ConfigRefresher;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The connection configuration of a task, whose credentials can change while it runs. The thread that connects reports a refused login. The
  * task thread then reads the configuration again, because only that thread may request it from Connect.
  */
 public final class RefreshableConnectionConfig implements ConnectionFactory {
-    private static final Logger LOG = LoggerFactory.getLogger(RefreshableConnectionConfig.class);
+    private final ConfigRefresher refresher = new ConfigRefresher();
 
     private volatile ConnectionConfig current;
-    private volatile boolean loginRefused;
-    private boolean readable = true;
 
     public RefreshableConnectionConfig(ConnectionConfig initial) {
         this.current = initial;
@@ -40,30 +37,12 @@ public final class RefreshableConnectionConfig implements ConnectionFactory {
     /** Records whether the server refused the role or its password. Thread-safe. */
     public void connectionFailed(DatabaseException error) {
         if (error.refusesLogin()) {
-            loginRefused = true;
+            refresher.refused();
         }
     }
 
-    /**
-     * Reads the configuration again if a login was refused since the last time. Connect resolves config providers each time, so a rotated
-     * password takes effect without a restart. To be called by the task thread.
-     */
+    /** Reads the configuration again if a login was refused since the last time. To be called by the task thread. */
     public void refreshIfRefused(Supplier<ConnectionConfig> configuration) {
-        if (!loginRefused) {
-            return;
-        }
-        loginRefused = false;
-        try {
-            current = configuration.get();
-            readable = true;
-        } catch (RuntimeException e) {
-            if (readable) {
-                // The exception's message is not logged, because it might contain resolved secrets.
-                LOG.warn(
-                        "The configuration could not be read again ({}); the task continues with the previous one",
-                        e.getClass().getName());
-            }
-            readable = false;
-        }
+        refresher.readIfRefused(configuration).ifPresent(read -> current = read);
     }
 }

@@ -1,5 +1,6 @@
 package io.effectivelyonce.postgres;
 
+import io.effectivelyonce.core.config.ParsingValidator;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,7 +9,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.config.ConfigDef;
-import org.apache.kafka.common.config.ConfigException;
 
 /**
  * The name of a table, with or without a schema, read as SQL reads it: unquoted parts are folded to lower case.
@@ -16,13 +16,7 @@ import org.apache.kafka.common.config.ConfigException;
  * @param parts schema and table, or the table alone
  */
 public record TableName(List<String> parts) {
-    public static final ConfigDef.Validator VALIDATOR = (key, value) -> {
-        try {
-            parse((String) value);
-        } catch (IllegalArgumentException e) {
-            throw new ConfigException(key, value, e.getMessage());
-        }
-    };
+    public static final ConfigDef.Validator VALIDATOR = ParsingValidator.of("table or schema.table", TableName::parse);
 
     private static final Pattern PART = Pattern.compile("([\\p{L}_][\\p{L}\\p{N}_$]*)|\"((?:[^\"\\x00]|\"\")+)\"");
 

@@ -1,5 +1,6 @@
 package io.effectivelyonce.httpcommon;
 
+import io.effectivelyonce.core.config.ConfigRefresher;
 import java.net.InetSocketAddress;
 import java.net.ProxySelector;
 import java.net.http.HttpClient;

@@ -83,7 +83,7 @@ public final class ConnectionOptions {
 
     /** An option for a property of the driver that a configuration sets. */
     static void defineDriverProperty(ConfigDef options, String key) {
-        JdbcSinkOptions.group(options, "Driver")
+        new OptionGroup(options, "Driver")
                 .add(
                         key,
                         key.toLowerCase(Locale.ROOT).contains("password")

@@ -28,24 +28,15 @@ public final class JdbcSinkOptions extends SinkOptions {
     /** The options that are in every configuration. */
     public static ConfigDef fixed() {
         ConfigDef options = new ConfigDef();
-        ConnectionOptions.define(group(options, "Database"));
-        DedupeOptions.define(group(options, "Deduplication"));
-        RetentionOptions.define(group(options, "Retention"));
-        OffsetOptions.define(group(options, "Offsets"));
-        StatementOptions.define(group(options, "Statements"));
-        TableModeOptions.define(group(options, "Table mode"));
-        BatchOptions.define(group(options, "Batches"));
+        ConnectionOptions.define(new OptionGroup(options, "Database"));
+        DedupeOptions.define(new OptionGroup(options, "Deduplication"));
+        RetentionOptions.define(new OptionGroup(options, "Retention"));
+        OffsetOptions.define(new OptionGroup(options, "Offsets"));
+        StatementOptions.define(new OptionGroup(options, "Statements"));
+        TableModeOptions.define(new OptionGroup(options, "Table mode"));
+        BatchOptions.define(new OptionGroup(options, "Batches"));
         defineShared(options);
         return options;
-    }
-
-    /** A heading under which options are shown, in the order in which they are added. */
-    static OptionGroup group(ConfigDef options, String name) {
-        return new OptionGroup(
-                options,
-                name,
-                (type, validator) ->
-                        validator instanceof ConfigDef.Recommender ? ConfigDef.Width.MEDIUM : ConfigDef.Width.LONG);
     }
 
     @Override

@@ -58,7 +58,7 @@ public final class StatementOptions {
 
     /** The options of one statement. */
     static void define(ConfigDef options, String name) {
-        OptionGroup group = JdbcSinkOptions.group(options, "Statement " + name);
+        OptionGroup group = new OptionGroup(options, "Statement " + name);
         group.add(
                 sqlOf(name),
                 ConfigDef.Type.STRING,

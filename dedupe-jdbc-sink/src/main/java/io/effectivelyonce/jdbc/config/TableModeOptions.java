@@ -4,6 +4,7 @@ import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.postgres.DriverSettingsValidator;
 import io.effectivelyonce.postgres.TableName;
+import io.effectivelyonce.sink.json.PlaceholderValidator;
 import io.effectivelyonce.sink.selector.Selector;
 import java.util.List;
 import java.util.Locale;
@@ -13,7 +14,6 @@ import java.util.Set;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
-import org.apache.kafka.common.config.ConfigException;
 
 /** The options that determine which row an event changes. They have the same names as in other JDBC sinks. */
 public final class TableModeOptions {
@@ -214,7 +214,7 @@ public final class TableModeOptions {
                 UNAVAILABLE,
                 ConfigDef.Type.STRING,
                 "__debezium_unavailable_value",
-                (ConfigDef.Validator) TableModeOptions::demandPlaceholder,
+                new PlaceholderValidator(),
                 Importance.LOW,
                 "Placeholder that Debezium sends instead of a large value that an update has not changed. Set it to the value that"
                         + " this option has in the source connector. The column keeps its value. Empty: there is no placeholder.");
@@ -244,12 +244,6 @@ public final class TableModeOptions {
                 config.getOrDefault(QUOTE, "always").trim().equalsIgnoreCase("always"),
                 DriverSettingsValidator.database(
                         config.getOrDefault(ConnectionOptions.URL, ""), config.get(ConnectionOptions.USER)));
-    }
-
-    private static void demandPlaceholder(String key, Object value) {
-        if (value instanceof String text && text.startsWith("hex:") && !text.matches("hex:([0-9a-fA-F]{2})+")) {
-            throw new ConfigException(key, value, "hex: must be followed by bytes in hexadecimal digits");
-        }
     }
 
     private static String upper(AbstractConfig options, String key) {

@@ -1,7 +1,7 @@
 package io.effectivelyonce.http.credentials;
 
+import io.effectivelyonce.core.config.ConfigRefresher;
 import io.effectivelyonce.http.auth.CredentialsFile;
-import io.effectivelyonce.httpcommon.ConfigRefresher;
 import io.effectivelyonce.httpcommon.WatchedFiles;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,5 +1,7 @@
 package io.effectivelyonce.outbox.config;
 
+import io.effectivelyonce.core.config.OptionGroup;
+import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 
 /** Options for rows and changes that are not an ordinary insert into an outbox table. */
@@ -52,19 +54,11 @@ public final class BehaviorOptions {
     public static final String TRUNCATE = "behavior.on.truncate";
     public static final String OTHER_TABLE = "behavior.on.other.table";
 
-    public static final EnumOption<OnInvalidRow> ON_INVALID_ROW = new EnumOption<>(OnInvalidRow.class);
-    public static final EnumOption<OnUpdate> ON_UPDATE = new EnumOption<>(OnUpdate.class);
-    public static final EnumOption<OnSnapshot> ON_SNAPSHOT = new EnumOption<>(OnSnapshot.class);
-    public static final EnumOption<OnDelete> ON_DELETE = new EnumOption<>(OnDelete.class);
-    public static final EnumOption<OnTruncate> ON_TRUNCATE = new EnumOption<>(OnTruncate.class);
-    public static final EnumOption<OnOtherTable> ON_OTHER_TABLE = new EnumOption<>(OnOtherTable.class);
-
     private BehaviorOptions() {}
 
     static void define(OptionGroup group) {
         group.choice(
                         INVALID_ROW,
-                        ON_INVALID_ROW,
                         OnInvalidRow.FAIL,
                         Importance.HIGH,
                         "What happens to a row that can't become an event: fail (the task stops; with"
@@ -72,8 +66,9 @@ public final class BehaviorOptions {
                                 + " quarantine (sent to "
                                 + QUARANTINE_TOPIC
                                 + "). With drop and quarantine the aggregate's later events are sent without this one.")
-                .text(
+                .add(
                         QUARANTINE_TOPIC,
+                        ConfigDef.Type.STRING,
                         null,
                         new QuarantineTopicValidator(),
                         Importance.MEDIUM,
@@ -81,33 +76,28 @@ public final class BehaviorOptions {
                                 + " as far as they can be read, and the reason in headers named outbox.fault.*.")
                 .choice(
                         UPDATE,
-                        ON_UPDATE,
                         OnUpdate.WARN,
                         Importance.MEDIUM,
                         "What happens to an update of an outbox row: warn or error (dropped and logged at that level),"
                                 + " or fatal (the task stops).")
                 .choice(
                         SNAPSHOT,
-                        ON_SNAPSHOT,
                         OnSnapshot.ROUTE,
                         Importance.MEDIUM,
                         "What happens to a row that a snapshot reads: route, drop or fail (the task stops). A new"
                                 + " snapshot publishes every row again that is still in the table.")
                 .choice(
                         DELETE,
-                        ON_DELETE,
                         OnDelete.DROP,
                         Importance.LOW,
                         "What happens to the delete of an outbox row: drop or fail (the task stops).")
                 .choice(
                         TRUNCATE,
-                        ON_TRUNCATE,
                         OnTruncate.FAIL,
                         Importance.LOW,
                         "What happens to a truncate of the outbox table: fail (the task stops) or drop.")
                 .choice(
                         OTHER_TABLE,
-                        ON_OTHER_TABLE,
                         OnOtherTable.PASS,
                         Importance.LOW,
                         "What happens to a change of a table that " + OutboxOptions.TABLES

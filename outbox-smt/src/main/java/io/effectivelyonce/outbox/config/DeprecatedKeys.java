@@ -1,8 +1,11 @@
 package io.effectivelyonce.outbox.config;
 
+import io.effectivelyonce.core.config.ChoiceValidator;
+import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.outbox.row.MissingColumnBehavior;
 import java.util.HashMap;
 import java.util.Map;
+import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigException;
 
@@ -16,16 +19,27 @@ public final class DeprecatedKeys {
     private DeprecatedKeys() {}
 
     static void define(OptionGroup group) {
-        group.choice(
+        group.add(
                         OP_INVALID,
-                        BehaviorOptions.ON_UPDATE,
+                        ConfigDef.Type.STRING,
                         null,
+                        ChoiceValidator.of(BehaviorOptions.OnUpdate.class),
                         Importance.LOW,
                         "Debezium 1.x: now " + BehaviorOptions.UPDATE + ".")
-                .olderFlag(EXPAND, "Debezium 1.x: now " + OutboxOptions.EXPAND + ".")
+                .add(
+                        EXPAND,
+                        ConfigDef.Type.BOOLEAN,
+                        null,
+                        null,
+                        Importance.LOW,
+                        "Debezium 1.x: now " + OutboxOptions.EXPAND + ".")
                 .name(PAYLOAD_ID, null, Importance.LOW, "Debezium 1.x: now " + OutboxOptions.EVENT_KEY + ".")
-                .olderFlag(
+                .add(
                         ERROR_ON_MISSING,
+                        ConfigDef.Type.BOOLEAN,
+                        null,
+                        null,
+                        Importance.LOW,
                         "Debezium 2.5 to 3.5: now " + OutboxOptions.MISSING + ", true for error and false for ignore.");
     }
 
@@ -40,7 +54,7 @@ public final class DeprecatedKeys {
                     translated.get(ERROR_ON_MISSING).toString().trim());
             translated.put(
                     ERROR_ON_MISSING,
-                    EnumOption.name(error ? MissingColumnBehavior.ERROR : MissingColumnBehavior.IGNORE));
+                    ChoiceValidator.word(error ? MissingColumnBehavior.ERROR : MissingColumnBehavior.IGNORE));
             rename(translated, ERROR_ON_MISSING, OutboxOptions.MISSING);
         }
         return translated;

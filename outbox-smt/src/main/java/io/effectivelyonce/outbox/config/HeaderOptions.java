@@ -1,5 +1,6 @@
 package io.effectivelyonce.outbox.config;
 
+import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.outbox.header.CloudEventsHeaders;
 import io.effectivelyonce.outbox.header.ConstantHeaders;
 import io.effectivelyonce.outbox.header.SourceHeaders;
@@ -15,8 +16,9 @@ final class HeaderOptions {
     private HeaderOptions() {}
 
     static void define(OptionGroup group) {
-        group.text(
+        group.add(
                         OutboxOptions.ID_HEADER,
+                        ConfigDef.Type.STRING,
                         null,
                         HeaderNameValidator.ofName(),
                         Importance.MEDIUM,
@@ -24,7 +26,6 @@ final class HeaderOptions {
                                 + " unset, there is no such header.")
                 .choice(
                         OutboxOptions.ID_FORMAT,
-                        OutboxOptions.FORMAT,
                         EventIdReader.Format.ANY,
                         Importance.LOW,
                         "The required format of event ids: any (text, a number or bytes) or uuid. A worker whose"
@@ -32,27 +33,30 @@ final class HeaderOptions {
                                 + " refuses such ids.")
                 .choice(
                         BinaryIds.OPTION,
-                        OutboxOptions.BINARY_IDS,
                         BinaryIds.Mode.BYTES,
                         Importance.MEDIUM,
                         "What the header 'id' and the record key are if their column is binary, such as binary(16) or bytea. bytes: they stay bytes, which"
                                 + " StringConverter can't write. text: a UUID for 16 bytes, otherwise hexadecimal digits.")
-                .text(
+                .add(
                         OutboxOptions.TYPE_HEADER,
+                        ConfigDef.Type.STRING,
                         null,
                         HeaderNameValidator.ofName(),
                         Importance.MEDIUM,
                         "Header for the event type (a STRING), from the column " + OutboxOptions.EVENT_TYPE
                                 + ". A row without a type is then invalid. If unset, there is no such header.")
-                .text(
+                .add(
                         OutboxOptions.VERSION_HEADER,
+                        ConfigDef.Type.STRING,
                         "version",
                         HeaderNameValidator.ofName(),
                         Importance.LOW,
                         "Header for the aggregate's version (an INT64), if " + OutboxOptions.EVENT_VERSION
                                 + " names its column.")
-                .list(
+                .add(
                         OutboxOptions.CONSTANT_HEADERS,
+                        ConfigDef.Type.LIST,
+                        null,
                         new HeaderNameValidator((key, value) -> {
                             if (value != null) {
                                 ConstantHeaders.parse(key, (List<?>) value);
@@ -61,8 +65,10 @@ final class HeaderOptions {
                         Importance.LOW,
                         "Headers with the same text on every event, as a list of header:text. The text can't contain a"
                                 + " comma.")
-                .list(
+                .add(
                         OutboxOptions.SOURCE_HEADERS,
+                        ConfigDef.Type.LIST,
+                        null,
                         new HeaderNameValidator((key, value) -> {
                             if (value != null) {
                                 SourceHeaders.parse(key, (List<?>) value, MissingColumnBehavior.ERROR);
@@ -79,8 +85,9 @@ final class HeaderOptions {
                         Importance.LOW,
                         "Column with a JSON object. Each of its members becomes a header with the member's text. If"
                                 + " unset, there are no such headers.")
-                .text(
+                .add(
                         OutboxOptions.CLOUDEVENTS_SOURCE,
+                        ConfigDef.Type.STRING,
                         null,
                         new HeaderNameValidator(CloudEventsHeaders::requireSource),
                         Importance.MEDIUM,
@@ -94,8 +101,9 @@ final class HeaderOptions {
                         "application/json",
                         Importance.LOW,
                         "The value of the header content-type, if " + OutboxOptions.CLOUDEVENTS_SOURCE + " is set.")
-                .text(
+                .add(
                         OutboxOptions.TRACE_CONTEXT,
+                        ConfigDef.Type.STRING,
                         null,
                         new HeaderNameValidator(new ConfigDef.NonEmptyString()),
                         Importance.LOW,

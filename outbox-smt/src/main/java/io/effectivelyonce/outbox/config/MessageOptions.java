@@ -1,6 +1,8 @@
 package io.effectivelyonce.outbox.config;
 
+import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.outbox.message.LogicalMessageOutbox;
+import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 
 /** The options for logical messages that contain outbox rows. */
@@ -8,8 +10,10 @@ final class MessageOptions {
     private MessageOptions() {}
 
     static void define(OptionGroup group) {
-        group.list(
+        group.add(
                         OutboxOptions.MESSAGE_PREFIXES,
+                        ConfigDef.Type.LIST,
+                        null,
                         RegexOption.listOf("regular expressions for prefixes, separated by commas", 0),
                         Importance.MEDIUM,
                         "Prefixes of logical messages (pg_logical_emit_message) that contain outbox rows, as regular"
@@ -19,7 +23,6 @@ final class MessageOptions {
                                 + " if this is unset.")
                 .choice(
                         OutboxOptions.BEHAVIOR_ON_NONTRANSACTIONAL,
-                        OutboxOptions.ON_NONTRANSACTIONAL,
                         LogicalMessageOutbox.OnNonTransactional.REFUSE,
                         Importance.MEDIUM,
                         "What happens to a logical message with an outbox row if it is non-transactional, and so"

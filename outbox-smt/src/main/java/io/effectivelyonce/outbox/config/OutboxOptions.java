@@ -1,11 +1,9 @@
 package io.effectivelyonce.outbox.config;
 
+import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.outbox.json.FieldNameAdjuster;
 import io.effectivelyonce.outbox.json.JsonExpansion;
 import io.effectivelyonce.outbox.json.JsonSchemaBuilder;
-import io.effectivelyonce.outbox.message.LogicalMessageOutbox;
-import io.effectivelyonce.outbox.row.BinaryIds;
-import io.effectivelyonce.outbox.row.EventIdReader;
 import io.effectivelyonce.outbox.row.MissingColumnBehavior;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.config.ConfigDef;
@@ -60,18 +58,6 @@ public final class OutboxOptions {
     public static final String CLOUDEVENTS_CONTENT_TYPE = "event.cloudevents.content.type";
     public static final String TRACE_CONTEXT = "tracing.span.context.field";
 
-    public static final EnumOption<MissingColumnBehavior> ON_MISSING = new EnumOption<>(MissingColumnBehavior.class);
-    public static final EnumOption<JsonSchemaBuilder.NullField> ON_JSON_NULL =
-            new EnumOption<>(JsonSchemaBuilder.NullField.class);
-    public static final EnumOption<JsonSchemaBuilder.EmptyArray> ON_JSON_EMPTY_ARRAY =
-            new EnumOption<>(JsonSchemaBuilder.EmptyArray.class);
-    public static final EnumOption<JsonExpansion.Form> FORM = new EnumOption<>(JsonExpansion.Form.class);
-    public static final EnumOption<LogicalMessageOutbox.OnNonTransactional> ON_NONTRANSACTIONAL =
-            new EnumOption<>(LogicalMessageOutbox.OnNonTransactional.class);
-    public static final EnumOption<FieldNameAdjuster> ON_FIELD_NAMES = new EnumOption<>(FieldNameAdjuster.class);
-    public static final EnumOption<EventIdReader.Format> FORMAT = new EnumOption<>(EventIdReader.Format.class);
-    public static final EnumOption<BinaryIds.Mode> BINARY_IDS = new EnumOption<>(BinaryIds.Mode.class);
-
     /** For {@link org.apache.kafka.connect.transforms.Transformation#config()}. */
     public static final ConfigDef DEFINITION = definition();
 
@@ -114,9 +100,11 @@ public final class OutboxOptions {
                         "Column with the record's timestamp: a timestamp with or without time zone, or a number of"
                                 + " milliseconds. If unset or null, the time at which the connector processed the"
                                 + " change.")
-                .number(
+                .add(
                         TIMESTAMP_MAX_AHEAD,
+                        ConfigDef.Type.LONG,
                         UNLIMITED,
+                        ConfigDef.Range.atLeast(-1),
                         Importance.LOW,
                         "How far a timestamp may be ahead of the worker's clock, in milliseconds; -1 for no limit."
                                 + " Brokers refuse events that exceed message.timestamp.after.max.ms (one hour from"
@@ -135,21 +123,24 @@ public final class OutboxOptions {
                                 + " more. It becomes the INT64 header named by " + VERSION_HEADER
                                 + ". Null, a fraction or a negative number makes the row invalid. If unset, there is"
                                 + " no such header.")
-                .list(
+                .add(
                         PLACEMENT,
+                        ConfigDef.Type.LIST,
+                        null,
                         new PlacementValidator(),
                         Importance.HIGH,
                         "Additional columns, as a list of column:placement[:alias], where placement is header,"
                                 + " envelope (a field next to the payload) or partition.")
                 .choice(
                         MISSING,
-                        ON_MISSING,
                         MissingColumnBehavior.ERROR,
                         Importance.MEDIUM,
                         "What happens if the table doesn't have a column of " + PLACEMENT
                                 + ": error (the row is invalid) or ignore.")
-                .list(
+                .add(
                         TABLES,
+                        ConfigDef.Type.LIST,
+                        null,
                         RegexOption.listOf(
                                 "regular expressions for schema.table, separated by commas", Pattern.CASE_INSENSITIVE),
                         Importance.MEDIUM,
@@ -168,7 +159,6 @@ public final class OutboxOptions {
                                 + " it is not valid JSON.")
                 .choice(
                         EXPANSION_FORM,
-                        FORM,
                         JsonExpansion.Form.SCHEMA,
                         Importance.MEDIUM,
                         "The form of an expanded payload: schema (a struct or an array with an inferred schema) or"
@@ -177,21 +167,18 @@ public final class OutboxOptions {
                                 + " that neither INT64 nor FLOAT64 can represent exactly stays text.")
                 .choice(
                         JSON_NULL,
-                        ON_JSON_NULL,
                         JsonSchemaBuilder.NullField.IGNORE,
                         Importance.LOW,
                         "What happens to a JSON field that is null: ignore (left out) or optional_bytes (kept as a"
                                 + " null of that type).")
                 .choice(
                         JSON_EMPTY_ARRAY,
-                        ON_JSON_EMPTY_ARRAY,
                         JsonSchemaBuilder.EmptyArray.IGNORE,
                         Importance.LOW,
                         "What happens to a JSON field that is an empty array: ignore (left out) or optional_string"
                                 + " (kept as an array of that type).")
                 .choice(
                         FIELD_NAMES,
-                        ON_FIELD_NAMES,
                         FieldNameAdjuster.NONE,
                         Importance.LOW,
                         "How names of JSON fields are converted to names in the schema: none (unchanged), avro"
@@ -201,15 +188,17 @@ public final class OutboxOptions {
 
     private static void routing(OptionGroup group) {
         group.name(ROUTE_BY, "aggregatetype", Importance.HIGH, "Text column whose value determines the topic.")
-                .text(
+                .add(
                         ROUTE_REGEX,
+                        ConfigDef.Type.STRING,
                         "(?<routedByValue>.*)",
                         RegexOption.VALIDATOR,
                         Importance.LOW,
                         "Regular expression for the whole value of the column that " + ROUTE_BY
                                 + " names. A value that doesn't match is used as the topic itself.")
-                .text(
+                .add(
                         ROUTE_REPLACEMENT,
+                        ConfigDef.Type.STRING,
                         "outbox.event.${routedByValue}",
                         new TopicReplacementValidator(),
                         Importance.HIGH,
@@ -226,17 +215,21 @@ public final class OutboxOptions {
                                 + " key. Events with the same value keep their order, whatever their keys are."
                                 + " Requires " + PARTITION_COUNT
                                 + ". If unset, the key determines the partition.")
-                .count(
+                .add(
                         PARTITION_COUNT,
+                        ConfigDef.Type.INT,
+                        null,
                         new PartitionCountValidator(),
                         Importance.LOW,
                         "The number of partitions of the events' topics, which must be the same for all of them."
                                 + " Changing it moves aggregates to other partitions. If a column contains the"
                                 + " partition, a row with a higher one is invalid. Otherwise the producer would wait"
                                 + " for a partition that the topic doesn't have, and block all later events.")
-                .number(
+                .add(
                         MAX_BYTES,
+                        ConfigDef.Type.LONG,
                         UNLIMITED,
+                        ConfigDef.Range.atLeast(-1),
                         Importance.MEDIUM,
                         "The maximum size of an event in bytes, before the converter adds quotation marks or schemas;"
                                 + " a larger event makes the row invalid. Set it slightly below max.request.size of"

@@ -1,5 +1,6 @@
 package io.effectivelyonce.outbox.config;
 
+import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.outbox.json.JsonExpansion;
 import io.effectivelyonce.outbox.row.ColumnPlacement;
 import java.util.List;
@@ -26,7 +27,7 @@ final class PlacementValidator extends CrossOptionValidator {
                     "places a column in the partition, which " + OutboxOptions.PARTITION_BY
                             + " sets too; keep one of them");
         }
-        if (EnumOption.name(JsonExpansion.Form.SCHEMALESS)
+        if (ChoiceValidator.word(JsonExpansion.Form.SCHEMALESS)
                         .equalsIgnoreCase(String.valueOf(parsed.get(OutboxOptions.EXPANSION_FORM)))
                 && has(placements, ColumnPlacement.Place.ENVELOPE)) {
             throw new ConfigException(

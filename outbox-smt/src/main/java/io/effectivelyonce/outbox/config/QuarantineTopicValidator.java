@@ -1,5 +1,6 @@
 package io.effectivelyonce.outbox.config;
 
+import io.effectivelyonce.core.config.ChoiceValidator;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigException;
 
@@ -16,7 +17,7 @@ final class QuarantineTopicValidator extends CrossOptionValidator {
 
     @Override
     public void check(String key, Map<String, ?> parsed) {
-        String quarantine = EnumOption.name(BehaviorOptions.OnInvalidRow.QUARANTINE);
+        String quarantine = ChoiceValidator.word(BehaviorOptions.OnInvalidRow.QUARANTINE);
         if (parsed.get(BehaviorOptions.INVALID_ROW) instanceof String behavior
                 && behavior.equalsIgnoreCase(quarantine)
                 && parsed.get(key) == null) {

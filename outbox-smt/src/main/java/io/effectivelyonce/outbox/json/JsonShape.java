@@ -40,7 +40,7 @@ public sealed interface JsonShape {
     public static JsonShape of(JsonNode node, FieldNameAdjuster names) {
         return switch (node.getNodeType()) {
             case STRING -> {
-                Surrogates.requireWhole(node.textValue());
+                UnusableJsonException.requireWhole(node.textValue());
                 yield new Scalar(Schema.OPTIONAL_STRING_SCHEMA);
             }
             case BOOLEAN -> new Scalar(Schema.OPTIONAL_BOOLEAN_SCHEMA);
@@ -95,7 +95,7 @@ public sealed interface JsonShape {
     private static JsonShape fields(JsonNode node, FieldNameAdjuster names) {
         Map<String, JsonShape> fields = new LinkedHashMap<>();
         node.properties().forEach(field -> {
-            Surrogates.requireWhole(field.getKey());
+            UnusableJsonException.requireWhole(field.getKey());
             String name = names.adjust(field.getKey());
             if (name.isEmpty()) {
                 throw new UnusableJsonException("a field has no name");

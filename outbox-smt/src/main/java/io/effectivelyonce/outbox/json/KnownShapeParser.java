@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonParser.NumberType;
 import com.fasterxml.jackson.core.JsonToken;
+import io.effectivelyonce.core.Surrogates;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -109,7 +110,7 @@ final class KnownShapeParser {
     private Object scalar(JsonParser parser, JsonToken token, Schema.Type type) throws IOException {
         if (type == Schema.Type.STRING && token == JsonToken.VALUE_STRING) {
             String text = parser.getText();
-            return Surrogates.isWhole(text) ? text : mismatch();
+            return Surrogates.arePaired(text) ? text : mismatch();
         }
         if (type == Schema.Type.BOOLEAN && token.isBoolean()) {
             return token == JsonToken.VALUE_TRUE;
@@ -183,6 +184,6 @@ final class KnownShapeParser {
     }
 
     private boolean isNamed(String name, String adjusted) {
-        return names.adjust(name).equals(adjusted) && Surrogates.isWhole(name);
+        return names.adjust(name).equals(adjusted) && Surrogates.arePaired(name);
     }
 }

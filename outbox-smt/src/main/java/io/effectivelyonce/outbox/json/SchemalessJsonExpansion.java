@@ -26,7 +26,7 @@ public final class SchemalessJsonExpansion implements JsonExpansion {
         return switch (node.getNodeType()) {
             case OBJECT -> map(node);
             case ARRAY -> list(node);
-            case STRING -> Surrogates.requireWhole(node.textValue());
+            case STRING -> UnusableJsonException.requireWhole(node.textValue());
             case BOOLEAN -> node.booleanValue();
             case NUMBER -> number(node);
             default -> null;
@@ -36,7 +36,8 @@ public final class SchemalessJsonExpansion implements JsonExpansion {
     private static Map<String, Object> map(JsonNode node) {
         Map<String, Object> fields = new LinkedHashMap<>();
         node.properties()
-                .forEach(field -> fields.put(Surrogates.requireWhole(field.getKey()), value(field.getValue())));
+                .forEach(field ->
+                        fields.put(UnusableJsonException.requireWhole(field.getKey()), value(field.getValue())));
         return fields;
     }
 

@@ -1,10 +1,20 @@
 package io.effectivelyonce.outbox.json;
 
+import io.effectivelyonce.core.Surrogates;
+
 /** Text that can't be converted from JSON. The message gives the reason and never contains the text. */
 public final class UnusableJsonException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     UnusableJsonException(String message) {
         super(message, null, false, false);
+    }
+
+    /** Returns decoded text if it has no half of a surrogate pair, which JSON can escape but no converter can write. */
+    static String requireWhole(String text) {
+        if (!Surrogates.arePaired(text)) {
+            throw new UnusableJsonException("a string with half of a surrogate pair");
+        }
+        return text;
     }
 }

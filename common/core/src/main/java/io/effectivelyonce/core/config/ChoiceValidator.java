@@ -1,7 +1,9 @@
 package io.effectivelyonce.core.config;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 
@@ -25,10 +27,28 @@ public final class ChoiceValidator implements ConfigDef.Validator, ConfigDef.Rec
         return new ChoiceValidator(false, words);
     }
 
+    /** Accepts the constants of an enum. */
+    public static ChoiceValidator of(Class<? extends Enum<?>> type) {
+        return of(Stream.of(type.getEnumConstants()).map(ChoiceValidator::word).toArray(String[]::new));
+    }
+
+    /** How a configuration writes a constant. */
+    public static String word(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT);
+    }
+
+    /** The constant that the value of an option names. */
+    public static <E extends Enum<E>> E parse(Class<E> type, String key, Object value) {
+        String word = String.valueOf(value);
+        of(type).ensureValid(key, word);
+        return Enum.valueOf(type, word.toUpperCase(Locale.ROOT));
+    }
+
     @Override
     public void ensureValid(String name, Object value) {
         String found = String.valueOf(value);
-        if (words.stream().noneMatch(word -> anyCase ? word.equalsIgnoreCase(found) : word.equals(found))) {
+        if (value != null
+                && words.stream().noneMatch(word -> anyCase ? word.equalsIgnoreCase(found) : word.equals(found))) {
             throw new ConfigException(name, value, "must be one of " + this);
         }
     }

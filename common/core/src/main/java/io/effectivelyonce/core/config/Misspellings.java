@@ -33,7 +33,7 @@ public final class Misspellings {
      */
     public Misspellings(Set<String> ours, Predicate<String> othersKey, Set<String> families) {
         this.ours = Set.copyOf(ours);
-        this.othersKey = othersKey.or(Misspellings::belongsToConnect);
+        this.othersKey = othersKey;
         this.families = Set.copyOf(families);
     }
 
@@ -80,7 +80,8 @@ public final class Misspellings {
         return dot < 0 ? key : key.substring(0, dot);
     }
 
-    private static boolean belongsToConnect(String key) {
+    /** Whether Connect itself reads this key of a connector. */
+    public static boolean belongsToConnect(String key) {
         return Set.of(
                                 "name",
                                 "topics",

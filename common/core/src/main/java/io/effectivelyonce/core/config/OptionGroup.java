@@ -1,6 +1,5 @@
 package io.effectivelyonce.core.config;
 
-import java.util.function.BiFunction;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigDef.Width;
@@ -9,24 +8,12 @@ import org.apache.kafka.common.config.ConfigDef.Width;
 public final class OptionGroup {
     private final ConfigDef definitions;
     private final String name;
-    private final BiFunction<ConfigDef.Type, ConfigDef.Validator, Width> width;
     private int order;
 
-    /** A group in which strings and lists get wide fields, and all other options short ones. */
+    /** Begins a group, or continues the one with this name. */
     public OptionGroup(ConfigDef definitions, String name) {
-        this(
-                definitions,
-                name,
-                (type, validator) ->
-                        type == ConfigDef.Type.STRING || type == ConfigDef.Type.LIST ? Width.LONG : Width.SHORT);
-    }
-
-    /** @param width how wide a form shows an option with this type and validator */
-    public OptionGroup(
-            ConfigDef definitions, String name, BiFunction<ConfigDef.Type, ConfigDef.Validator, Width> width) {
         this.definitions = definitions;
         this.name = name;
-        this.width = width;
         this.order = (int) definitions.configKeys().values().stream()
                 .filter(key -> name.equals(key.group))
                 .count();
@@ -45,18 +32,25 @@ public final class OptionGroup {
             Importance importance,
             String documentation) {
         ConfigDef.Recommender recommender = validator instanceof ConfigDef.Recommender known ? known : null;
+        Width width = type == ConfigDef.Type.STRING || type == ConfigDef.Type.LIST ? Width.LONG : Width.SHORT;
         definitions.define(
-                key,
-                type,
-                defaultValue,
-                validator,
-                importance,
-                documentation,
-                name,
-                ++order,
-                width.apply(type, validator),
-                key,
-                recommender);
+                key, type, defaultValue, validator, importance, documentation, name, ++order, width, key, recommender);
         return this;
+    }
+
+    /** Adds an option for the name of something, which can't be empty. */
+    public OptionGroup name(String key, String defaultValue, Importance importance, String documentation) {
+        return add(key, ConfigDef.Type.STRING, defaultValue, new ConfigDef.NonEmptyString(), importance, documentation);
+    }
+
+    /** Adds an option whose values are the constants of an enum. */
+    public OptionGroup choice(String key, Enum<?> defaultValue, Importance importance, String documentation) {
+        ChoiceValidator words = ChoiceValidator.of(defaultValue.getDeclaringClass());
+        return add(key, ConfigDef.Type.STRING, ChoiceValidator.word(defaultValue), words, importance, documentation);
+    }
+
+    /** Adds an option that is false by default. */
+    public OptionGroup flag(String key, Importance importance, String documentation) {
+        return add(key, ConfigDef.Type.BOOLEAN, false, null, importance, documentation);
     }
 }

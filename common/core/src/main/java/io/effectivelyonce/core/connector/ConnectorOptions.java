@@ -120,6 +120,10 @@ public abstract class ConnectorOptions {
 
     private Misspellings misspellings(Map<String, String> props) {
         return new Misspellings(
-                definitions(props).names(), key -> reads(key) || foreign().knows(key), reservedWords());
+                definitions(props).names(),
+                key -> Misspellings.belongsToConnect(key)
+                        || reads(key)
+                        || foreign().knows(key),
+                reservedWords());
     }
 }

@@ -105,7 +105,7 @@ class MisspellingsTest {
     @Test
     void connectsOwnKeysAreNeverRefused() {
         Misspellings similarKeys = new Misspellings(
-                Set.copyOf(CONNECTS.stream().map(key -> key + "s").toList()), key -> false);
+                Set.copyOf(CONNECTS.stream().map(key -> key + "s").toList()), Misspellings::belongsToConnect);
 
         for (String key : CONNECTS) {
             assertThat(similarKeys.in(Map.of(key, "x"))).as(key).isEmpty();

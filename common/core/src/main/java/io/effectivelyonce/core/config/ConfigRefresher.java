@@ -1,4 +1,4 @@
-package io.effectivelyonce.httpcommon;
+package io.effectivelyonce.core.config;
 
 import java.util.Optional;
 import java.util.function.Supplier;

@@ -1,4 +1,4 @@
-package io.effectivelyonce.httpcommon;
+package io.effectivelyonce.core.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
