@@ -4,6 +4,7 @@ import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.ReservedPort;
 import io.effectivelyonce.sink.testing.Waiting;
 import java.io.IOException;
@@ -94,7 +95,7 @@ class IdempotentHttpSinkConnectorTest {
                 "auth.type=OAUTH2,oauth2.token.url=x,oauth2.client.id=a,oauth2.client.secret=b | oauth2.token.url | http",
                 "webhook.secrets=ä | webhook.secrets | base64",
                 "credentials.file=/not/there | credentials.file | readable",
-                "retry.on.status.codes=4xx | retry.on.status.codes | neither a status code",
+                "retry.on.status.codes=40 | retry.on.status.codes | neither a status code",
                 "response.rules=maybe:409 | response.rules | must begin with",
                 "errors.tolerance=all | errors.tolerance | lose records silently",
                 "https.ssl.truststore.location=/not/there | https.ssl.truststore.location | on every worker",
@@ -171,5 +172,23 @@ class IdempotentHttpSinkConnectorTest {
         } finally {
             server.stop(0);
         }
+    }
+
+    @Test
+    void aTokenThatBeginsWithBearerCausesAWarningWithoutTheToken() {
+        assertThat(LogCapture.during(() -> problems("auth.type", "bearer", "bearer.token", "Bearer s3cret")))
+                .contains("bearer.token begins with the word Bearer")
+                .doesNotContain("s3cret");
+    }
+
+    @Test
+    void otherSpellingsOfAddressesAndStatusesAreAccepted() {
+        assertThat(problems(
+                        "http.api.url", " https://api.example.com/${key} ",
+                        "request.method", "delete",
+                        "success.status.codes", "2xx",
+                        "delivery.table", "deliveries",
+                        "delivery.connection.url", " postgres://localhost/shop"))
+                .isEmpty();
     }
 }

@@ -1,5 +1,6 @@
 package io.effectivelyonce.postgres;
 
+import io.effectivelyonce.core.config.NormalizingValidator;
 import java.util.Optional;
 import java.util.Properties;
 import org.postgresql.Driver;
@@ -11,6 +12,10 @@ import org.postgresql.PGProperty;
  */
 public final class DriverSettingsValidator {
     private static final String PREFIX = "jdbc:postgresql:";
+
+    /** Also accepts the URLs that psql and managed databases use. */
+    public static final NormalizingValidator URL_SPELLINGS =
+            url -> url.replaceFirst("(?i)^(jdbc:)?postgres(ql)?:(?=//)", PREFIX);
 
     private record Rule(PGProperty property, String only, String why) {
         boolean allows(String value) {

@@ -4,12 +4,9 @@ import io.effectivelyonce.postgres.WatchedSocketFactory.WatchedSocket;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.Set;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Closes connections whose server has stopped reading, after the timeout that also applies to its responses. */
 final class StuckWriteWatchdog {
-    private static final Logger LOG = LoggerFactory.getLogger(StuckWriteWatchdog.class);
 
     private static final long PERIOD_MS = 500;
 
@@ -48,8 +45,7 @@ final class StuckWriteWatchdog {
             if (timeout == 0 || duration <= timeout) {
                 return false;
             }
-            LOG.warn("The database has read no data for {} ms; the connection is closed.", duration);
-            socket.close();
+            socket.closeAsStuck();
             return true;
         } catch (IOException e) {
             return true;

@@ -6,18 +6,28 @@ import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import javax.net.SocketFactory;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Creates the driver's sockets so that their timeout also covers writing. The driver's own timeout covers only reading, so a server that
  * has stopped reading, or that waits until its notices are read, would block the writer forever.
  */
 public final class WatchedSocketFactory extends SocketFactory {
+    private static final Logger LOG = LoggerFactory.getLogger(WatchedSocketFactory.class);
     private static final StuckWriteWatchdog WATCHDOG = new StuckWriteWatchdog();
 
     /** A socket that records when its current write began. */
     static final class WatchedSocket extends Socket {
         private volatile long since;
         private volatile boolean writing;
+        private volatile boolean stuck;
+
+        /** Ends the current write. The writing thread logs why, because the watchdog belongs to no task. */
+        void closeAsStuck() throws IOException {
+            stuck = true;
+            close();
+        }
 
         /** The duration of the current write in milliseconds; 0 if there is none. */
         long writingFor() {
@@ -40,6 +50,11 @@ public final class WatchedSocketFactory extends SocketFactory {
                     try {
                         out.write(bytes, from, length);
                     } finally {
+                        if (stuck) {
+                            stuck = false;
+                            LOG.warn(
+                                    "The database has read no data for {} ms; the connection is closed.", writingFor());
+                        }
                         writing = false;
                     }
                 }

@@ -14,7 +14,7 @@ public final class HeaderValueValidator implements ConfigDef.Validator {
         if (value != null && !SENDABLE.matcher(((Password) value).value()).matches()) {
             throw new ConfigException(name
                     + " contains a space, a line break or a non-ASCII character, which neither a token nor the encoded"
-                    + " form of an API key (base64 of id:key) has");
+                    + " form of an API key (base64 of id:key) has; leave out a leading Bearer or ApiKey");
         }
     }
 

@@ -7,10 +7,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.config.ConfigDef;
 
-/** Status codes and ranges of them, in the syntax of Confluent's sink: {@code 404,408,500-}; also {@code 200-299}. */
+/** Status codes and ranges of them, in the syntax of Confluent's sink: {@code 404,408,500-}; also {@code 200-299} and {@code 2xx}. */
 public final class StatusCodes {
     public static final ConfigDef.Validator VALIDATOR =
-            ParsingValidator.of("status codes and ranges, as in 404,408,500-", StatusCodes::parse);
+            ParsingValidator.of("status codes and ranges, as in 2xx,404,500-", StatusCodes::parse);
 
     private static final Pattern RANGE = Pattern.compile("([1-5]\\d\\d)(?:(-)([1-5]\\d\\d)?)?");
     private static final int LAST = 599;
@@ -30,8 +30,12 @@ public final class StatusCodes {
      */
     public static StatusCodes parse(String text) {
         List<Range> ranges = new ArrayList<>();
-        for (String part : text.isBlank() ? new String[0] : text.split(",", -1)) {
-            Matcher range = RANGE.matcher(part.trim());
+        for (String part : text.split(",", -1)) {
+            if (part.isBlank()) {
+                continue;
+            }
+            Matcher range =
+                    RANGE.matcher(part.trim().replaceAll("\\s*-\\s*", "-").replaceFirst("(?i)^(\\d)xx$", "$100-$199"));
             if (!range.matches()) {
                 throw new IllegalArgumentException("'" + part.trim() + "' is neither a status code nor a range");
             }

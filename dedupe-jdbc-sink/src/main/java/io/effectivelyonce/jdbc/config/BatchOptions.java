@@ -35,7 +35,7 @@ public final class BatchOptions {
                 BATCH_ORDER,
                 ConfigDef.Type.STRING,
                 "event",
-                ChoiceValidator.exactly("event", "statement"),
+                ChoiceValidator.of("event", "statement"),
                 Importance.MEDIUM,
                 "Order in which the statements of a transaction run. event: all statements of an event before those of the"
                         + " next. statement: the first statement for all events, then the second, and so on, each in event"

@@ -3,9 +3,13 @@ package io.effectivelyonce.jdbc.config;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** Finds likely mistakes in a valid configuration. */
 final class ConfigWarnings {
+    /** A literal that is nothing but a parameter, or a LIKE pattern around one. */
+    private static final Pattern QUOTED_PARAMETER = Pattern.compile("'%?(:[\\p{L}_][\\p{L}\\p{N}_.]*)%?'");
+
     private ConfigWarnings() {}
 
     static List<String> of(Map<String, String> props) {
@@ -16,6 +20,14 @@ final class ConfigWarnings {
                     + " is not set, so a record without the header id is invalid. Set it to header.id if"
                     + " that is right; for topics without ids set " + DedupeOptions.ID_FROM
                     + "=topic,partition,offset");
+        }
+        for (StatementConfig statement : config.statements()) {
+            String key = StatementOptions.sqlOf(statement.name());
+            QUOTED_PARAMETER
+                    .matcher(props.get(key))
+                    .results()
+                    .forEach(quoted -> warnings.add(key + " has " + quoted.group(1)
+                            + " in quotes, where it is plain text; remove them to use the record's value"));
         }
         return warnings;
     }

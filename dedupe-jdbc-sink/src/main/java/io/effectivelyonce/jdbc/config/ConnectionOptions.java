@@ -5,6 +5,7 @@ import static org.apache.kafka.common.config.ConfigDef.NO_DEFAULT_VALUE;
 import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.core.connector.ServerCheck;
 import io.effectivelyonce.postgres.ConnectionOptionNames;
+import io.effectivelyonce.postgres.DriverSettingsValidator;
 import java.net.URL;
 import java.time.ZoneId;
 import java.util.Locale;
@@ -33,10 +34,10 @@ public final class ConnectionOptions {
                 URL,
                 ConfigDef.Type.STRING,
                 NO_DEFAULT_VALUE,
-                null,
+                DriverSettingsValidator.URL_SPELLINGS,
                 Importance.HIGH,
-                "JDBC URL of the PostgreSQL database, as in jdbc:postgresql://host:5432/database. It must not contain"
-                        + " credentials, because the REST API shows it.");
+                "JDBC URL of the PostgreSQL database, as in jdbc:postgresql://host:5432/database or postgres://host/database."
+                        + " It must not contain credentials, because the REST API shows it.");
         group.add(
                 USER,
                 ConfigDef.Type.STRING,

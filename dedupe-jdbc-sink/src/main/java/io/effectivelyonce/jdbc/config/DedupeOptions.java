@@ -23,7 +23,7 @@ public final class DedupeOptions {
                 MODE,
                 ConfigDef.Type.STRING,
                 "table",
-                ChoiceValidator.exactly("table", "none"),
+                ChoiceValidator.of("table", "none"),
                 Importance.MEDIUM,
                 "table: each event is claimed in the claims table, in the same transaction as its statements, so that it"
                         + " is applied at most once. When events are redelivered after a series of new ones, the database"
@@ -51,7 +51,7 @@ public final class DedupeOptions {
                 ID_TYPE,
                 ConfigDef.Type.STRING,
                 "uuid",
-                ChoiceValidator.exactly("uuid", "text"),
+                ChoiceValidator.of("uuid", "text"),
                 Importance.MEDIUM,
                 "uuid: ids are stored in 16 bytes. All formats of a UUID are accepted, and a record with another id is invalid. An"
                         + " id with several parts is stored as a hash. text: any string of up to 1024 bytes.");
@@ -74,7 +74,7 @@ public final class DedupeOptions {
                 ON_MISSING_ID,
                 ConfigDef.Type.STRING,
                 "reject",
-                ChoiceValidator.exactly("reject", "fail"),
+                ChoiceValidator.of("reject", "fail"),
                 Importance.MEDIUM,
                 "What happens to a record without an event id. reject: errors.tolerance and the dead letter queue apply."
                         + " fail: the task stops at it.");

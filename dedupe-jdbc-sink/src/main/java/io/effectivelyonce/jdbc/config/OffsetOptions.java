@@ -19,7 +19,7 @@ public final class OffsetOptions {
                 MODE,
                 ConfigDef.Type.STRING,
                 "table",
-                ChoiceValidator.exactly("table", "none"),
+                ChoiceValidator.of("table", "none"),
                 Importance.MEDIUM,
                 "table: each transaction also stores the offsets that it has reached. If a failover to a standby that was"
                         + " behind loses transactions, the stored offsets are lower than before, so the task reads and"

@@ -25,7 +25,7 @@ public final class RetentionOptions {
                 LAYOUT,
                 ConfigDef.Type.STRING,
                 "plain",
-                ChoiceValidator.exactly("plain", "daily"),
+                ChoiceValidator.of("plain", "daily"),
                 Importance.MEDIUM,
                 "Layout of the claims table. plain: one table, from which old claims are deleted in batches; suitable for"
                         + " some ten million claims. daily: a partition for each UTC day of event.time.from, created in"

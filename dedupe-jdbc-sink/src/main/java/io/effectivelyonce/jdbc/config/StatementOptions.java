@@ -50,7 +50,7 @@ public final class StatementOptions {
                 ON_UNMATCHED,
                 ConfigDef.Type.STRING,
                 "ignore",
-                ChoiceValidator.exactly("ignore", "reject", "fail"),
+                ChoiceValidator.of("ignore", "reject", "fail"),
                 Importance.MEDIUM,
                 "What happens to a record that no statement matches, or in table mode to a tombstone without delete.enabled."
                         + " ignore: it is counted as filtered, and not claimed.");
@@ -103,7 +103,7 @@ public final class StatementOptions {
                 rowsOf(name),
                 ConfigDef.Type.STRING,
                 "any",
-                ChoiceValidator.exactly(StatementConfig.ExpectedRows.words()),
+                ChoiceValidator.of(StatementConfig.ExpectedRows.words()),
                 Importance.MEDIUM,
                 "How many rows each execution must affect, or return if the statement returns rows. any: any number. one:"
                         + " exactly one. at-least-one: one or more. With another number the record is invalid, so that an"

@@ -71,7 +71,7 @@ public final class TableModeOptions {
                 INSERT_MODE,
                 ConfigDef.Type.STRING,
                 "insert",
-                ChoiceValidator.exactly("insert", "upsert", "update"),
+                ChoiceValidator.of("insert", "upsert", "update"),
                 Importance.HIGH,
                 "insert: the row must be new. upsert: the row is inserted or updated. update: the row must exist, and is updated."
                         + " Only the fields that a record has are written: a column whose field is missing keeps its value,"
@@ -80,7 +80,7 @@ public final class TableModeOptions {
                 PK_MODE,
                 ConfigDef.Type.STRING,
                 "none",
-                ChoiceValidator.exactly("none", "kafka", "record_key", "record_value", "record_header"),
+                ChoiceValidator.of("none", "kafka", "record_key", "record_value", "record_header"),
                 Importance.HIGH,
                 "Where the key of the row comes from. none: rows have no key (insert only). kafka: the original topic, partition"
                         + " and offset. record_key: the record key, or its fields. record_value: fields of the value."
@@ -115,7 +115,7 @@ public final class TableModeOptions {
                 QUOTE,
                 ConfigDef.Type.STRING,
                 "always",
-                ChoiceValidator.exactly("always", "never", "ALWAYS", "NEVER"),
+                ChoiceValidator.of("always", "never", "ALWAYS", "NEVER"),
                 Importance.MEDIUM,
                 "always: names of tables and columns keep their case. never: they are converted to lower case, as PostgreSQL does"
                         + " with unquoted names.");
@@ -138,7 +138,7 @@ public final class TableModeOptions {
                 ON_MISSING_ROW,
                 ConfigDef.Type.STRING,
                 "reject",
-                ChoiceValidator.exactly("reject", "fail", "ignore"),
+                ChoiceValidator.of("reject", "fail", "ignore"),
                 Importance.MEDIUM,
                 "What happens to an update that finds no row. reject: the record is invalid. fail: the task stops at it."
                         + " ignore: it is skipped and counted as applied, as other sinks do.");
@@ -167,7 +167,7 @@ public final class TableModeOptions {
                 DELETE_MODE,
                 ConfigDef.Type.STRING,
                 "hard",
-                ChoiceValidator.exactly("hard", "soft"),
+                ChoiceValidator.of("hard", "soft"),
                 Importance.MEDIUM,
                 "hard: the row is deleted; with version.from, its version is kept in the guard table, so that no older event"
                         + " restores it. soft: the row is kept, and a column marks it as deleted.");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.effectivelyonce.jdbc.DedupeJdbcSinkConnector;
 import io.effectivelyonce.postgres.TableName;
+import io.effectivelyonce.sink.testing.LogCapture;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -120,6 +121,7 @@ class ConfigValidatorTest {
                 "jdbc:postgresql://localhost/shop?user=me&password=s3cret",
                 "jdbc:postgresql://localhost/shop?sslpassword=s3cret",
                 "jdbc:postgresql://me:s3cret@localhost/shop",
+                "postgres://me:s3cret@localhost/shop",
                 "jdbc:postgresql://localhost/shop?%70assword=s3cret",
             })
     void credentialsInTheUrlAreRefusedAndNotEchoed(String url) {
@@ -277,5 +279,34 @@ class ConfigValidatorTest {
         Map<String, String> config = right();
         config.put(key, value);
         assertThat(String.join(" ", problems(config, key))).contains(message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "statements|one,",
+                "event.id.type|UUID",
+                "statements.one.rows|ANY",
+                "connection.url|' postgresql://localhost/shop '"
+            })
+    void anotherSpellingGivesTheSameConfiguration(String key, String value) {
+        Map<String, String> config = right();
+        config.put(key, value);
+        assertThat(validate(config)).allMatch(one -> one.errorMessages().isEmpty());
+        JdbcSinkConfig read = JdbcSinkConfig.of(config);
+        assertThat(read.connection().url()).isEqualTo("jdbc:postgresql://localhost/shop");
+        assertThat(read.claims()).isEqualTo(JdbcSinkConfig.of(right()).claims());
+        assertThat(read.statements()).hasSize(1);
+    }
+
+    @Test
+    void aParameterInQuotesAndKindsWithoutCommasCauseWarnings() {
+        Map<String, String> config = right();
+        config.put("statements.one.sql", "INSERT INTO t VALUES (':orderId', 'a:b', '1'::int, to_char(:at, 'HH:MI'))");
+        config.put("statements.one.when.in", "A|B");
+        assertThat(LogCapture.during(() -> validate(config)))
+                .containsOnlyOnce("in quotes, where")
+                .contains("statements.one.sql has :orderId", "statements.one.when.in is compared");
     }
 }

@@ -128,7 +128,7 @@ public final class ConfigValidator {
 
     /** An empty list is valid only if rules define what a success is. */
     private void successes() {
-        boolean none = text(RetryOptions.SUCCESS).isEmpty() && props.containsKey(RetryOptions.SUCCESS);
+        boolean none = text(RetryOptions.SUCCESS).replace(",", "").isBlank() && props.containsKey(RetryOptions.SUCCESS);
         if (none && !text(RetryOptions.RULES).toLowerCase(Locale.ROOT).contains("success:")) {
             problems.put(
                     RetryOptions.SUCCESS,

@@ -1,5 +1,6 @@
 package io.effectivelyonce.http.config;
 
+import io.effectivelyonce.http.auth.CredentialOptions;
 import io.effectivelyonce.http.config.RequestConfig.BodyFormat;
 import io.effectivelyonce.http.config.RequestConfig.NullValues;
 import java.util.ArrayList;
@@ -50,6 +51,10 @@ final class ConfigWarnings {
                     + " a plus sign, as in phone numbers");
         }
         TemplateOptions.warning(props).ifPresent(warnings::add);
+        if (props.getOrDefault(CredentialOptions.BEARER_TOKEN, "").matches("(?is)\\s*bearer\\s.*")) {
+            warnings.add(CredentialOptions.BEARER_TOKEN
+                    + " begins with the word Bearer, which the sink adds itself; remove it");
+        }
         return warnings;
     }
 

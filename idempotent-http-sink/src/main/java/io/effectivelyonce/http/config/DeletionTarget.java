@@ -20,7 +20,7 @@ public final class DeletionTarget {
         if (!deletesOnNull && !withoutBody) {
             return Map.of();
         }
-        UrlTemplate url = UrlTemplate.parse(props.get(RequestOptions.URL));
+        UrlTemplate url = UrlTemplate.parse(props.get(RequestOptions.URL).trim());
         boolean sameHeaders = HeaderTemplates.of(props).headers().stream()
                 .allMatch(header -> header.value().isLiteral());
         if (!url.hasSelectors() && sameHeaders) {

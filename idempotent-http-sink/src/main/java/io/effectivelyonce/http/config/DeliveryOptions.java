@@ -4,6 +4,7 @@ import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.httpcommon.StatusCodes;
 import io.effectivelyonce.postgres.ConnectionOptionNames;
+import io.effectivelyonce.postgres.DriverSettingsValidator;
 import java.net.URL;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
@@ -65,7 +66,7 @@ public final class DeliveryOptions {
                         URL,
                         ConfigDef.Type.STRING,
                         "",
-                        null,
+                        DriverSettingsValidator.URL_SPELLINGS,
                         Importance.HIGH,
                         "The JDBC URL of the delivery table's database, as in jdbc:postgresql://host:5432/database. Credentials in it are"
                                 + " refused, because the REST API shows it.")

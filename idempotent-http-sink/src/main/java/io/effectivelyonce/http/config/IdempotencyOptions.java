@@ -93,7 +93,7 @@ public final class IdempotencyOptions {
                         ID_TYPE,
                         ConfigDef.Type.STRING,
                         "uuid",
-                        ChoiceValidator.exactly("uuid", "text"),
+                        ChoiceValidator.of("uuid", "text"),
                         Importance.MEDIUM,
                         "uuid: the formats of a UUID are normalised, and any other id makes the record invalid; an id with several parts"
                                 + " is hashed. text: the id is used unchanged, up to 1024 bytes.")
@@ -101,7 +101,7 @@ public final class IdempotencyOptions {
                         ON_MISSING_ID,
                         ConfigDef.Type.STRING,
                         "reject",
-                        ChoiceValidator.exactly("reject", "fail"),
+                        ChoiceValidator.of("reject", "fail"),
                         Importance.MEDIUM,
                         "What to do with a record without an event id if one is needed. reject: apply errors.tolerance, with the dead"
                                 + " letter queue. fail: stop the task at this record.");

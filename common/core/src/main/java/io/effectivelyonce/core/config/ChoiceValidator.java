@@ -3,28 +3,21 @@ package io.effectivelyonce.core.config;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 
-/** Accepts one of a few words, and offers them to user interfaces. */
-public final class ChoiceValidator implements ConfigDef.Validator, ConfigDef.Recommender {
+/** Accepts one of a few words in upper or lower case, and offers them to user interfaces. */
+public final class ChoiceValidator implements NormalizingValidator, ConfigDef.Recommender {
     private final List<String> words;
-    private final boolean anyCase;
 
-    private ChoiceValidator(boolean anyCase, String... words) {
+    private ChoiceValidator(String... words) {
         this.words = List.of(words);
-        this.anyCase = anyCase;
     }
 
-    /** Accepts upper and lower case, because other connectors use upper case. */
     public static ChoiceValidator of(String... words) {
-        return new ChoiceValidator(true, words);
-    }
-
-    /** Accepts the words only in this case. */
-    public static ChoiceValidator exactly(String... words) {
-        return new ChoiceValidator(false, words);
+        return new ChoiceValidator(words);
     }
 
     /** Accepts the constants of an enum. */
@@ -45,10 +38,13 @@ public final class ChoiceValidator implements ConfigDef.Validator, ConfigDef.Rec
     }
 
     @Override
+    public String normalize(String value) {
+        return words.stream().filter(value::equalsIgnoreCase).findFirst().orElse(value);
+    }
+
+    @Override
     public void ensureValid(String name, Object value) {
-        String found = String.valueOf(value);
-        if (value != null
-                && words.stream().noneMatch(word -> anyCase ? word.equalsIgnoreCase(found) : word.equals(found))) {
+        if (value != null && !words.contains(normalize(value.toString()))) {
             throw new ConfigException(name, value, "must be one of " + this);
         }
     }
@@ -63,9 +59,9 @@ public final class ChoiceValidator implements ConfigDef.Validator, ConfigDef.Rec
         return true;
     }
 
-    /** The list of words, in the format that the messages of each sink have always had. */
     @Override
     public String toString() {
-        return anyCase ? String.join(", ", words) : words.toString();
+        return words.stream().filter(word -> !word.isEmpty()).collect(Collectors.joining(", "))
+                + (words.contains("") ? ", or empty" : "");
     }
 }

@@ -2,6 +2,7 @@ package io.effectivelyonce.core.connector;
 
 import io.effectivelyonce.core.config.ForeignOptions;
 import io.effectivelyonce.core.config.Misspellings;
+import io.effectivelyonce.core.config.NormalizingValidator;
 import io.effectivelyonce.core.config.UnresolvedReferences;
 import io.effectivelyonce.core.config.ValidatedConfig;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.Config;
 import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigDef.ConfigKey;
 import org.apache.kafka.common.config.ConfigException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,6 +50,11 @@ public abstract class ConnectorOptions {
         return false;
     }
 
+    /** Whether spaces or empty elements in the value of an option mean something. */
+    protected boolean isLiteral(String key) {
+        return false;
+    }
+
     /** The first words with which an unknown key is refused instead of logged. */
     protected Set<String> reservedWords() {
         return definitions(Map.of()).names().stream()
@@ -56,11 +63,16 @@ public abstract class ConnectorOptions {
                 .collect(Collectors.toSet());
     }
 
-    /** The configuration with resolved aliases, and without options that are null in JSON. */
+    /** The configuration with resolved aliases and the usual spelling of each value, and without options that are null in JSON. */
     public final Map<String, String> normalize(Map<String, String> configured) {
         Map<String, String> props = new TreeMap<>(configured);
         props.values().removeIf(Objects::isNull);
         foreign().resolveAliases(props);
+        for (ConfigKey option : definitions(props).configKeys().values()) {
+            if (option.type != ConfigDef.Type.PASSWORD && !isLiteral(option.name)) {
+                props.computeIfPresent(option.name, (key, value) -> NormalizingValidator.normalize(option, value));
+            }
+        }
         return props;
     }
 
@@ -85,9 +97,7 @@ public abstract class ConnectorOptions {
             validated.problems(validationProblems(props));
             logWarnings(props);
         }
-        if (!validated.hasProblems()
-                && Boolean.parseBoolean(
-                        props.getOrDefault(ServerCheck.ENABLED, "true").trim())) {
+        if (!validated.hasProblems() && Boolean.parseBoolean(props.getOrDefault(ServerCheck.ENABLED, "true"))) {
             validated.problems(serverProblems.apply(props));
         }
         foreign().aliasesIn(configured).forEach(validated::move);

@@ -1,5 +1,6 @@
 package io.effectivelyonce.core.config;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,14 +10,10 @@ import org.junit.jupiter.api.Test;
 class ChoiceValidatorTest {
 
     @Test
-    void theCaseIsIgnoredUnlessItMustBeExact() {
-        assertThatCode(() -> ChoiceValidator.of("hard", "soft").ensureValid("mode", "SOFT"))
-                .doesNotThrowAnyException();
-        assertThatCode(() -> ChoiceValidator.exactly("hard", "soft").ensureValid("mode", "soft"))
-                .doesNotThrowAnyException();
-        assertThatThrownBy(() -> ChoiceValidator.exactly("hard", "soft").ensureValid("mode", "SOFT"))
-                .isInstanceOf(ConfigException.class)
-                .hasMessageEndingWith("must be one of [hard, soft]");
+    void theCaseIsIgnored() {
+        ChoiceValidator modes = ChoiceValidator.of("hard", "soft");
+        assertThatCode(() -> modes.ensureValid("mode", "SOFT")).doesNotThrowAnyException();
+        assertThat(modes.normalize("SOFT")).isEqualTo("soft");
     }
 
     @Test

@@ -10,11 +10,17 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 
 /** The options of a sink: those that every sink has, with their problems and warnings, and its own. */
 public abstract class SinkOptions extends ConnectorOptions {
+    /** The end of each option that lists kinds of record. */
+    private static final String KINDS = "when.in";
+
+    private static final Pattern NOT_A_LIST = Pattern.compile("[|;*\"\\[]");
+
     /** Adds the options of every sink. */
     protected static void defineShared(ConfigDef definitions) {
         EventFilter.define(new OptionGroup(definitions, "Choosing events"));
@@ -31,6 +37,11 @@ public abstract class SinkOptions extends ConnectorOptions {
     }
 
     @Override
+    protected final boolean isLiteral(String key) {
+        return key.endsWith(KINDS) || key.endsWith(".separator");
+    }
+
+    @Override
     protected final Map<String, String> problems(Map<String, String> props) {
         Map<String, String> problems = new LinkedHashMap<>(ownProblems(props));
         problems.putAll(ErrorTolerance.problems(props));
@@ -43,6 +54,13 @@ public abstract class SinkOptions extends ConnectorOptions {
         List<String> warnings = new ArrayList<>(ownWarnings(props));
         ErrorTolerance.warning(props).ifPresent(warnings::add);
         RetryConfig.of(values).warning().ifPresent(warnings::add);
+        props.forEach((key, value) -> {
+            if (key.endsWith(KINDS) && NOT_A_LIST.matcher(value).find()) {
+                warnings.add(
+                        key
+                                + " is compared letter by letter, without patterns or quotes; separate several values with commas");
+            }
+        });
         return warnings;
     }
 }

@@ -1,0 +1,29 @@
+package io.effectivelyonce.core.config;
+
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigDef.ConfigKey;
+
+/** A validator of an option whose values have several spellings. The connector gets only the usual one. */
+@FunctionalInterface
+public interface NormalizingValidator extends ConfigDef.Validator {
+    /** The usual spelling of a value; an invalid one is returned as it is. */
+    String normalize(String value);
+
+    @Override
+    default void ensureValid(String name, Object value) {}
+
+    /** The value of any option without spaces around it, without empty elements if it is a list, and in its usual spelling. */
+    static String normalize(ConfigKey option, String value) {
+        if (option.type == ConfigDef.Type.LIST) {
+            return Stream.of(value.split(","))
+                    .map(String::trim)
+                    .filter(element -> !element.isEmpty())
+                    .collect(Collectors.joining(","));
+        }
+        return option.validator instanceof NormalizingValidator spelling
+                ? spelling.normalize(value.trim())
+                : value.trim();
+    }
+}
