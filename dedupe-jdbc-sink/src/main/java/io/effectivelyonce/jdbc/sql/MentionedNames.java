@@ -38,9 +38,10 @@ public final class MentionedNames {
         if (!names.contains(table) || names.contains(column)) {
             return false;
         }
-        return ParsedInsert.of(sql)
-                .filter(insert -> insert.columnNames().isEmpty())
-                .map(insert -> position > sql.parameters().size())
+        return TableStatement.find(sql)
+                .flatMap(TableStatement::insert)
+                .filter(insert -> insert.columns().isEmpty())
+                .map(insert -> position > insert.values().size())
                 .orElseGet(() -> COLUMNS.matcher(sql.toString()).matches());
     }
 }

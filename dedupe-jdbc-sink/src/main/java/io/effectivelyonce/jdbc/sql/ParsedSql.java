@@ -52,8 +52,10 @@ public final class ParsedSql {
     private final List<Piece> pieces;
     private final List<NamedParameter> parameters;
     private final String verb;
+    private final List<Token> tokens;
 
-    private ParsedSql(List<Piece> pieces, String verb) {
+    private ParsedSql(List<Piece> pieces, String verb, List<Token> tokens) {
+        this.tokens = List.copyOf(tokens);
         this.verb = verb;
         this.pieces = List.copyOf(pieces);
         this.parameters = pieces.stream()
@@ -69,7 +71,7 @@ public final class ParsedSql {
      */
     public static ParsedSql parse(String sql) {
         SqlLexer lexer = new SqlLexer(sql);
-        return new ParsedSql(lexer.pieces(), lexer.verb());
+        return new ParsedSql(lexer.pieces(), lexer.verb(), lexer.tokens());
     }
 
     /** The parameters in order of appearance; a name that occurs twice is listed twice. */
@@ -104,6 +106,10 @@ public final class ParsedSql {
     /** The statement in its parts. */
     List<Piece> pieces() {
         return pieces;
+    }
+
+    List<Token> tokens() {
+        return tokens;
     }
 
     /** The first word of the statement, in capitals. */

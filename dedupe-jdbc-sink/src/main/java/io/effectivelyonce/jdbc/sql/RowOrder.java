@@ -10,20 +10,25 @@ public final class RowOrder {
             + " (SELECT ARRAY(SELECT c.oid UNION SELECT relid FROM pg_partition_tree(c.oid)) AS family) AS p";
 
     /**
-     * True if the order has no effect. The table and its partitions are ordinary tables without triggers, rules and row security. They
+     * Why the order may have an effect, as a sentence without its subject.
+     * Null if the table and its partitions are ordinary tables without triggers, rules and row security. They
      * have no foreign key to each other, which would be checked at the end of each statement. No default, check or domain uses a
      * user-defined function or operator, which could read other rows; those of some common extensions don't.
      */
-    public static final String IRRELEVANT = """
-            relkind IN ('r', 'p')
-                AND NOT EXISTS (SELECT FROM pg_class m WHERE m.oid = ANY (family)
-                                AND (m.relkind NOT IN ('r', 'p') OR m.relrowsecurity OR m.relhasrules))
-                AND NOT EXISTS (SELECT FROM pg_trigger WHERE tgrelid = ANY (family) AND NOT tgisinternal)
-                AND NOT EXISTS (SELECT FROM pg_constraint WHERE conrelid = ANY (family) AND confrelid = ANY (family))
-                AND NOT EXISTS (SELECT FROM pg_attribute JOIN pg_type t ON t.oid = atttypid
-                                WHERE attrelid = c.oid AND attnum > 0 AND NOT attisdropped
-                                      AND typtype NOT IN ('b', 'e', 'r', 'm'))
-                AND NOT EXISTS (SELECT FROM pg_depend d
+    public static final String OBSTACLE = """
+            CASE WHEN EXISTS (SELECT FROM pg_class m WHERE m.oid = ANY (family) AND m.relkind NOT IN ('r', 'p'))
+                    THEN 'is a view or a foreign table'
+                WHEN EXISTS (SELECT FROM pg_class m WHERE m.oid = ANY (family) AND (m.relrowsecurity OR m.relhasrules))
+                    THEN 'has a rule or row security'
+                WHEN EXISTS (SELECT FROM pg_trigger WHERE tgrelid = ANY (family) AND NOT tgisinternal)
+                    THEN 'has a trigger'
+                WHEN EXISTS (SELECT FROM pg_constraint WHERE conrelid = ANY (family) AND confrelid = ANY (family))
+                    THEN 'has a foreign key to itself'
+                WHEN EXISTS (SELECT FROM pg_attribute JOIN pg_type t ON t.oid = atttypid
+                             WHERE attrelid = c.oid AND attnum > 0 AND NOT attisdropped
+                                   AND typtype NOT IN ('b', 'e', 'r', 'm'))
+                    THEN 'has a column of a domain or composite type'
+                WHEN    EXISTS (SELECT FROM pg_depend d
                                 WHERE refclassid IN ('pg_proc'::regclass, 'pg_operator'::regclass)
                                       AND NOT EXISTS (SELECT FROM pg_depend e JOIN pg_extension x ON x.oid = e.refobjid
                                                       WHERE e.classid = d.refclassid AND e.objid = d.refobjid
@@ -33,7 +38,11 @@ public final class RowOrder {
                                            AND objid IN (SELECT oid FROM pg_constraint WHERE conrelid = ANY (family))
                                            OR classid = 'pg_attrdef'::regclass
                                            AND objid IN (SELECT oid FROM pg_attrdef WHERE adrelid = ANY (family))))
+                    THEN 'has a default or check that calls a user-defined function' END
             """;
+
+    /** True if there is no {@link #OBSTACLE}. */
+    public static final String IRRELEVANT = OBSTACLE + " IS NULL";
 
     /** True if the table has at most one unique key. With a second one, changes of different rows may conflict. */
     public static final String ONE_KEY = """

@@ -23,6 +23,9 @@ final class SqlLexer {
 
     private final String sql;
     private final List<ParsedSql.Piece> pieces = new ArrayList<>();
+    private final List<Token> tokens = new ArrayList<>();
+    private int tokenEnd;
+    private int parameters;
     private int at;
     private int textFrom;
     private int openBrackets;
@@ -49,6 +52,11 @@ final class SqlLexer {
         return verb;
     }
 
+    /** The tokens without a final semicolon; known after {@link #pieces()}. */
+    List<Token> tokens() {
+        return tokens;
+    }
+
     private void step() {
         char c = sql.charAt(at);
         if (sql.startsWith("--", at)) {
@@ -63,13 +71,27 @@ final class SqlLexer {
         } else if (ended) {
             throw new SqlSyntaxException(
                     at, "text follows the semicolon; give each statement a name and an sql option of its own");
-        } else if (nameStart(c)) {
+        } else {
+            token(c);
+        }
+    }
+
+    private void token(char c) {
+        int start = at;
+        int parameter = parameters;
+        if (nameStart(c)) {
             word();
         } else if (verb.isEmpty()) {
             throw notAVerb(at);
         } else {
             sign(c);
         }
+        tokens.add(new Token(
+                sql.substring(tokenEnd, start),
+                sql.substring(start, at),
+                start,
+                parameters > parameter ? parameter : -1));
+        tokenEnd = at;
     }
 
     private void sign(char c) {
@@ -214,6 +236,7 @@ final class SqlLexer {
             end = name(end + 1);
         }
         String source = sql.substring(start, end);
+        parameters++;
         piece(end, new ParsedSql.Placeholder(source, NamedParameter.parseAt(start, source.substring(1))));
     }
 

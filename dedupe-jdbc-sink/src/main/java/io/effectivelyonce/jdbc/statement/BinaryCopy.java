@@ -2,7 +2,6 @@ package io.effectivelyonce.jdbc.statement;
 
 import io.effectivelyonce.jdbc.encoding.BinaryFormat;
 import io.effectivelyonce.jdbc.encoding.GrowableBuffer;
-import io.effectivelyonce.jdbc.sql.ParsedInsert;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -11,7 +10,6 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyIn;
 import org.postgresql.copy.CopyManager;
@@ -21,16 +19,15 @@ import org.postgresql.copy.CopyManager;
  * {@link BinaryFormat}.
  *
  * <p>The server reads the bytes as the current type of a column, so after an {@code ALTER TABLE} a number could become a time. So the
- * statement itself checks for each row whether the types are unchanged, and the number of inserted rows shows the result.
+ * transaction has to compare the {@code CatalogVersion} before it commits.
  */
 final class BinaryCopy {
-    /** Returns the columns in order: the name for SQL, the type, and the type's name if it may have a {@link BinaryFormat}. */
+    /** Returns the name of each column's type, if it may have a {@link BinaryFormat}. */
     private static final String COLUMNS = """
-            SELECT quote_ident(attname), atttypid,
-                   CASE WHEN typtype = 'e' THEN 'text' WHEN typnamespace = 'pg_catalog'::regnamespace THEN typname END
+            SELECT CASE WHEN typtype = 'e' THEN 'text' WHEN typnamespace = 'pg_catalog'::regnamespace THEN typname END
             FROM unnest(?::text[]) WITH ORDINALITY AS named (name, place)
                  JOIN pg_attribute ON attname = name JOIN pg_type t ON t.oid = atttypid
-            WHERE attrelid = to_regclass(?) AND has_column_privilege(attrelid, attnum, 'SELECT') ORDER BY place""";
+            WHERE attrelid = to_regclass(?) ORDER BY place""";
 
     private static final byte[] SIGNATURE = "PGCOPY\n\377\r\n\0".getBytes(StandardCharsets.ISO_8859_1);
 
@@ -56,30 +53,27 @@ final class BinaryCopy {
      *
      * @param order the order in which rows are inserted; empty to keep theirs
      */
-    static Optional<BinaryCopy> of(Connection connection, ParsedInsert insert, Optional<KeyOrder> order)
+    static Optional<BinaryCopy> of(Connection connection, String table, List<String> names, Optional<KeyOrder> order)
             throws SQLException {
         List<BinaryFormat> formats = new ArrayList<>();
-        List<String> typeChecks = new ArrayList<>();
+
         try (PreparedStatement statement = connection.prepareStatement(COLUMNS)) {
-            statement.setArray(
-                    1, connection.createArrayOf("text", insert.columnNames().toArray()));
-            statement.setString(2, insert.table());
+            statement.setArray(1, connection.createArrayOf("text", names.toArray()));
+            statement.setString(2, table);
             try (ResultSet columns = statement.executeQuery()) {
                 while (columns.next()) {
-                    Optional.ofNullable(columns.getString(3))
+                    Optional.ofNullable(columns.getString(1))
                             .flatMap(BinaryFormat::of)
                             .ifPresent(formats::add);
-                    typeChecks.add("pg_typeof(" + columns.getString(1) + ") = " + columns.getLong(2) + "::regtype");
                 }
             }
         }
-        if (formats.size() < insert.columnNames().size()) {
+        if (formats.size() < names.size()) {
             return Optional.empty();
         }
         return Optional.of(new BinaryCopy(
                 connection.unwrap(PGConnection.class).getCopyAPI(),
-                insert.copy().orElseThrow() + " (FORMAT binary) WHERE "
-                        + typeChecks.stream().collect(Collectors.joining(" AND ")),
+                TextCopy.sql(table, names) + " (FORMAT binary)",
                 new BinaryRow.Format(formats, order)));
     }
 
@@ -90,12 +84,12 @@ final class BinaryCopy {
     /**
      * Inserts the rows before the first one that has to be sent as text.
      *
-     * @return how many rows were inserted; empty if the table has been altered, and the transaction must not be committed
+     * @return how many rows were inserted
      */
-    Optional<Integer> run(List<? extends RowToInsert> rows) throws SQLException {
+    int run(List<? extends RowToInsert> rows) throws SQLException {
         List<BinaryRow> block = block(rows);
         if (block.isEmpty()) {
-            return Optional.of(0);
+            return 0;
         }
         CopyIn copy = manager.copyIn(sql);
         try {
@@ -108,7 +102,8 @@ final class BinaryCopy {
                 block = block(rows.subList(done, rows.size()));
             }
             send(buffer.putShort(END), copy);
-            return copy.endCopy() == done ? Optional.of(done) : Optional.empty();
+            copy.endCopy();
+            return done;
         } finally {
             if (copy.isActive()) {
                 copy.cancelCopy();

@@ -32,18 +32,19 @@ public final class DistinctKeyBatches {
         return batches;
     }
 
-    /**
-     * Divides rows of text values.
-     *
-     * @param key the positions of the key in a row; none if no two rows can have the same. A key that contains null is unique
-     */
-    static List<List<List<String>>> of(List<List<String>> rows, List<Integer> key) {
-        return key.isEmpty()
-                ? List.of(rows)
-                : of(rows, row -> {
-                    List<String> values = new ArrayList<>(key.size());
-                    key.forEach(position -> values.add(row.get(position)));
-                    return values.contains(null) ? null : values;
-                });
+    /** Divides the rows without changing their order: a batch ends before a key that it already has. */
+    static <R> List<List<R>> inOrder(List<R> rows, Function<R, Object> key) {
+        List<List<R>> batches = new ArrayList<>();
+        Map<Object, Integer> positions = new HashMap<>();
+        int from = 0;
+        for (int at = 0; at < rows.size(); at++) {
+            Integer before = positions.put(key.apply(rows.get(at)), at);
+            if (before != null && before >= from) {
+                batches.add(rows.subList(from, at));
+                from = at;
+            }
+        }
+        batches.add(rows.subList(from, rows.size()));
+        return batches;
     }
 }

@@ -1,25 +1,35 @@
 package io.effectivelyonce.jdbc.statement;
 
+import io.effectivelyonce.jdbc.config.BatchOrder;
 import io.effectivelyonce.jdbc.config.StatementConfig;
+import io.effectivelyonce.jdbc.sql.CatalogVersion;
+import io.effectivelyonce.jdbc.sql.TableStatement;
 import io.effectivelyonce.postgres.ConnectionFactory;
 import io.effectivelyonce.postgres.DatabaseException;
 import io.effectivelyonce.postgres.SqlStateClassifier;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.postgresql.PGStatement;
 
 /** The configured statements on one connection, each described by the server. */
 public final class PreparedStatements {
     private final Connection connection;
-    private final Map<String, StatementExecutor> byName = new HashMap<>();
+    private final List<StatementExecutor> byPosition;
+    private final StatementGroups groups;
+    private final CatalogVersion version;
 
-    private PreparedStatements(Connection connection) {
+    private PreparedStatements(Connection connection, List<StatementExecutor> byPosition, CatalogVersion version) {
         this.connection = connection;
+        this.byPosition = byPosition;
+        this.groups = new StatementGroups(byPosition);
+        this.version = version;
     }
 
     /**
@@ -29,19 +39,63 @@ public final class PreparedStatements {
      */
     public static PreparedStatements describe(Connection connection, List<StatementConfig> statements)
             throws DatabaseException {
-        PreparedStatements prepared = new PreparedStatements(connection);
+        CatalogVersion version = version(connection, statements);
+        List<StatementExecutor> executors = new ArrayList<>();
         for (StatementConfig statement : statements) {
             try {
-                prepared.byName.put(statement.name(), StatementExecutor.describe(connection, statement));
+                executors.add(new StatementExecutor(connection, statement));
             } catch (SQLException e) {
                 throw SqlStateClassifier.beforeAnyRecord("statement '" + statement + "'", e);
             }
         }
-        return prepared;
+        return new PreparedStatements(connection, executors, version);
+    }
+
+    private static CatalogVersion version(Connection connection, List<StatementConfig> statements)
+            throws DatabaseException {
+        List<TableStatement> parsed = statements.stream()
+                .flatMap(each -> TableStatement.find(each.sql()).stream())
+                .toList();
+        try {
+            return CatalogVersion.read(
+                    connection,
+                    parsed.stream().map(TableStatement::table).collect(Collectors.toSet()),
+                    parsed.stream()
+                            .map(CalledFunctions::of)
+                            .flatMap(Set::stream)
+                            .toList());
+        } catch (SQLException e) {
+            throw SqlStateClassifier.beforeAnyRecord("looking at the tables of the statements", e);
+        }
+    }
+
+    /** Whether the catalog is still the one that proved how executions may be combined. */
+    public boolean isCurrent() throws DatabaseException {
+        try {
+            return version.isCurrent(connection);
+        } catch (SQLException e) {
+            throw SqlStateClassifier.ofStatement("looking for altered tables", e);
+        }
+    }
+
+    /** How each statement is sent, and what keeps it from a faster way. */
+    public List<StatementExplanation> explain(BatchOrder order) {
+        return byPosition.stream()
+                .map(each -> each.plan()
+                        .explanation()
+                        .with(
+                                order == BatchOrder.EVENT
+                                        ? groups.limit(each).stream().toList()
+                                        : List.of()))
+                .toList();
+    }
+
+    StatementGroups groups() {
+        return groups;
     }
 
     StatementExecutor executor(StatementConfig statement) {
-        return byName.get(statement.name());
+        return byPosition.get(statement.position());
     }
 
     /** Whether the server now describes one of these statements differently. Must be called between transactions. */
@@ -64,7 +118,10 @@ public final class PreparedStatements {
     /** How rows can be encoded in advance, by the names of the statements. */
     public Map<String, RowPreEncoder.RowEncoding> encodings() {
         Map<String, RowPreEncoder.RowEncoding> encodings = new HashMap<>();
-        byName.forEach((name, executor) -> executor.encoding().ifPresent(encoding -> encodings.put(name, encoding)));
+        byPosition.stream()
+                .flatMap(executor -> executor.encoding().stream())
+                .forEach(
+                        encoding -> encodings.put(encoding.encoder().statement().name(), encoding));
         return encodings;
     }
 
@@ -79,7 +136,7 @@ public final class PreparedStatements {
 
     /** Clears the batches that a transaction left behind when it was rolled back. */
     public void clearBatches() throws SQLException {
-        for (StatementExecutor executor : byName.values()) {
+        for (StatementExecutor executor : byPosition) {
             executor.clearBatch();
         }
     }

@@ -10,19 +10,21 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Runs statements in order with as few round trips as possible. Adjacent executions of the same statement become one batch of any size.
- * Different statements are combined into one message of limited length.
+ * Runs statements with as few round trips as possible. Executions of the same statement are brought together ({@link StatementGroups}) and
+ * become one batch of any size. Statements that have to alternate are combined into messages of limited length.
  */
 public final class StatementBatcher {
     /** More would save little: a combined message is parsed each time, and the driver waits for results every 64 kB anyway. */
     private static final int MAX_COMBINED = 64;
+
+    /** Fewer adjacent executions of a statement aren't worth a round trip of their own. */
+    private static final int FEW = 16;
 
     private final PreparedStatements statements;
     private final BatchOrder order;
     private final boolean alone;
     private final List<StatementExecutor> executors = new ArrayList<>();
     private final List<StatementRun> runs = new ArrayList<>();
-    private boolean uniform = true;
 
     /** The statement that is running, for error messages. */
     private Object running = "no statement";
@@ -43,10 +45,14 @@ public final class StatementBatcher {
      */
     public void run(List<StatementRun> inEventOrder) throws DatabaseException {
         try {
-            for (StatementRun run : arranged(order, inEventOrder)) {
-                add(run);
+            List<List<StatementRun>> groups = alone || order == BatchOrder.STATEMENT
+                    ? adjacent(arranged(order, inEventOrder))
+                    : statements.groups().of(inEventOrder).stream()
+                            .map(group -> arranged(order, group))
+                            .toList();
+            for (List<StatementRun> group : groups) {
+                runGroup(adjacent(group));
             }
-            flush();
         } catch (SQLException e) {
             throw SqlStateClassifier.ofStatement(
                     running.toString(),
@@ -57,64 +63,66 @@ public final class StatementBatcher {
 
     /** The executions in the order in which they are sent. Every sort is stable, so equal ones stay in event order. */
     static List<StatementRun> arranged(BatchOrder order, List<StatementRun> inEventOrder) {
-        List<StatementRun> runs = new ArrayList<>(inEventOrder);
         if (order == BatchOrder.STATEMENT) {
-            runs.sort(Comparator.comparingInt(
-                            (StatementRun run) -> run.statement().position())
-                    .thenComparing(StatementRun::sortKey));
-        } else {
-            sortAdjacent(runs);
+            return inEventOrder.stream()
+                    .sorted(Comparator.comparingInt(
+                                    (StatementRun run) -> run.statement().position())
+                            .thenComparing(StatementRun::sortKey))
+                    .toList();
         }
-        return runs;
+        return adjacent(inEventOrder).stream()
+                .flatMap(same -> same.get(0).statement().sorts()
+                        ? same.stream().sorted(Comparator.comparing(StatementRun::sortKey))
+                        : same.stream())
+                .toList();
     }
 
-    private static void sortAdjacent(List<StatementRun> runs) {
+    /** Cuts the executions wherever the statement changes. */
+    private static List<List<StatementRun>> adjacent(List<StatementRun> runs) {
+        List<List<StatementRun>> parts = new ArrayList<>();
         int from = 0;
         for (int at = 1; at <= runs.size(); at++) {
             if (at == runs.size()
                     || runs.get(at).statement().position()
                             != runs.get(from).statement().position()) {
-                if (runs.get(from).statement().sorts()) {
-                    runs.subList(from, at).sort(Comparator.comparing(StatementRun::sortKey));
-                }
+                parts.add(runs.subList(from, at));
                 from = at;
             }
         }
+        return parts;
     }
 
-    private void add(StatementRun run) throws SQLException {
-        StatementExecutor executor = statements.executor(run.statement());
-        boolean same = executors.isEmpty() || executors.get(0) == executor;
-        if (!same && (alone || executors.size() >= MAX_COMBINED)) {
-            flush();
-            same = true;
+    private void runGroup(List<List<StatementRun>> parts) throws SQLException, DatabaseException {
+        for (List<StatementRun> same : parts) {
+            StatementExecutor executor = statements.executor(same.get(0).statement());
+            if (parts.size() == 1 || same.size() >= FEW) {
+                flush();
+                running = executor;
+                // a single event runs as it was configured, so that its failure is its own
+                executor.run(same, alone);
+            } else {
+                for (StatementRun run : same) {
+                    add(executor, run);
+                }
+            }
         }
-        uniform = uniform && same;
+        flush();
+    }
+
+    private void add(StatementExecutor executor, StatementRun run) throws SQLException {
         executors.add(executor);
         runs.add(run);
-        if (!uniform && executors.size() >= MAX_COMBINED) {
+        if (runs.size() >= MAX_COMBINED) {
             flush();
         }
     }
 
     private void flush() throws SQLException {
-        if (executors.isEmpty()) {
-            return;
-        }
-        if (uniform) {
-            runBatch(executors.get(0));
-        } else {
+        if (!runs.isEmpty()) {
             runCombined();
+            executors.clear();
+            runs.clear();
         }
-        executors.clear();
-        runs.clear();
-        uniform = true;
-    }
-
-    private void runBatch(StatementExecutor executor) throws SQLException {
-        running = executor;
-        // when alone, not combined: one statement could get the same key twice, written differently
-        executor.run(runs, alone);
     }
 
     private void runCombined() throws SQLException {

@@ -5,6 +5,7 @@ import io.effectivelyonce.jdbc.config.StatementOptions;
 import io.effectivelyonce.jdbc.encoding.PostgresType;
 import io.effectivelyonce.postgres.BoundValue;
 import io.effectivelyonce.postgres.ConnectionFactory;
+import io.effectivelyonce.postgres.DatabaseException;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import java.sql.Connection;
@@ -25,35 +26,30 @@ public final class StatementExecutor {
     private final PreparedStatement prepared;
     private final ArgumentEncoder encoder;
     private final boolean returnsRows;
-    private final Optional<MultiRowInsert> multiRow;
+    private final StatementPlan plan;
+    private final CombinedExecution combined;
     private final Optional<RowPreEncoder.RowEncoding> encoding;
 
-    private StatementExecutor(
-            StatementConfig statement,
-            PreparedStatement prepared,
-            ArgumentEncoder encoder,
-            boolean returnsRows,
-            Optional<MultiRowInsert> multiRow) {
+    /** Describes and plans the statement. Must be called outside of transactions. */
+    StatementExecutor(Connection connection, StatementConfig statement) throws SQLException {
         this.statement = statement;
-        this.prepared = prepared;
-        this.encoder = encoder;
-        this.returnsRows = returnsRows;
-        this.multiRow = multiRow;
+        this.prepared = connection.prepareStatement(statement.sql().driverText());
+        prepared.setFetchSize(ConnectionFactory.ALL_ROWS);
+        List<String> types = types(prepared, statement);
+        this.encoder = new ArgumentEncoder(statement, PostgresType.named(connection, types));
+        this.returnsRows = returnsRows(connection, statement.sql().driverText());
+        this.plan = new StatementPlan(connection, statement, types);
+        this.combined = new CombinedExecution(connection, this, plan);
         this.encoding =
-                multiRow.flatMap(MultiRowInsert::format).map(format -> new RowPreEncoder.RowEncoding(encoder, format));
+                plan.copy().flatMap(TextCopy::format).map(format -> new RowPreEncoder.RowEncoding(encoder, format));
     }
 
     /** Lets the server describe the statement, which reveals missing tables and columns before any record is written. */
-    public static StatementExecutor describe(Connection connection, StatementConfig statement) throws SQLException {
-        PreparedStatement prepared = connection.prepareStatement(statement.sql().driverText());
-        prepared.setFetchSize(ConnectionFactory.ALL_ROWS);
-        List<String> types = types(prepared, statement);
-        return new StatementExecutor(
-                statement,
-                prepared,
-                new ArgumentEncoder(statement, PostgresType.named(connection, types)),
-                returnsRows(connection, statement.sql().driverText()),
-                MultiRowInsert.of(connection, statement, types));
+    public static void describe(Connection connection, StatementConfig statement) throws SQLException {
+        try (PreparedStatement prepared =
+                connection.prepareStatement(statement.sql().driverText())) {
+            prepared.getParameterMetaData();
+        }
     }
 
     private static List<String> types(PreparedStatement prepared, StatementConfig statement) throws SQLException {
@@ -108,6 +104,24 @@ public final class StatementExecutor {
         return statement.sql().driverText();
     }
 
+    StatementPlan plan() {
+        return plan;
+    }
+
+    int position() {
+        return statement.position();
+    }
+
+    /** Whether this is an execution of this statement. */
+    boolean runs(StatementRun run) {
+        return run.statement().position() == position();
+    }
+
+    /** The key of an execution, if it is canonical. */
+    Optional<String> canonicalKey(RowKey key, StatementRun run) {
+        return Optional.of(encoder.of(run.arguments())).filter(key::isCanonical).map(key::of);
+    }
+
     int parameters() {
         return encoder.types().size();
     }
@@ -119,7 +133,10 @@ public final class StatementExecutor {
 
     /** Binds the arguments to a message that may begin with other statements, which have {@code offset} parameters. */
     void bind(PreparedStatement target, int offset, List<SelectedValue> arguments) throws SQLException {
-        List<String> bound = encoder.of(arguments);
+        bindText(target, offset, encoder.of(arguments));
+    }
+
+    private static void bindText(PreparedStatement target, int offset, List<String> bound) throws SQLException {
         for (int i = 0; i < bound.size(); i++) {
             if (bound.get(i) == null) {
                 target.setNull(offset + i + 1, Types.OTHER);
@@ -134,20 +151,14 @@ public final class StatementExecutor {
      *
      * @param oneByOne whether the runs must not be combined
      */
-    void run(List<StatementRun> runs, boolean oneByOne) throws SQLException {
-        if (!oneByOne && runs.size() > 1 && runTogether(runs)) {
-            return;
-        }
+    void run(List<StatementRun> runs, boolean oneByOne) throws SQLException, DatabaseException {
         if (returnsRows) {
             runOneByOne(runs);
+        } else if (oneByOne || runs.size() == 1) {
+            runBatch(runs.stream().map(run -> encoder.of(run.arguments())).toList());
         } else {
-            runBatch(runs);
+            combined.run(runs.stream().map(InsertedRow::new).toList());
         }
-    }
-
-    private boolean runTogether(List<StatementRun> runs) throws SQLException {
-        return multiRow.isPresent()
-                && multiRow.get().run(runs.stream().map(InsertedRow::new).toList());
     }
 
     /** The row that a run inserts. */
@@ -179,12 +190,17 @@ public final class StatementExecutor {
         }
     }
 
-    private void runBatch(List<StatementRun> runs) throws SQLException {
-        for (StatementRun run : runs) {
-            bind(prepared, 0, run.arguments());
-            prepared.addBatch();
+    /** Executes the statement as it was configured, for each list of arguments. */
+    void runBatch(List<List<String>> executions) throws SQLException {
+        runBatch(prepared, executions);
+    }
+
+    void runBatch(PreparedStatement target, List<List<String>> executions) throws SQLException {
+        for (List<String> arguments : executions) {
+            bindText(target, 0, arguments);
+            target.addBatch();
         }
-        for (int affected : prepared.executeBatch()) {
+        for (int affected : target.executeBatch()) {
             checkRows(affected);
         }
     }
@@ -211,7 +227,7 @@ public final class StatementExecutor {
         return count;
     }
 
-    private void checkRows(int affected) {
+    void checkRows(int affected) {
         if (!statement.rows().allow(affected)) {
             throw new RecordException(this + " affected " + affected + " rows, but "
                             + StatementOptions.rowsOf(statement.name()) + " is " + statement.rows()

@@ -1,78 +1,97 @@
 package io.effectivelyonce.jdbc.statement;
 
+import static io.effectivelyonce.jdbc.sql.NotCombinableException.refuseIf;
+
 import io.effectivelyonce.jdbc.encoding.PostgresType;
 import io.effectivelyonce.jdbc.encoding.ValueEncoder;
-import io.effectivelyonce.jdbc.sql.ParsedInsert;
+import io.effectivelyonce.jdbc.sql.NotCombinableException;
+import io.effectivelyonce.jdbc.sql.SqlFragments;
+import io.effectivelyonce.jdbc.sql.TableStatement;
+import io.effectivelyonce.postgres.Catalog;
 import java.sql.Connection;
-import java.sql.ParameterMetaData;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Types;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.IntFunction;
 
-/** Inserts many rows with one statement, which takes an array for each column. */
+/** Executes an INSERT many times with one statement, which takes an array for each parameter and inserts in the order of the elements. */
 final class UnnestInsert {
     private static final String SYNTAX_ERROR_CLASS = "42";
 
-    private final PreparedStatement prepared;
+    private final Connection connection;
+    private final String sql;
     private final int parameters;
 
-    private UnnestInsert(PreparedStatement prepared, int parameters) {
-        this.prepared = prepared;
+    private UnnestInsert(Connection connection, String sql, int parameters) {
+        this.connection = connection;
+        this.sql = sql;
         this.parameters = parameters;
     }
 
-    /**
-     * Converts an insert, if the server accepts the new statement and gives it the same types. Must be called outside of transactions.
-     *
-     * @param types the types of the parameters as the driver names them
-     */
-    static Optional<UnnestInsert> of(Connection connection, ParsedInsert insert, List<String> types)
-            throws SQLException {
-        PreparedStatement prepared = connection.prepareStatement(
-                insert.ofArrays(types.stream().map(PostgresType::quoted).toList()));
-        boolean accepted = false;
-        try {
-            accepted = takesArrays(prepared, types);
-            return accepted ? Optional.of(new UnnestInsert(prepared, types.size())) : Optional.empty();
-        } finally {
-            if (!accepted) {
-                prepared.close();
-            }
+    /** Converts an insert. Must be called outside of transactions, because the server may refuse the new statement. */
+    static UnnestInsert of(Connection connection, StatementText text) throws SQLException, NotCombinableException {
+        TableStatement.Insert insert = text.statement().insert().orElseThrow();
+        List<String> types = text.types();
+        refuseIf(
+                !text.arguments(insert.onConflict()).isEmpty(),
+                "it has a parameter after ON CONFLICT; EXCLUDED.column would do");
+        refuseIf(types.isEmpty(), "it has no parameter");
+        for (String type : new TreeSet<>(types)) {
+            refuseIf(
+                    !Catalog.isTrue(
+                            connection,
+                            "SELECT typarray <> 0 AND typdelim = ',' AND typtype <> 'c' FROM pg_type WHERE oid = to_regtype(?)",
+                            PostgresType.quoted(type)),
+                    "a parameter has the type " + type);
         }
-    }
-
-    private static boolean takesArrays(PreparedStatement prepared, List<String> types) throws SQLException {
-        try {
-            ParameterMetaData described = prepared.getParameterMetaData();
-            for (int i = 0; i < types.size(); i++) {
-                PostgresType array = PostgresType.named(described.getParameterTypeName(i + 1));
-                if (!array.array() || !array.element().equals(PostgresType.named(types.get(i)))) {
-                    return false;
-                }
-            }
-            return true;
+        IntFunction<String> element = i -> " \"$" + i + "\"";
+        // in a select list unnest passes elements on at once; in FROM it would store all of them first
+        String sql = text.sql(insert.head(), element) + " SELECT "
+                + SqlFragments.listed(
+                        insert.values().size(), i -> text.sql(insert.values().get(i), element)) + " FROM (SELECT "
+                + SqlFragments.listed(
+                        types.size(),
+                        i -> "unnest(?::" + PostgresType.quoted(types.get(i)) + "[]) AS" + element.apply(i))
+                + ") AS \"$\" " + text.sql(insert.onConflict(), element);
+        try (PreparedStatement described = connection.prepareStatement(sql)) {
+            described.getParameterMetaData();
         } catch (SQLException e) {
-            if (e.getSQLState() != null && e.getSQLState().startsWith(SYNTAX_ERROR_CLASS)) {
-                return false;
-            }
+            refuseIf(
+                    String.valueOf(e.getSQLState()).startsWith(SYNTAX_ERROR_CLASS),
+                    "one of its values, such as DEFAULT, needs VALUES");
             throw e;
         }
+        return new UnnestInsert(connection, sql, types.size());
     }
 
-    /** Inserts the rows, each of which has a text value for each parameter. */
-    void run(List<List<String>> rows) throws SQLException {
-        for (int i = 0; i < parameters; i++) {
-            StringBuilder array = new StringBuilder("{");
-            for (List<String> row : rows) {
-                if (array.length() > 1) {
-                    array.append(',');
-                }
-                ValueEncoder.element(row.get(i), array);
+    /**
+     * Runs one statement for each batch of executions, without waiting in between.
+     *
+     * @return the number of affected rows
+     */
+    int run(List<List<List<String>>> batches) throws SQLException {
+        try (PreparedStatement prepared = connection.prepareStatement(sql)) {
+            for (List<List<String>> rows : batches) {
+                bind(prepared, rows);
+                prepared.addBatch();
             }
-            prepared.setObject(i + 1, array.append('}').toString(), Types.OTHER);
+            return Arrays.stream(prepared.executeBatch()).sum();
         }
-        prepared.executeUpdate();
+    }
+
+    private void bind(PreparedStatement prepared, List<List<String>> rows) throws SQLException {
+        StringBuilder[] arrays = new StringBuilder[parameters];
+        Arrays.setAll(arrays, i -> new StringBuilder());
+        for (List<String> row : rows) {
+            for (int i = 0; i < parameters; i++) {
+                ValueEncoder.element(row.get(i), arrays[i].append(arrays[i].isEmpty() ? '{' : ','));
+            }
+        }
+        for (int i = 0; i < parameters; i++) {
+            prepared.setObject(i + 1, arrays[i].append('}').toString(), Types.OTHER);
+        }
     }
 }

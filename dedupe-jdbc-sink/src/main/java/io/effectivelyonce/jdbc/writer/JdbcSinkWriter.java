@@ -6,6 +6,7 @@ import io.effectivelyonce.jdbc.claims.SharedConsumerCheck;
 import io.effectivelyonce.jdbc.config.ClaimsConfig;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.offsets.JdbcOffsetStore;
+import io.effectivelyonce.jdbc.statement.ExplanationLog;
 import io.effectivelyonce.jdbc.statement.RowPreEncoder;
 import io.effectivelyonce.postgres.RefreshableConnectionConfig;
 import io.effectivelyonce.sink.ErrorTolerance;
@@ -82,6 +83,7 @@ public final class JdbcSinkWriter implements SinkWriter<JdbcEvent> {
                 () -> cleaner.flatMap(ClaimsCleanerThread::oldestDay));
 
         JdbcSinkWriter writer = new JdbcSinkWriter(config.claims().isPresent(), preEncoder, offsets, results, cleaner);
+        ExplanationLog explanations = new ExplanationLog();
         AtomicBoolean connectedBefore = new AtomicBoolean();
         TooOldRecords tooOld = new TooOldRecords(config.tooOld(), metrics.ofTask());
         RecreatedTopicCheck recreatedTopics = new RecreatedTopicCheck(config, metrics.ofTask());
@@ -90,6 +92,7 @@ public final class JdbcSinkWriter implements SinkWriter<JdbcEvent> {
             Optional<SharedConsumerCheck> sharedConsumer = i == 0 ? SharedConsumerCheck.of(config) : Optional.empty();
             SessionProvider sessions = new SessionProvider(config, connection, connectedBefore, session -> {
                 preEncoder.useEncodings(session.statements().encodings());
+                explanations.update(session.statements().explain(config.runOrder()));
                 sharedConsumer.ifPresent(session::warnOf);
             });
             CommitFence fence = new CommitFence();

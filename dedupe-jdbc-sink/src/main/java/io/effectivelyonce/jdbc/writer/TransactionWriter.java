@@ -50,7 +50,7 @@ final class TransactionWriter {
      *
      * @param offsets the offsets to store; empty if there is no offsets table
      * @return empty if nothing was committed and the transaction can be repeated immediately: a partition was revoked or has lost commits,
-     *     the retention cutoff has moved, or another session changed the same rows
+     *     the retention cutoff has moved, a table was altered, or another session changed the same rows
      * @throws DatabaseException if the transaction was rolled back, or if the result of COMMIT is unknown
      * @throws RecordException if it was rolled back because a value can't be converted to its parameter's type, or because a statement
      *     affected an unexpected number of rows
@@ -68,7 +68,7 @@ final class TransactionWriter {
             }
             return committed ? applied : Optional.empty();
         } catch (DatabaseException e) {
-            if (e.kind() == Kind.CONFLICT) {
+            if (e.kind() == Kind.CONFLICT || (records.size() > 1 && failedByMigration(session))) {
                 return Optional.empty();
             }
             throw records.size() == 1
@@ -85,6 +85,20 @@ final class TransactionWriter {
             }
             monitor.ended();
         }
+    }
+
+    /** Whether the statements were planned for tables that have been altered. If so, the session is closed. */
+    private static boolean failedByMigration(WriteSession session) {
+        try {
+            if (!session.rollback() || session.statements().isCurrent()) {
+                return false;
+            }
+        } catch (DatabaseException e) {
+            // the first failure says more
+            return false;
+        }
+        session.close();
+        return true;
     }
 
     /** Whether an event would be applied. The transaction is always rolled back. */
@@ -139,6 +153,11 @@ final class TransactionWriter {
             return apply(session, records, offsets);
         }
         new StatementBatcher(session.statements(), order, records.size() == 1).run(runs);
+        if (records.size() > 1 && !runs.isEmpty() && !session.statements().isCurrent()) {
+            // the next session plans the statements again
+            session.close();
+            return Optional.empty();
+        }
         List<RowOutcome> outcomes =
                 changes.isEmpty() ? List.of() : session.tables().orElseThrow().write(changes);
         Iterator<RowOutcome> next = outcomes.iterator();

@@ -70,6 +70,17 @@ class HotKeysIT {
         assertThat(deadlocks()).isZero();
     }
 
+    @Test
+    void statementsOnIndependentTablesNeedNoOptionToAvoidDeadlocks() throws InterruptedException {
+        run(stock().set("statements", "booking,take")
+                .set("statements.booking.sql", "INSERT INTO bookings VALUES (:event.id)")
+                .without("statements.take.order.by")
+                .set("linger.ms", "200"));
+
+        assertThat(postgres.count("bookings")).isEqualTo(ALL);
+        assertThat(deadlocks()).isZero();
+    }
+
     private static void run(JdbcSinkProperties setup) throws InterruptedException {
         long before = System.nanoTime();
         long[] expected = new long[ARTICLES];

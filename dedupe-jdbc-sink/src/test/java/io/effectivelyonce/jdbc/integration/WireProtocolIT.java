@@ -93,15 +93,14 @@ class WireProtocolIT {
     }
 
     @Test
-    void adjacentRunsOfAPlainInsertAreSentAsOneStatementWithTheSameSqlForEverySize() throws IOException {
+    void anInsertWithoutColumnsIsSentAsCopyBesideAnotherStatement() throws IOException {
         try (RecordingProxy wire = new RecordingProxy(postgres.server().port());
                 SinkTaskHarness task = JdbcSinkProperties.payments(postgres)
                         .set("connection.url", "jdbc:postgresql://127.0.0.1:" + wire.port() + "/" + postgres.name())
-                        .set("batch.order", "statement")
                         .start()) {
             task.write(payments(0, 3));
             task.write(payments(3, 903));
-            assertThat(wire.sent()).anyMatch(message -> message.contains("INSERT INTO payments SELECT * FROM unnest("));
+            assertThat(wire.sent()).anyMatch(message -> message.contains("COPY payments ("));
         }
         assertThat(postgres.count("payments")).isEqualTo(903);
     }

@@ -3,8 +3,6 @@ package io.effectivelyonce.jdbc.statement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
-import io.effectivelyonce.jdbc.sql.ParsedInsert;
-import io.effectivelyonce.jdbc.sql.ParsedSql;
 import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
@@ -72,8 +70,8 @@ class BinaryCopyIT {
         postgres.run("CREATE TYPE mood AS ENUM ('fine', 'NULL'); CREATE TABLE t (a " + type + ")");
         String[] sides = texts.split("\\|", -1);
         try (Connection connection = postgres.connection()) {
-            BinaryCopy copy =
-                    BinaryCopy.of(connection, insert(), Optional.empty()).orElseThrow();
+            BinaryCopy copy = BinaryCopy.of(connection, "t", List.of("a"), Optional.empty())
+                    .orElseThrow();
             for (String text : sides[0].split(",", -1)) {
                 assertThat(binary(connection, copy, text)).as(text).isPresent();
             }
@@ -92,10 +90,6 @@ class BinaryCopyIT {
         }
     }
 
-    private static ParsedInsert insert() {
-        return ParsedInsert.of(ParsedSql.parse("INSERT INTO t (a) VALUES (:a)")).orElseThrow();
-    }
-
     private static String changed(Random random, String text) {
         String characters = "0123456789 -+.:,eETZ\\xaF";
         StringBuilder changed = new StringBuilder(text);
@@ -112,9 +106,7 @@ class BinaryCopyIT {
     /** The content of the table after the string was written in binary format; empty if it has none. */
     private static Optional<String> binary(Connection connection, BinaryCopy copy, String text) throws SQLException {
         try {
-            return copy.run(List.of(() -> List.of(text))).orElseThrow() == 0
-                    ? Optional.empty()
-                    : Optional.of(takeOut(connection));
+            return copy.run(List.of(() -> List.of(text))) == 0 ? Optional.empty() : Optional.of(takeOut(connection));
         } catch (SQLException e) {
             return Optional.of("refused");
         }
@@ -143,17 +135,15 @@ class BinaryCopyIT {
         int size = 5_000;
         int rows = 1_000;
         postgres.run("CREATE TABLE t (a text PRIMARY KEY, body text)");
-        ParsedInsert insert = ParsedInsert.of(ParsedSql.parse("INSERT INTO t (a, body) VALUES (:a, :body)"))
-                .orElseThrow();
         try (Connection connection = postgres.connection()) {
-            BinaryCopy copy = BinaryCopy.of(connection, insert, KeyOrder.of(connection, insert))
+            BinaryCopy copy = BinaryCopy.of(connection, "t", List.of("a", "body"), Optional.of(new KeyOrder(0)))
                     .orElseThrow();
             List<RowToInsert> backwards = IntStream.range(0, rows)
                     .<RowToInsert>mapToObj(i -> () -> List.of(Integer.toString(9_999 - i), i + "x".repeat(size)))
                     .toList();
 
-            assertThat(copy.run(backwards)).contains(rows);
-            assertThat(copy.run(List.of(() -> List.of("later", "as before")))).contains(1);
+            assertThat(copy.run(backwards)).isEqualTo(rows);
+            assertThat(copy.run(List.of(() -> List.of("later", "as before")))).isEqualTo(1);
         }
         assertThat(postgres.rows("SELECT count(*), sum(length(body)) > 5000000 FROM t"))
                 .containsExactly("1001 t");
@@ -167,19 +157,21 @@ class BinaryCopyIT {
     void aTypeWithoutABinaryFormatIsSentAsText() throws SQLException {
         postgres.run("CREATE SCHEMA own; CREATE TYPE own.int8 AS RANGE (subtype = date); CREATE TABLE t (a own.int8)");
         try (Connection connection = postgres.connection()) {
-            assertThat(BinaryCopy.of(connection, insert(), Optional.empty())).isEmpty();
+            assertThat(BinaryCopy.of(connection, "t", List.of("a"), Optional.empty()))
+                    .isEmpty();
         }
     }
 
     @Test
-    void aRoleThatMayNotReadTheTableWritesItAsText() throws SQLException {
+    void aRoleThatMayNotReadTheTableCanCopyIntoIt() throws SQLException {
         postgres.run(
                 "CREATE TABLE t (a int); DROP ROLE IF EXISTS blind; CREATE ROLE blind; GRANT INSERT ON t TO blind");
         try (Connection connection = postgres.connection();
                 Statement role = connection.createStatement()) {
             role.execute("SET ROLE blind");
-            assertThat(BinaryCopy.of(connection, insert(), Optional.empty())).isEmpty();
-            TextCopy.of(connection, insert(), false).orElseThrow().run(List.of(() -> List.of("1"), () -> List.of("2")));
+            TextCopy.of(connection, "t", List.of("a"))
+                    .orElseThrow()
+                    .run(List.of(() -> List.of("1"), () -> List.of("2")));
         }
         assertThat(postgres.count("t")).isEqualTo(2);
         postgres.run("DROP TABLE t; DROP ROLE blind");

@@ -14,8 +14,13 @@ class DistinctKeyBatchesTest {
         List<String> a2 = List.of("a", "2");
         List<String> b1 = List.of("b", "1");
         List<String> none = Arrays.asList(null, "1");
-        assertThat(DistinctKeyBatches.of(List.of(a1, none, a2, b1, none, a1), List.of(0)))
+        assertThat(DistinctKeyBatches.of(List.of(a1, none, a2, b1, none, a1), row -> row.get(0)))
                 .containsExactly(List.of(a1, none, b1, none), List.of(a2), List.of(a1));
-        assertThat(DistinctKeyBatches.of(List.of(a1, a1), List.of())).containsExactly(List.of(a1, a1));
+    }
+
+    @Test
+    void inOrderABatchEndsBeforeAKeyThatItHas() {
+        assertThat(DistinctKeyBatches.inOrder(List.of(1, 2, 1, 2, 3, 3), row -> row))
+                .containsExactly(List.of(1, 2), List.of(1, 2, 3), List.of(3));
     }
 }

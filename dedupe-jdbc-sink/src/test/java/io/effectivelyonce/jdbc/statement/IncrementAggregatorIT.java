@@ -2,9 +2,11 @@ package io.effectivelyonce.jdbc.statement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.jdbc.encoding.PostgresType;
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
-import io.effectivelyonce.jdbc.sql.ParsedInsert;
+import io.effectivelyonce.jdbc.sql.NotCombinableException;
 import io.effectivelyonce.jdbc.sql.ParsedSql;
+import io.effectivelyonce.jdbc.sql.TableStatement;
 import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
@@ -15,9 +17,9 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -27,21 +29,24 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Adding a sum has the same result as adding one value after the other. */
 class IncrementAggregatorIT {
-    private static final String ADDING = " INTO stock (sku, reserved, worth) VALUES (:item.sku, :item.n, :item.worth)"
-            + " ON CONFLICT (sku) DO UPDATE SET reserved = stock.reserved + excluded.reserved,"
-            + " worth = stock.worth + excluded.worth";
+    private static final String ADDING =
+            "INSERT INTO stock (sku, reserved, worth) VALUES (:item.sku, :item.n, :item.worth)"
+                    + " ON CONFLICT (sku) DO UPDATE SET reserved = stock.reserved + excluded.reserved,"
+                    + " worth = stock.worth + excluded.worth";
 
     @RegisterExtension
     static final PostgresExtension postgres = new PostgresExtension();
 
-    private static Optional<IncrementAggregator> sums(String table) {
+    private static IncrementAggregator sums(String table) throws SQLException, NotCombinableException {
         postgres.run(table);
         try (Connection connection = postgres.connection()) {
-            return IncrementAggregator.of(
+            Footprint footprint = Footprint.of(
                     connection,
-                    ParsedInsert.of(ParsedSql.parse("INSERT" + ADDING)).orElseThrow());
-        } catch (SQLException e) {
-            throw new IllegalStateException(e);
+                    TableStatement.of(ParsedSql.parse(ADDING)),
+                    Stream.of("text", "int4", "numeric")
+                            .map(PostgresType::named)
+                            .toList());
+            return new IncrementAggregator(footprint, RowKey.ofIndependentRows(footprint));
         }
     }
 
@@ -57,20 +62,26 @@ class IncrementAggregatorIT {
                 "false|sku text PRIMARY KEY, reserved int, worth numeric, half int GENERATED ALWAYS AS (1 / reserved) STORED",
             })
     void onlyIfNothingReadsTheIntermediateValues(boolean together, String columns) {
-        assertThat(sums("CREATE TABLE stock (" + columns + ")").isPresent()).isEqualTo(together);
+        postgres.run("CREATE TABLE stock (" + columns + ")");
+        for (String setting : List.of("on", "off")) {
+            postgres.run("ALTER DATABASE " + postgres.name() + " SET standard_conforming_strings = " + setting);
+            assertThat(Explanations.of(postgres, ADDING.replace("item.", "")).summed())
+                    .as(setting)
+                    .isEqualTo(together);
+        }
     }
 
     @Test
-    void oneRowIsLeftForEachKeyAndDirection() {
-        IncrementAggregator sums = sums("CREATE TABLE stock (sku text PRIMARY KEY, reserved int, worth numeric(8, 2))")
-                .orElseThrow();
+    void oneRowIsLeftForEachKeyAndDirection() throws SQLException, NotCombinableException {
+        IncrementAggregator sums = sums("CREATE TABLE stock (sku text PRIMARY KEY, reserved int, worth numeric(8, 2))");
         assertThat(sums.aggregate(List.of(
                         List.of("a", "1", "0.5"),
                         List.of("b", "7", "0"),
                         List.of("a", "2", "1.25"),
                         List.of("a", "-2", "1"),
                         List.of("a", "-3", "1"))))
-                .contains(List.of(List.of("a", "3", "1.75"), List.of("b", "7", "0"), List.of("a", "-5", "2")));
+                .contains(List.of(
+                        List.of("a", "3", "1.75", "2"), List.of("b", "7", "0", "1"), List.of("a", "-5", "2", "2")));
         for (List<String> odd : List.of(
                 List.of("a", "1.5", "0"),
                 List.of("a", "1", "0.005"),
@@ -84,14 +95,14 @@ class IncrementAggregatorIT {
     /** The result of a log. */
     record End(List<String> rows, Map<Long, String> letters) {}
 
-    private static End write(String verb, List<SinkRecord> log) {
+    private static End write(String sql, List<SinkRecord> log) {
         postgres.newDatabase();
         postgres.run("CREATE TABLE stock (sku text PRIMARY KEY, reserved smallint NOT NULL CHECK (reserved >= 0),"
                 + " worth numeric(6, 2))");
         Map<Long, String> letters = new TreeMap<>();
         try (SinkTaskHarness task = JdbcSinkProperties.oneStatement(postgres)
                 .set("statements.one.for.each", "value.lines")
-                .set("statements.one.sql", verb + ADDING)
+                .set("statements.one.sql", sql)
                 .start()) {
             task.write(log);
             task.deadLetters().forEach(letter -> letters.put(letter.record().originalKafkaOffset(), letter.reason()));
@@ -115,6 +126,6 @@ class IncrementAggregatorIT {
             }
             log.add(SinkRecords.event(i, SinkRecords.id(i), "Reserved", Map.of("lines", lines)));
         }
-        assertThat(write("INSERT", log)).isEqualTo(write("INSERT /* one by one */", log));
+        assertThat(write(ADDING, log)).isEqualTo(write(ADDING + " RETURNING 1", log));
     }
 }

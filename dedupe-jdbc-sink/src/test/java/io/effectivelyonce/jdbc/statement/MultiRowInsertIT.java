@@ -73,6 +73,9 @@ class MultiRowInsertIT {
         {"a_vector", "tsvector", "fat:1 'rat''s':2"},
     };
 
+    /** A statement that returns rows is never combined. */
+    private static final String ONE_BY_ONE = " RETURNING 1";
+
     private static final int NEVER = Integer.MAX_VALUE;
 
     private static PostgresExtension postgres;
@@ -122,7 +125,7 @@ class MultiRowInsertIT {
                         : "");
     }
 
-    private static End write(String verb, String onConflict, boolean partitioned, List<SinkRecord> log) {
+    private static End write(String ending, boolean partitioned, List<SinkRecord> log) {
         postgres.newDatabase();
         postgres.run(tables(partitioned));
         StringBuilder names = new StringBuilder("id, parent");
@@ -134,9 +137,7 @@ class MultiRowInsertIT {
         JdbcSinkProperties setup = JdbcSinkProperties.oneStatement(postgres)
                 .set("foreign.key.wait.ms", "0")
                 .set("statements.one.may.be.missing", "*")
-                .set(
-                        "statements.one.sql",
-                        verb + " INTO held (" + names + ") VALUES (" + parameters + ")" + onConflict);
+                .set("statements.one.sql", "INSERT INTO held (" + names + ") VALUES (" + parameters + ")" + ending);
         Map<Long, String> deadLetters = new TreeMap<>();
         try (SinkTaskHarness task = setup.start()) {
             task.write(log);
@@ -155,10 +156,10 @@ class MultiRowInsertIT {
         for (Map<String, Object> value : values) {
             log.add(event(log.size(), id(log.size()), "Held", value));
         }
-        End together = write("INSERT", onConflict.sql(), partitioned, log);
-        End oneByOne = write("INSERT /* one by one */", onConflict.sql(), partitioned, log);
+        End together = write(onConflict.sql(), partitioned, log);
+        End oneByOne = write(onConflict.sql() + ONE_BY_ONE, partitioned, log);
         assertThat(together).isEqualTo(oneByOne);
-        assertThat(postgres.server().log()).content().contains("SELECT * FROM unnest($1::");
+        assertThat(postgres.server().log()).content().contains("FROM (SELECT unnest($1::");
     }
 
     @Property(seed = "22")
@@ -174,9 +175,9 @@ class MultiRowInsertIT {
         Map<String, Object> faulty = value(random, NEVER);
         faulty.put("a_small", "40000");
         log.add(event(log.size(), id(log.size()), "Held", faulty));
-        End together = write("INSERT", "", partitioned, log);
+        End together = write("", partitioned, log);
         assertThat(postgres.server().log()).content().contains("COPY held (");
-        assertThat(together).isEqualTo(write("INSERT /* one by one */", "", partitioned, log));
+        assertThat(together).isEqualTo(write(ONE_BY_ONE, partitioned, log));
         assertThat(together.rows()).hasSize(3 * TextCopy.FEW);
         assertThat(together.deadLetters()).hasSize(1);
     }

@@ -2,21 +2,12 @@ package io.effectivelyonce.jdbc.statement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.effectivelyonce.jdbc.config.StatementConfig;
-import io.effectivelyonce.jdbc.config.StatementConfig.ExpectedRows;
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
-import io.effectivelyonce.jdbc.sql.ParsedSql;
 import io.effectivelyonce.localstack.PostgresExtension;
-import io.effectivelyonce.sink.filter.TypeCondition;
-import io.effectivelyonce.sink.selector.Selector;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
-import java.sql.Connection;
-import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -36,21 +27,8 @@ class MultiRowInsertTableIT {
                 + "CREATE DOMAIN positive AS int CHECK (VALUE > 0); CREATE TYPE pair AS (a int, b int)");
     }
 
-    private static boolean asSet(ExpectedRows rows, String sql, String... types) {
-        StatementConfig statement = new StatementConfig(
-                0,
-                "one",
-                ParsedSql.parse(sql),
-                new TypeCondition(Selector.parse("topic"), Set.of()),
-                Optional.empty(),
-                Set.of(),
-                rows,
-                List.of());
-        try (Connection connection = postgres.connection()) {
-            return MultiRowInsert.of(connection, statement, List.of(types)).isPresent();
-        } catch (SQLException e) {
-            throw new IllegalStateException(e);
-        }
+    private static boolean asSet(String sql) {
+        return Explanations.of(postgres, sql).method() != StatementExplanation.Method.ROW_BY_ROW;
     }
 
     @ParameterizedTest
@@ -69,7 +47,7 @@ class MultiRowInsertTableIT {
                 "false|CREATE TABLE t (a int CHECK (a > seen()), b text)",
                 "false|CREATE TABLE t (a positive, b text)",
                 "false|CREATE TABLE t (a int, b text, c pair)",
-                "false|CREATE TABLE t (a int, b text, c box)",
+                "false|CREATE TABLE t (a int, b box)",
                 "true|CREATE TABLE t (a int, b text) PARTITION BY LIST (a); CREATE TABLE t1 PARTITION OF t DEFAULT PARTITION BY LIST (b);"
                         + " CREATE TABLE t2 PARTITION OF t1 DEFAULT",
                 "false|CREATE TABLE t (a int, b text) PARTITION BY LIST (a); CREATE TABLE t1 PARTITION OF t DEFAULT;"
@@ -80,8 +58,7 @@ class MultiRowInsertTableIT {
             })
     void onlyIfTheOrderOfRowsHasNoEffect(boolean asSet, String tables) {
         postgres.run(tables);
-        assertThat(asSet(ExpectedRows.ANY, "INSERT INTO t VALUES (:a, :b)", "int4", "text"))
-                .isEqualTo(asSet);
+        assertThat(asSet("INSERT INTO t VALUES (:a, :b)")).isEqualTo(asSet);
     }
 
     @ParameterizedTest
@@ -93,28 +70,18 @@ class MultiRowInsertTableIT {
                 "false|CREATE TABLE t (a int PRIMARY KEY, b text, EXCLUDE (b WITH =))",
                 "true|CREATE TABLE t (a int PRIMARY KEY, b text) PARTITION BY LIST (a); CREATE TABLE t1 PARTITION OF t DEFAULT",
                 "false|CREATE TABLE t (a int PRIMARY KEY, b text) PARTITION BY LIST (a); CREATE TABLE t1 PARTITION OF t (UNIQUE (b)) DEFAULT",
-                "false|CREATE TABLE t (a int PRIMARY KEY, b text); CREATE TABLE s (t int REFERENCES t ON UPDATE CASCADE)",
+                "true|CREATE TABLE t (a int PRIMARY KEY, b text); CREATE TABLE s (t int REFERENCES t ON UPDATE CASCADE)",
             })
-    void updatesOnlyWithoutAnotherKeyOrAReference(boolean asSet, String tables) {
+    void updatesOnlyIfNoUniqueKeyChanges(boolean asSet, String tables) {
         postgres.run(tables);
         String sql = "INSERT INTO t (a, b) VALUES (:a, :b) ON CONFLICT (a) DO UPDATE SET b = excluded.b";
-        assertThat(asSet(ExpectedRows.ONE, sql, "int4", "text")).isEqualTo(asSet);
+        assertThat(asSet(sql)).isEqualTo(asSet);
     }
 
     @Test
     void statementsWithArraysRunOneByOne() {
         postgres.run("CREATE TABLE t (a int, b text[])");
-        assertThat(asSet(ExpectedRows.ANY, "INSERT INTO t VALUES (:a, :b)", "int4", "_text"))
-                .isFalse();
-    }
-
-    @Test
-    void ifRowsAreCountedEachRunMustBeCertainToAffectOne() {
-        postgres.run("CREATE TABLE t (a int PRIMARY KEY, b text)");
-        assertThat(asSet(ExpectedRows.ONE, "INSERT INTO t VALUES (:a, :b)", "int4", "text"))
-                .isTrue();
-        assertThat(asSet(ExpectedRows.ONE, "INSERT INTO t VALUES (:a, :b) ON CONFLICT DO NOTHING", "int4", "text"))
-                .isFalse();
+        assertThat(asSet("INSERT INTO t VALUES (:a, :b)")).isFalse();
     }
 
     @Test
@@ -160,6 +127,7 @@ class MultiRowInsertTableIT {
                 "false|id uuid PRIMARY KEY, n int, place int GENERATED ALWAYS AS IDENTITY",
                 "false|id uuid PRIMARY KEY, n int, at timestamptz DEFAULT clock_timestamp()",
                 "false|id uuid, n int PRIMARY KEY",
+                "false|id uuid PRIMARY KEY, n int); CREATE PUBLICATION p FOR TABLE t WITH (publish = insert",
             })
     void manyRowsAreSortedByARandomKeyOnlyIfThatHasNoEffect(boolean ofKey, String columns) {
         postgres.run("CREATE TABLE t (" + columns + ")");

@@ -1,0 +1,139 @@
+package io.effectivelyonce.jdbc.sql;
+
+import static io.effectivelyonce.jdbc.sql.NotCombinableException.refuseIf;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Divides a statement into its clauses, and refuses everything that it doesn't know. */
+final class TableStatementParser {
+    private static final String OTHER_FORM = "it is no plain INSERT of one row of VALUES, UPDATE or DELETE";
+
+    private final Expression all;
+    private Expression rest;
+    private String table;
+    private String alias;
+
+    TableStatementParser(ParsedSql sql) {
+        this.all = new Expression(sql.tokens());
+        this.rest = all;
+    }
+
+    TableStatement statement() throws NotCombinableException {
+        refuseIf(!all.has(0, "INSERT", "UPDATE", "DELETE"), OTHER_FORM);
+        for (int i = 0; i < all.size(); i++) {
+            refuseIf(
+                    all.has(i, "SELECT", "TABLE") || (all.has(i, "(") && all.has(i + 1, "VALUES", "WITH")),
+                    "it contains a query");
+            refuseIf(all.has(i, "RETURNING"), "it has a RETURNING clause");
+        }
+        if (accept("INSERT")) {
+            expect("INTO");
+            return insert();
+        }
+        if (accept("DELETE")) {
+            expect("FROM");
+            target("WHERE", "USING");
+            return finish(Optional.empty(), Map.of());
+        }
+        expect("UPDATE");
+        target("SET");
+        return finish(Optional.empty(), assignments());
+    }
+
+    /** @param next the keywords that may follow, and are no alias */
+    private void target(String... next) throws NotCombinableException {
+        refuseIf(rest.has(0, "ONLY"), OTHER_FORM);
+        Token last = name();
+        table = last.source();
+        if (accept(".")) {
+            last = name();
+            table += "." + last.source();
+        }
+        alias = (accept("AS") || !(rest.isEmpty() || rest.has(0, next)) ? name() : last).name();
+    }
+
+    private TableStatement insert() throws NotCombinableException {
+        target("(", "VALUES");
+        List<Expression> listed = rest.has(0, "(") ? list() : List.of();
+        List<String> columns = plainNames(listed);
+        refuseIf(columns.size() < listed.size(), OTHER_FORM);
+        Expression head = all.part(0, all.size() - rest.size());
+        expect("VALUES");
+        List<Expression> values = list();
+        Expression onConflict = rest;
+        List<String> conflictColumns = List.of();
+        Map<String, Expression> assignments = Map.of();
+        if (accept("ON")) {
+            expect("CONFLICT");
+            conflictColumns = rest.has(0, "(") ? plainNames(list()) : List.of();
+            until("DO");
+            expect("DO");
+            if (!accept("NOTHING")) {
+                expect("UPDATE");
+                assignments = assignments();
+            }
+        }
+        return finish(
+                Optional.of(new TableStatement.Insert(head, columns, values, onConflict, conflictColumns)),
+                assignments);
+    }
+
+    private Map<String, Expression> assignments() throws NotCombinableException {
+        expect("SET");
+        Map<String, Expression> assignments = new LinkedHashMap<>();
+        do {
+            String column = name().name();
+            expect("=");
+            assignments.put(column, until(",", "WHERE", "FROM"));
+        } while (accept(","));
+        return assignments;
+    }
+
+    private TableStatement finish(Optional<TableStatement.Insert> insert, Map<String, Expression> assignments)
+            throws NotCombinableException {
+        refuseIf(rest.has(0, "FROM", "USING"), "it joins another table");
+        Expression condition = accept("WHERE") ? until() : Expression.NONE;
+        refuseIf(!rest.isEmpty(), OTHER_FORM);
+        return new TableStatement(all, table, alias, insert, assignments, condition);
+    }
+
+    /** The names; empty if one of the items is more than a name. */
+    private static List<String> plainNames(List<Expression> items) {
+        return items.stream().allMatch(item -> item.size() == 1)
+                ? items.stream().map(item -> item.tokens().get(0).name()).toList()
+                : List.of();
+    }
+
+    private List<Expression> list() throws NotCombinableException {
+        expect("(");
+        List<Expression> items = until(")").split(",");
+        expect(")");
+        return items;
+    }
+
+    private Expression until(String... words) {
+        Expression part = rest.part(0, rest.find(words));
+        rest = rest.from(part.size());
+        return part;
+    }
+
+    private Token name() throws NotCombinableException {
+        refuseIf(rest.isEmpty() || !rest.tokens().get(0).isName(), OTHER_FORM);
+        Token name = rest.tokens().get(0);
+        rest = rest.from(1);
+        return name;
+    }
+
+    private boolean accept(String word) {
+        boolean found = rest.has(0, word);
+        rest = rest.from(found ? 1 : 0);
+        return found;
+    }
+
+    private void expect(String word) throws NotCombinableException {
+        refuseIf(!accept(word), OTHER_FORM);
+    }
+}
