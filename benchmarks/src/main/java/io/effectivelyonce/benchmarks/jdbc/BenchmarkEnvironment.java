@@ -120,6 +120,7 @@ final class BenchmarkEnvironment implements AutoCloseable {
     /** Empties the tables, and runs a checkpoint so that no earlier writes remain. */
     void clear() throws SQLException {
         execute("truncate orders, orders_versioned, stock, processed_events");
+        execute("drop table if exists offset_claims");
         execute("checkpoint");
     }
 

@@ -12,6 +12,9 @@ interface Candidate {
         return Optional.empty();
     }
 
+    /** Does what has to happen before a run, and is not measured. */
+    default void prepare(BenchmarkEnvironment environment) throws Exception {}
+
     /** Writes all events once, and returns the events per second. */
     double run(BenchmarkEnvironment environment, int round) throws Exception;
 }

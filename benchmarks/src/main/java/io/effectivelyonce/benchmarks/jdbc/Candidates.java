@@ -1,7 +1,11 @@
 package io.effectivelyonce.benchmarks.jdbc;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.effectivelyonce.benchmarks.jdbc.JdbcBench.Length;
 import io.effectivelyonce.benchmarks.jdbc.OrderEvents.Form;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,12 +34,14 @@ final class Candidates {
     private static final Map<String, String> UNNEST = Map.of("dialect.postgres.unnest.insert.enabled", "true");
 
     private final Length length;
+    private final Path samples;
 
-    Candidates(Length length) {
+    Candidates(Length length, Path root) {
+        this.samples = root.resolve("connect-configs");
         this.length = length;
     }
 
-    List<Candidate> all() {
+    List<Candidate> all() throws IOException {
         SinkConnector insert = ours("ours-insert", Form.SCHEMA, 1, INSERT);
         return List.of(
                 new CopyBoth("copy-into-both", length.events()),
@@ -43,6 +49,7 @@ final class Candidates {
                 new BareLoop("bare-arrays", length.events(), BareLoop.Way.ARRAYS),
                 new BareLoop("bare-copy", length.events(), BareLoop.Way.COPY),
                 insert,
+                orderAndStock(),
                 peer("debezium-unnest", 1, tuned(UNNEST)),
                 peer("debezium-rewrite", 1, tuned(Map.of("connection.url", "?reWriteBatchedInserts=true"))),
                 peer("debezium-default", 1, Map.of()),
@@ -52,6 +59,16 @@ final class Candidates {
                 writers(ours("ours-insert-2-writers", Form.SCHEMA, 1, INSERT), 2),
                 writers(ours("ours-schemaless-2-writers", Form.SCHEMALESS, 1, INSERT), 2),
                 ours("ours-upsert", Form.SCHEMA, 1, guardedUpsert()),
+                peerUpsert("debezium-upsert"),
+                tableUpsert("ours-table-upsert"),
+                follow("ours-follow"),
+                WithTables.mostlyExisting(
+                        counting("orders_versioned", ours("ours-upsert-existing", Form.SCHEMA, 1, guardedUpsert()))),
+                WithTables.mostlyExisting(peerUpsert("debezium-upsert-existing")),
+                WithTables.mostlyExisting(tableUpsert("ours-table-upsert-existing")),
+                WithTables.mostlyExisting(follow("ours-follow-existing")),
+                table("ours-table-insert", "orders", Map.of("insert.mode", "insert")),
+                business(),
                 accumulate(),
                 ours("ours-insert-4-tasks", Form.SCHEMA, 4, INSERT),
                 peer("debezium-unnest-4-tasks", 4, tuned(UNNEST)),
@@ -59,7 +76,7 @@ final class Candidates {
                 perEvent("per-event-1ms", 1),
                 away(insert, "ours-insert-3ms", 3),
                 perEvent("per-event-3ms", 3),
-                counting(ours("ours-time-ordered", Form.TIME_ORDERED, 1, INSERT)),
+                counting("orders", ours("ours-time-ordered", Form.TIME_ORDERED, 1, INSERT)),
                 full(Form.TIME_ORDERED, FullClaims.Layout.TIME_ORDERED),
                 full(Form.SCHEMA, FullClaims.Layout.RANDOM),
                 full(Form.SCHEMA, FullClaims.Layout.DAILY));
@@ -70,6 +87,71 @@ final class Candidates {
                 + VALUES.replace(")", ", :header.version)")
                 + " on conflict (id) do update set status = excluded.status, total = excluded.total,"
                 + " version = excluded.version where orders_versioned.version < excluded.version";
+    }
+
+    private Candidate orderAndStock() {
+        SinkConnector sink = ours("ours-order-and-stock", Form.TREE, 1, INSERT);
+        sink.config().put("statements", "order,stock");
+        sink.config().put("statements.stock.for.each", "value.lines");
+        sink.config()
+                .put(
+                        "statements.stock.sql",
+                        "update stock set reserved = reserved + :item.quantity where sku = :item.sku");
+        return WithTables.after(
+                "insert into stock select 'sku-' || n, 0 from generate_series(0, " + (OrderEvents.SKUS - 1) + ") n",
+                sink);
+    }
+
+    /** The sample with its tables, in a schema of their own. An invalid record ends the run. */
+    private Candidate business() throws IOException {
+        Map<String, String> config = base(OURS, Form.BUSINESS, 1);
+        new ObjectMapper()
+                .readTree(samples.resolve("sink-business.json").toFile()).path("config").properties().stream()
+                        .filter(option -> !option.getKey().matches("(connection|errors)[.].*"))
+                        .forEach(option -> config.putIfAbsent(
+                                option.getKey(), option.getValue().asText()));
+        config.put("connection.url", "?currentSchema=business");
+        return WithTables.after(
+                "drop publication if exists email_outbox_publication; drop schema if exists business cascade;"
+                        + " create schema business; set search_path = business;\n"
+                        + Files.readString(samples.resolve("sql/business.sql")) + "\nreset search_path",
+                new SinkConnector("ours-business", "business.processed_events", length.events(), 0, config));
+    }
+
+    private SinkConnector tableUpsert(String name) {
+        return table(
+                name,
+                "orders",
+                Map.of("event.id.from", "topic,partition,offset", "dedupe.table.name", "offset_claims"));
+    }
+
+    private SinkConnector follow(String name) {
+        return table(
+                name,
+                "orders_versioned",
+                Map.of(
+                        "dedupe.mode",
+                        "none",
+                        "delete.enabled",
+                        "true",
+                        "version.from",
+                        "header.version",
+                        "version.column",
+                        "version"));
+    }
+
+    private SinkConnector table(String name, String table, Map<String, String> changes) {
+        Map<String, String> config = base(OURS, Form.SCHEMA, 1);
+        config.putAll(Map.of(
+                "table.name.format", table, "insert.mode", "upsert", "pk.mode", "record_key", "pk.fields", "id"));
+        config.putAll(changes);
+        return new SinkConnector(name, table, length.events(), 0, config);
+    }
+
+    private SinkConnector peerUpsert(String name) {
+        SinkConnector sink = peer(name, 1, tuned(UNNEST));
+        sink.config().put("insert.mode", "upsert");
+        return sink;
     }
 
     private SinkConnector accumulate() {
@@ -109,12 +191,12 @@ final class Candidates {
     private FullClaims full(Form form, FullClaims.Layout layout) {
         SinkConnector plain = ours(layout.candidate, form, 1, INSERT);
         plain.config().putAll(layout.config());
-        return new FullClaims(layout, counting(plain));
+        return new FullClaims(layout, counting("orders", plain));
     }
 
-    /** Measures a sink by the rows in orders, because counting a large claims table takes long. */
-    private static SinkConnector counting(SinkConnector plain) {
-        return new SinkConnector(plain.name(), "orders", plain.events(), plain.roundTripMillis(), plain.config());
+    /** Measures a sink by the rows in its target table, for example because counting a large claims table takes long. */
+    private static SinkConnector counting(String table, SinkConnector plain) {
+        return new SinkConnector(plain.name(), table, plain.events(), plain.roundTripMillis(), plain.config());
     }
 
     private SinkConnector peer(String name, int tasks, Map<String, String> changes) {

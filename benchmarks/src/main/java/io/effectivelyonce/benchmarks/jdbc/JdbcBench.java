@@ -48,6 +48,12 @@ public final class JdbcBench implements Callable<Integer> {
     private Integer events;
 
     @Option(
+            names = "--warm-up",
+            paramLabel = "N",
+            description = "Passes of each worker before the measured rounds (default: 12, or 1 with --quick).")
+    private Integer warming;
+
+    @Option(
             names = "--profile",
             description =
                     "Records the worker of ours-insert, and writes a flame graph of the sink's threads next to the report. The worker is slower then.")
@@ -119,9 +125,9 @@ public final class JdbcBench implements Callable<Integer> {
                         environment.stack().kafka().bootstrapServers(), topic, partitions, length.events(), form);
             }
         }
-        List<Candidate> candidates = new Candidates(length)
+        List<Candidate> candidates = new Candidates(length, options.root())
                 .all().stream().filter(each -> takesPart(each.name())).collect(Collectors.toCollection(ArrayList::new));
-        warmUp(environment, candidates, length.warming());
+        warmUp(environment, candidates, warming == null ? length.warming() : warming);
         warm = Instant.now();
         Map<String, List<Double>> rates = new LinkedHashMap<>();
         for (int round = 1; round <= options.number(length.rounds()); round++) {
@@ -157,6 +163,7 @@ public final class JdbcBench implements Callable<Integer> {
 
     private static Outcome run(BenchmarkEnvironment environment, Candidate who, String when, int round)
             throws Exception {
+        who.prepare(environment);
         double server = environment.serversTime();
         double worker = environment.workers().seconds();
         Outcome outcome = new Outcome(

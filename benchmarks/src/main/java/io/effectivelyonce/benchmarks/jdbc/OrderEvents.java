@@ -16,7 +16,8 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /** Small order events as JSON with and without a schema, each with a unique id in a header. */
 final class OrderEvents {
-    private static final int SKUS = 200;
+    static final int SKUS = 200;
+    static final long SEED = 7;
     private static final List<String> STATES = List.of("placed", "paid", "packed", "sent");
 
     /** The type names are Debezium's, so that its sink recognises the types of the columns. */
@@ -78,6 +79,14 @@ final class OrderEvents {
             String text(Order order) {
                 return order.tree();
             }
+        },
+        /** The events of the sample sink-business.json. One in ten is a cancellation. */
+        BUSINESS {
+            @Override
+            String text(Order order) {
+                return """
+                        {"orderId":"%s","customer":"customer-%d@example.com","totalCents":%d,"lines":%s}""".formatted(order.id(), order.customer(), Math.round(100 * order.total()), order.lines());
+            }
         };
 
         /** The time of the first time-ordered id, which is later than all old claims. */
@@ -115,7 +124,7 @@ final class OrderEvents {
 
     /** Fills a topic, with the records distributed evenly over its partitions. */
     static void send(String bootstrapServers, String topic, int partitions, int count, Form form) {
-        Random random = new Random(7);
+        Random random = new Random(SEED);
         AtomicReference<Exception> failed = new AtomicReference<>();
         try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(
                 Map.of(
@@ -133,6 +142,9 @@ final class OrderEvents {
                         topic, i % partitions, utf8(order.id().toString()), utf8(form.text(order)));
                 record.headers().add("id", utf8(order.id().toString()));
                 record.headers().add("version", utf8("1"));
+                if (form == Form.BUSINESS) {
+                    record.headers().add("eventType", utf8(i % 10 == 9 ? "OrderCancelled" : "OrderPaid"));
+                }
                 Future<RecordMetadata> unused = producer.send(record, (metadata, failure) -> {
                     if (failure != null) {
                         failed.set(failure);

@@ -1,6 +1,7 @@
 package io.effectivelyonce.benchmarks.jdbc;
 
 import io.effectivelyonce.benchmarks.Report;
+import java.util.List;
 
 /** The ratios between candidates. A ratio is left out if one of the two wasn't measured. */
 final class Ratios {
@@ -27,6 +28,15 @@ final class Ratios {
         report.ratio("vs_bare_copy", "ours-insert", "bare-copy");
         report.ratio("bare_copy_vs_arrays", "bare-copy", "bare-arrays");
         report.ratio("upsert_vs_insert", "ours-upsert", "ours-insert");
+        report.ratio("order_and_stock_vs_insert", "ours-order-and-stock", "ours-insert");
+        report.ratio("business_vs_insert", "ours-business", "ours-insert");
+        report.ratio("table_insert_vs_insert", "ours-table-insert", "ours-insert");
+        for (String rows : List.of("", "-existing")) {
+            String ending = rows.replace('-', '_') + "_vs_peer";
+            report.ratio("guarded_upsert" + ending, "ours-upsert" + rows, "debezium-upsert" + rows);
+            report.ratio("table_upsert" + ending, "ours-table-upsert" + rows, "debezium-upsert" + rows);
+            report.ratio("follow" + ending, "ours-follow" + rows, "debezium-upsert" + rows);
+        }
         report.ratio("accumulate_vs_insert", "ours-accumulate", "ours-insert");
         report.ratio("redelivery_vs_first", "ours-redelivery", "ours-insert");
         report.ratio("schemaless_vs_schemad", "ours-schemaless", "ours-insert");

@@ -30,7 +30,7 @@ record SinkConnector(String name, String table, int events, int roundTripMillis,
         return deliver(environment, name + "-" + round);
     }
 
-    private double deliver(BenchmarkEnvironment environment, String connector) throws Exception {
+    double deliver(BenchmarkEnvironment environment, String connector) throws Exception {
         ConnectRest rest = environment.workers().of(config).rest();
         rest.put(connector, whole(environment));
         try {
@@ -44,7 +44,7 @@ record SinkConnector(String name, String table, int events, int roundTripMillis,
 
     Map<String, String> whole(BenchmarkEnvironment environment) throws IOException {
         Map<String, String> whole = new LinkedHashMap<>(config);
-        String user = config.containsKey("insert.mode") ? "connection.username" : "connection.user";
+        String user = config.containsKey("primary.key.mode") ? "connection.username" : "connection.user";
         whole.putIfAbsent(user, environment.stack().postgres().user());
         whole.put("connection.password", environment.stack().postgres().password());
         whole.put("connection.url", environment.jdbcUrl(roundTripMillis) + whole.getOrDefault("connection.url", ""));
