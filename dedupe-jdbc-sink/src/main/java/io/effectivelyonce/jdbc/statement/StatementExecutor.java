@@ -46,10 +46,7 @@ public final class StatementExecutor {
 
     /** Lets the server describe the statement, which reveals missing tables and columns before any record is written. */
     public static void describe(Connection connection, StatementConfig statement) throws SQLException {
-        try (PreparedStatement prepared =
-                connection.prepareStatement(statement.sql().driverText())) {
-            prepared.getParameterMetaData();
-        }
+        returnsRows(connection, statement.sql().driverText());
     }
 
     private static List<String> types(PreparedStatement prepared, StatementConfig statement) throws SQLException {
