@@ -45,6 +45,22 @@ groups:
         annotations:
           summary: '{{ $labels.connector }} does not know whether requests were done ({{ $labels.choice }})'
 
+      - alert: TooOldRecords
+        expr: |
+          sum by (connector) (increase(kafka_connect_plugins_too_old_total[10m])) > 0
+            or sum by (connector) (kafka_connect_plugins_too_old_total unless kafka_connect_plugins_too_old_total offset 10m) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $labels.connector }} got records from before what it remembers'
+
+      - alert: ReusedOffsets
+        expr: |
+          sum by (connector) (increase(kafka_connect_plugins_reused_offsets_total[10m])) > 0
+            or sum by (connector) (kafka_connect_plugins_reused_offsets_total unless kafka_connect_plugins_reused_offsets_total offset 10m) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: '{{ $labels.connector }} takes new events of a recreated topic for old ones'
+
       - alert: SinkStalled
         # lag without progress: records wait, in Kafka or in the task, and for ten minutes none got an outcome
         expr: |

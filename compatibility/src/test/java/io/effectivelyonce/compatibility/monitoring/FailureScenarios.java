@@ -68,6 +68,16 @@ final class FailureScenarios {
                         "dedupe.retention.ms", Long.toString(Duration.ofDays(1).toMillis()),
                         "event.time.from", "uuidv7",
                         "behavior.on.too.old", "apply"));
+        toDatabase("recreated")
+                .putAll(Map.of(
+                        "dedupe.table.create",
+                        "true",
+                        "dedupe.table.name",
+                        "claims",
+                        "event.id.from",
+                        "topic,partition,offset",
+                        "event.id.type",
+                        "text"));
         toIndex("frozen");
         toIndex("broken").put("errors.tolerance", "none");
         toMailServer("doubtful");
@@ -82,12 +92,12 @@ final class FailureScenarios {
      * sink.
      */
     private void warmUp() throws Exception {
-        for (String each : List.of("quiet", "troubled", "forgetful")) {
+        for (String each : List.of("quiet", "troubled", "forgetful", "recreated")) {
             flow.sendOrder(name(each), "first", uuidv7(Duration.ZERO));
         }
         flow.sendProduct(name("frozen"), "lamp", 1_000);
         flow.sendMail(name("doubtful"), "first-order", UUID.randomUUID().toString());
-        for (String each : List.of("quiet", "troubled", "forgetful", "frozen", "doubtful")) {
+        for (String each : List.of("quiet", "troubled", "forgetful", "recreated", "frozen", "doubtful")) {
             await().atMost(START).until(() -> applied(name(each)) > 0);
         }
     }
@@ -161,6 +171,18 @@ final class FailureScenarios {
         }
         flow.send(name("broken"), "lamp", "{}", Map.of());
         flow.sendMail(name("doubtful"), MailServer.UNKNOWN, UUID.randomUUID().toString());
+        flow.sendOrder(name("forgetful"), "too-old", uuidv7(Duration.ofDays(3)));
+        reuseAnOffset(name("recreated"));
+    }
+
+    /** Sends a record to an offset that, by the tables, an earlier topic of that name had an hour ago. */
+    private void reuseAnOffset(String sink) throws Exception {
+        servers.database(PostgresVersion.V18, sink)
+                .run(
+                        "insert into claims (consumer, event_id) values ('business', '" + sink + "|0|1')",
+                        "update processed_offsets set next_offset = 2, updated_at = now() - interval '1 hour' where topic = '"
+                                + sink + "'");
+        flow.sendOrder(sink, "mistaken", UUID.randomUUID().toString());
     }
 
     /** Creates and deletes a connector, which causes rebalances. */

@@ -135,6 +135,8 @@ class MonitoringIT {
             expected.add(new Raised("NearlyEverythingStale", each.name("frozen")));
             expected.add(new Raised("ClaimsShorterThanReplay", each.name("forgetful")));
             expected.add(new Raised("ExpiredClaimsStay", each.name("forgetful")));
+            expected.add(new Raised("TooOldRecords", each.name("forgetful")));
+            expected.add(new Raised("ReusedOffsets", each.name("recreated")));
         }
         theseAreRaisedAndNoOther(expected);
 
