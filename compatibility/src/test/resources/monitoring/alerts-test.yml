@@ -252,3 +252,31 @@ tests:
       - {series: 'kafka_connect_plugins_records_total{connector="c", task="0", outcome="applied"}', values: '0+10x90'}
     alert_rule_test:
       - {eval_time: 80m, alertname: NearlyEverythingStale, exp_alerts: []}
+
+  - name: a sink that got records from before what it remembers
+    interval: 1m
+    input_series:
+      - {series: 'kafka_connect_plugins_too_old_total{connector="c", task="0"}', values: '_ _ _ 5x20'}
+      - {series: 'kafka_connect_plugins_too_old_total{connector="other", task="0"}', values: '0x23'}
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: TooOldRecords
+        exp_alerts:
+          - exp_labels: {severity: warning, connector: c}
+            exp_annotations:
+              summary: "c got records from before what it remembers"
+      - {eval_time: 20m, alertname: TooOldRecords, exp_alerts: []}
+
+  - name: a sink that takes new events of a recreated topic for old ones
+    interval: 1m
+    input_series:
+      - {series: 'kafka_connect_plugins_reused_offsets_total{connector="c", task="0"}', values: '_ _ _ 5x20'}
+      - {series: 'kafka_connect_plugins_reused_offsets_total{connector="other", task="0"}', values: '0x23'}
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: ReusedOffsets
+        exp_alerts:
+          - exp_labels: {severity: critical, connector: c}
+            exp_annotations:
+              summary: "c takes new events of a recreated topic for old ones"
+      - {eval_time: 20m, alertname: ReusedOffsets, exp_alerts: []}

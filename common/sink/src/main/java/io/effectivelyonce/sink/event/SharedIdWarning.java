@@ -25,6 +25,7 @@ final class SharedIdWarning {
     private static final Logger LOG = LoggerFactory.getLogger(SharedIdWarning.class);
     private static final int REMEMBERED = 4_096;
     private static final int ONE_ID_IN = 251;
+    private static final int DEEPEST = 20;
 
     private final String places;
     private final Map<EventId, Integer> contents = new LinkedHashMap<>();
@@ -39,7 +40,7 @@ final class SharedIdWarning {
             return;
         }
         Header type = record.headers().lastWithName("eventType");
-        int content = 31 * hash(record.value()) + (type == null ? 0 : hash(type.value()));
+        int content = 31 * hash(record.value(), 0) + (type == null ? 0 : hash(type.value(), 0));
         Integer first = contents.putIfAbsent(id, content);
         if (contents.size() > REMEMBERED) {
             contents.remove(contents.keySet().iterator().next());
@@ -54,17 +55,20 @@ final class SharedIdWarning {
     }
 
     /** Unlike {@code hashCode()}, it reads the bytes of arrays and leaves schemas out. */
-    private static int hash(Object value) {
+    private static int hash(Object value, int depth) {
+        if (depth > DEEPEST) {
+            return 0;
+        }
         if (value instanceof Struct struct) {
-            return hash(struct.schema().fields().stream().map(struct::get).toList());
+            return hash(struct.schema().fields().stream().map(struct::get).toList(), depth);
         }
         if (value instanceof Map<?, ?> map) {
             return map.entrySet().stream()
-                    .mapToInt(entry -> (hash(entry.getKey()) | 1) * (hash(entry.getValue()) + 1))
+                    .mapToInt(entry -> (hash(entry.getKey(), depth + 1) | 1) * (hash(entry.getValue(), depth + 1) + 1))
                     .sum();
         }
         if (value instanceof List<?> list) {
-            return list.stream().mapToInt(SharedIdWarning::hash).reduce(1, (sum, item) -> 31 * sum + item);
+            return list.stream().mapToInt(item -> hash(item, depth + 1)).reduce(1, (sum, item) -> 31 * sum + item);
         }
         return value instanceof byte[] bytes ? Arrays.hashCode(bytes) : Objects.hashCode(value);
     }
