@@ -1,7 +1,7 @@
 package io.effectivelyonce.postgres;
 
+import java.sql.SQLException;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * The database refused a statement, or the response to a COMMIT was lost. The exception has no cause and no suppressed exceptions, because
@@ -12,69 +12,58 @@ public final class DatabaseException extends Exception {
 
     private static final String SERIALIZATION_FAILURE = "40001";
 
-    /** The connection can still be used after these: serialization failure, deadlock, lock timeout, statement timeout. */
-    private static final Set<String> CONNECTION_USABLE = Set.of(SERIALIZATION_FAILURE, "40P01", "55P03", "57014");
-
     /** The session has outdated information about the database; a new session reads it again. */
     public static DatabaseException outdated(String message) {
-        return new DatabaseException(Kind.ENVIRONMENT, "", message);
+        return new DatabaseException(FailureCause.UNAVAILABLE, "", message);
     }
 
-    /** The cause, which decides what happens next. */
+    /** Whose fault a failure is. */
     public enum Kind {
-        /** Only this record: it is isolated and rejected. */
-        RECORD("the record"),
-        /** The server or the connection to it: retried until the server is back. */
-        ENVIRONMENT("the server"),
-        /** The configuration: the task fails, unless the configuration has worked before. */
-        CONFIGURATION("the configuration"),
-        /** This record, or its table: the records that follow decide. */
-        UNDECIDED("the record or its table"),
+        RECORD,
+        /** The server or the connection to it. */
+        ENVIRONMENT,
+        CONFIGURATION,
+        /** The record or its table. */
+        UNDECIDED,
         /** Another session that changed the same rows: tried again at once, in a new transaction. */
-        CONFLICT("another session");
-
-        private final String text;
-
-        Kind(String text) {
-            this.text = text;
-        }
-
-        String text() {
-            return text;
-        }
+        CONFLICT
     }
 
-    private final Kind kind;
+    private final FailureCause reason;
     private final transient ServerFailure failure;
 
     /** @param sqlState the SQLSTATE; empty if there is none */
-    public DatabaseException(Kind kind, String sqlState, String message) {
-        this(kind, ServerFailure.ofState(sqlState), message);
+    public DatabaseException(FailureCause reason, String sqlState, String message) {
+        this(reason, ServerFailure.of(new SQLException("", sqlState)), message);
     }
 
-    DatabaseException(Kind kind, ServerFailure failure, String message) {
+    DatabaseException(FailureCause reason, ServerFailure failure, String message) {
         super(message, null, false, true);
-        this.kind = kind;
+        this.reason = reason;
         this.failure = failure;
     }
 
     /** The configuration doesn't match the database, so one of them has to be changed. */
     public static DatabaseException configuration(String message) {
-        return new DatabaseException(Kind.CONFIGURATION, "", message);
+        return new DatabaseException(FailureCause.MISCONFIGURED, "", message);
     }
 
     /** Another session has changed the same rows; a new transaction will succeed. */
     public static DatabaseException conflict(String message) {
-        return new DatabaseException(Kind.CONFLICT, SERIALIZATION_FAILURE, message);
+        return new DatabaseException(FailureCause.CONFLICT, SERIALIZATION_FAILURE, message);
     }
 
     /** Other sessions keep changing the same rows; the transaction is retried after a pause. */
     public static DatabaseException lastingConflict(String message) {
-        return new DatabaseException(Kind.ENVIRONMENT, SERIALIZATION_FAILURE, message);
+        return new DatabaseException(FailureCause.LASTING_CONFLICT, SERIALIZATION_FAILURE, message);
     }
 
     public Kind kind() {
-        return kind;
+        return reason.kind;
+    }
+
+    public FailureCause reason() {
+        return reason;
     }
 
     /** The SQLSTATE; empty if there is none. */
@@ -104,18 +93,17 @@ public final class DatabaseException extends Exception {
 
     /** The same failure, after a check has shown that the column or key which caused it gets no value from the record. */
     public DatabaseException notFromRecord() {
-        ServerFailure known = failure.notFromRecord();
         return new DatabaseException(
-                FailureTable.kindOf(known), known, getMessage() + ", which gets no value from the record");
+                FailureCause.RECORD_OR_TABLE, failure, getMessage() + ", which gets no value from the record");
     }
 
     /** Whether the login was refused, possibly because the credentials have changed. */
     public boolean refusesLogin() {
-        return failure.state().startsWith("28") || failure.state().equals("08P01") || failure.loginRefused();
+        return reason == FailureCause.LOGIN_REFUSED || failure.state().equals("08P01");
     }
 
     /** Whether the connection can be used again after a rollback. */
     public boolean sparesConnection() {
-        return kind == Kind.RECORD || kind == Kind.UNDECIDED || CONNECTION_USABLE.contains(failure.state());
+        return FailureTable.sparesConnection(reason);
     }
 }

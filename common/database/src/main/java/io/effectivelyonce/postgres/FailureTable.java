@@ -5,10 +5,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
- * Decides what a failure means, with two tables. The first finds the cause from the server's error. The second decides what happens,
- * depending on what has worked before and on the records that follow. In both the first matching row applies. The manual shows the tables.
+ * What a failure of the database means. {@link #ROWS} finds its cause from PostgreSQL's error, and {@link #verdict} decides what happens.
+ * The manual shows the rows.
  */
 public final class FailureTable {
     /** The SQLSTATE classes that PostgreSQL documents, and 72, which releases before 17 use. Any other comes from a user's own function. */
@@ -29,8 +30,6 @@ public final class FailureTable {
         static final Clue TRANSACTION_IDS = new Clue(
                 "the server has run out of transaction ids",
                 failure -> Set.of("GetNewTransactionId", "GetNewMultiXactId").contains(failure.routine()));
-        static final Clue OUT_OF_REACH =
-                new Clue("the column, or the unique key, gets no value from the record", ServerFailure::outOfReach);
         static final Clue LOGIN_REFUSED =
                 new Clue("the driver or a pooler refuses the login", ServerFailure::loginRefused);
         static final Clue CONSTRAINT = new Clue(
@@ -48,138 +47,117 @@ public final class FailureTable {
                 failure -> !SERVER_CLASSES.contains(failure.state().substring(0, 2)));
     }
 
-    /**
-     * The cause of a failure.
-     *
-     * @param states SQLSTATEs or their classes; empty for all
-     * @param clue the condition that must hold too
-     * @param description a short description
-     */
-    record Row(List<String> states, Clue clue, Kind kind, String description) {
+    /** @param states SQLSTATEs or their classes; empty for all */
+    record Row(List<String> states, Clue clue, FailureCause cause, String description) {
         boolean fits(ServerFailure failure) {
             return (states.isEmpty() || states.stream().anyMatch(failure.state()::startsWith))
                     && clue.fits().test(failure);
         }
     }
 
+    /** The first row that fits applies. */
     static final List<Row> ROWS = List.of(
-            row("", Clue.NO_STATE, Kind.ENVIRONMENT, "connection lost"),
+            row("", Clue.NO_STATE, FailureCause.UNAVAILABLE, "connection lost"),
+            row("08004 08P01", Clue.LOGIN_REFUSED, FailureCause.LOGIN_REFUSED, "a wrong password or startup parameter"),
+            row("28", Clue.ANYTHING, FailureCause.LOGIN_REFUSED, "a wrong user or password"),
+            row("54000", Clue.TRANSACTION_IDS, FailureCause.UNAVAILABLE, "the server needs a vacuum"),
+            row("2200H", Clue.ANYTHING, FailureCause.UNAVAILABLE, "a sequence is used up"),
+            row("23503", Clue.CONSTRAINT, FailureCause.MISSING_REFERENCE, "foreign key violation"),
+            row("23505", Clue.CONSTRAINT, FailureCause.DUPLICATE_KEY, "another row has the value"),
+            row("23502", Clue.ANYTHING, FailureCause.MISSING_VALUE, "not-null violation"),
+            row("23514", Clue.CONSTRAINT, FailureCause.INVALID_DATA, "check violation"),
+            row("23514", Clue.RAISED, FailureCause.INVALID_DATA, "check violation"),
+            row("23514", Clue.ANYTHING, FailureCause.RECORD_OR_TABLE, "there is no partition for the row"),
+            row("42501", Clue.ROW_SECURITY, FailureCause.RECORD_OR_TABLE, "the row is not allowed"),
+            row("XX000", Clue.ANYTHING, FailureCause.RECORD_OR_TABLE, "an error inside the server or an extension"),
             row(
-                    "08004 08P01",
-                    Clue.LOGIN_REFUSED,
-                    Kind.CONFIGURATION,
-                    "a wrong password, database or startup parameter"),
-            row("54000", Clue.TRANSACTION_IDS, Kind.ENVIRONMENT, "the server needs a vacuum"),
-            row("2200H", Clue.ANYTHING, Kind.ENVIRONMENT, "a sequence is used up"),
-            row("23502 23505", Clue.OUT_OF_REACH, Kind.UNDECIDED, "a new column, or a sequence that is behind"),
-            row("23514", Clue.CONSTRAINT, Kind.RECORD, "check violation"),
-            row("23514", Clue.RAISED, Kind.RECORD, "check violation"),
-            row("23514", Clue.ANYTHING, Kind.UNDECIDED, "there is no partition for the row"),
-            row("42501", Clue.ROW_SECURITY, Kind.UNDECIDED, "the row is not allowed"),
-            row("XX000", Clue.ANYTHING, Kind.UNDECIDED, "an error inside the server or an extension"),
-            row(
-                    "22 21000 23001 23502 23503 23505 23P01 27000 44000 54000 54001 P0001 P0002 P0003 P0004",
+                    "22 21000 23001 23503 23505 23P01 27000 44000 54000 54001 P0001 P0002 P0003 P0004",
                     Clue.ANYTHING,
-                    Kind.RECORD,
+                    FailureCause.INVALID_DATA,
                     "the data breaks a rule"),
-            row("42601 42704", Clue.OF_A_VALUE, Kind.RECORD, "the value isn't valid for its type"),
-            row("", Clue.OWN_CLASS, Kind.RECORD, "a function of your own refuses the data"),
+            row("42601 42704", Clue.OF_A_VALUE, FailureCause.INVALID_DATA, "the value isn't valid for its type"),
+            row("", Clue.OWN_CLASS, FailureCause.INVALID_DATA, "a function of your own refuses the data"),
+            row("40P01", Clue.ANYTHING, FailureCause.DEADLOCK, "deadlock"),
+            row("40001", Clue.ANYTHING, FailureCause.LASTING_CONFLICT, "another session changed the same rows"),
+            row("55P03 57014", Clue.ANYTHING, FailureCause.TIMEOUT, "a lock or a statement took too long"),
             row(
-                    "08 40 53 57 58 HV 25001 25006 25P01 25P02 25P03 25P04 55006 55P03",
+                    "08 40 53 57 58 HV 25001 25006 25P01 25P02 25P03 25P04 55006",
                     Clue.ANYTHING,
-                    Kind.ENVIRONMENT,
-                    "connection, conflict, resources, shutdown, disk, read-only, lock"),
-            row(
-                    "",
-                    Clue.ANYTHING,
-                    Kind.CONFIGURATION,
-                    "a wrong statement, a missing table or privilege, a wrong login"));
+                    FailureCause.UNAVAILABLE,
+                    "connection, resources, shutdown, disk, read-only"),
+            row("", Clue.ANYTHING, FailureCause.MISCONFIGURED, "a wrong statement, a missing table or privilege"));
 
-    private static Row row(String states, Clue clue, Kind kind, String description) {
-        return new Row(states.isEmpty() ? List.of() : Arrays.asList(states.split(" ")), clue, kind, description);
+    private FailureTable() {}
+
+    private static Row row(String states, Clue clue, FailureCause cause, String description) {
+        return new Row(states.isEmpty() ? List.of() : Arrays.asList(states.split(" ")), clue, cause, description);
     }
 
-    /** The cause of a failure, from the server's error. */
-    static Kind kindOf(ServerFailure failure) {
+    static FailureCause causeOf(ServerFailure failure) {
         return ROWS.stream()
                 .filter(row -> row.fits(failure))
                 .findFirst()
                 .orElseThrow()
-                .kind();
+                .cause();
     }
 
-    /** Whether records could be written that follow the failed one and use the same table or statements. */
+    /** No record can be the cause if none of its values were sent. */
+    static FailureCause causeWithoutRecord(ServerFailure failure) {
+        FailureCause cause = causeOf(failure);
+        return mayBeOneRecord(cause, false) ? FailureCause.MISCONFIGURED : cause;
+    }
+
+    /** A claim contains only the record's id, which fails only if the encoding of the database lacks its characters. */
+    static FailureCause causeOfClaim(ServerFailure failure) {
+        if (failure.state().equals("23514") && causeOf(failure) == FailureCause.RECORD_OR_TABLE) {
+            // the partition of a day was dropped after the session had found it; a new session searches again
+            return FailureCause.UNAVAILABLE;
+        }
+        return Set.of("22021", "22P05").contains(failure.state()) ? causeOf(failure) : causeWithoutRecord(failure);
+    }
+
+    /** Whether the connection can be used again after a rollback. */
+    static boolean sparesConnection(FailureCause cause) {
+        return cause != FailureCause.UNAVAILABLE && cause.kind != Kind.CONFIGURATION;
+    }
+
+    /** Whether a batch is split until the record is alone, so that the records before it are written. */
+    public static boolean mayBeOneRecord(FailureCause cause, boolean worked) {
+        return cause.kind == Kind.RECORD
+                || cause.kind == Kind.UNDECIDED
+                || (cause.kind == Kind.CONFIGURATION && worked);
+    }
+
+    /** Whether the records could be written that follow the failed one and use the same table or statements. */
     public enum Followers {
-        /** Most of the next ones could be written. */
-        WRITTEN("can be written"),
-        /** They could not be written either. */
-        REFUSED("can't be written either"),
-        /** There are none yet. */
-        NONE("don't exist yet");
-
-        private final String text;
-
-        Followers(String text) {
-            this.text = text;
-        }
-
-        String text() {
-            return text;
-        }
+        WRITTEN,
+        REFUSED,
+        NONE
     }
 
-    /** What happens after a record has failed on its own. */
+    /** What happens after a failure: the record is rejected, the sink retries until it works, or the task fails. */
     public enum Verdict {
-        INVALID_RECORD("the record is rejected"),
-        OUTAGE("the sink retries until it works"),
-        CONFIGURATION_ERROR("the task fails and names the remedy");
-
-        private final String text;
-
-        Verdict(String text) {
-            this.text = text;
-        }
-
-        String text() {
-            return text;
-        }
+        INVALID_RECORD,
+        OUTAGE,
+        CONFIGURATION_ERROR
     }
 
     /**
-     * A row of the second table.
-     *
-     * @param worked the values of "has worked before" to which the row applies
-     * @param followers the results of the following records to which the row applies
-     */
-    record Ruling(Kind kind, Set<Boolean> worked, Set<Followers> followers, Verdict verdict) {}
-
-    private static final Set<Boolean> EITHER = Set.of(true, false);
-    private static final Set<Followers> ANY = Set.of(Followers.values());
-
-    static final List<Ruling> RULINGS = List.of(
-            new Ruling(Kind.RECORD, EITHER, ANY, Verdict.INVALID_RECORD),
-            new Ruling(Kind.ENVIRONMENT, EITHER, ANY, Verdict.OUTAGE),
-            new Ruling(Kind.CONFLICT, EITHER, ANY, Verdict.OUTAGE),
-            new Ruling(Kind.UNDECIDED, EITHER, Set.of(Followers.WRITTEN), Verdict.INVALID_RECORD),
-            new Ruling(Kind.UNDECIDED, Set.of(false), Set.of(Followers.REFUSED), Verdict.CONFIGURATION_ERROR),
-            new Ruling(Kind.UNDECIDED, EITHER, ANY, Verdict.OUTAGE),
-            new Ruling(Kind.CONFIGURATION, Set.of(false), ANY, Verdict.CONFIGURATION_ERROR),
-            new Ruling(Kind.CONFIGURATION, Set.of(true), ANY, Verdict.OUTAGE));
-
-    private FailureTable() {}
-
-    /**
-     * What happens after a failure.
-     *
      * @param worked whether the same operation has worked before, so that the configuration can't have been wrong
+     * @param followers called only if they decide
      */
-    public static Verdict verdict(Kind kind, boolean worked, Followers followers) {
-        return RULINGS.stream()
-                .filter(ruling -> ruling.kind() == kind
-                        && ruling.worked().contains(worked)
-                        && ruling.followers().contains(followers))
-                .findFirst()
-                .orElseThrow()
-                .verdict();
+    public static Verdict verdict(FailureCause cause, boolean worked, Supplier<Followers> followers) {
+        Verdict ofConfiguration = worked ? Verdict.OUTAGE : Verdict.CONFIGURATION_ERROR;
+        return switch (cause.kind) {
+            case RECORD -> Verdict.INVALID_RECORD;
+            case ENVIRONMENT, CONFLICT -> Verdict.OUTAGE;
+            case CONFIGURATION -> ofConfiguration;
+            case UNDECIDED ->
+                switch (followers.get()) {
+                    case WRITTEN -> Verdict.INVALID_RECORD;
+                    case REFUSED -> ofConfiguration;
+                    case NONE -> Verdict.OUTAGE;
+                };
+        };
     }
 }

@@ -24,7 +24,6 @@ import org.postgresql.util.ServerErrorMessage;
  * @param parameter the number of the parameter whose value could not be read
  * @param type the type that the value doesn't fit
  * @param loginRefused whether the driver or a pooler refused the login with a SQLSTATE that usually means a broken connection
- * @param outOfReach whether the column or key that caused the error gets no value from the record
  */
 record ServerFailure(
         String state,
@@ -37,8 +36,7 @@ record ServerFailure(
         boolean inFunction,
         OptionalInt parameter,
         Optional<String> type,
-        boolean loginRefused,
-        boolean outOfReach) {
+        boolean loginRefused) {
 
     /** The routine that raises exceptions in PL/pgSQL functions. */
     static final String FUNCTION = "exec_stmt_raise";
@@ -79,30 +77,7 @@ record ServerFailure(
                 error.map(ServerErrorMessage::getInternalQuery).isPresent(),
                 parameter(error.map(ServerErrorMessage::getWhere).orElse("")),
                 error.flatMap(ServerFailure::type),
-                loginRefused(state(cause), error),
-                false);
-    }
-
-    /** A failure of which only the SQLSTATE is known. */
-    static ServerFailure ofState(String state) {
-        return of(new SQLException("", state));
-    }
-
-    /** The same failure, after a check has shown that the column or key which caused it gets no value from the record. */
-    ServerFailure notFromRecord() {
-        return new ServerFailure(
-                state,
-                routine,
-                schema,
-                table,
-                column,
-                constraint,
-                denied,
-                inFunction,
-                parameter,
-                type,
-                loginRefused,
-                true);
+                loginRefused(state(cause), error));
     }
 
     private static Optional<String> denied(ServerErrorMessage error) {

@@ -1,11 +1,9 @@
 package io.effectivelyonce.postgres;
 
-import io.effectivelyonce.postgres.DatabaseException.Kind;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.postgresql.util.ServerErrorMessage;
 
 /**
@@ -13,9 +11,6 @@ import org.postgresql.util.ServerErrorMessage;
  * parts that can't contain a value of a row. The server's own message may quote values.
  */
 public final class SqlStateClassifier {
-    /** Errors that a text id can cause, because the encoding of the database may lack its characters. */
-    private static final Set<String> OF_IDS = Set.of("22021", "22P05");
-
     private static final Map<String, String> NAMES = Map.ofEntries(
             Map.entry("08001", "no connection"),
             Map.entry("08004", "connection refused"),
@@ -78,29 +73,20 @@ public final class SqlStateClassifier {
     public static DatabaseException ofStatement(String doing, List<BoundValue> values, SQLException thrown) {
         ServerFailure failure = ServerFailure.of(thrown);
         return new DatabaseException(
-                FailureTable.kindOf(failure),
+                FailureTable.causeOf(failure),
                 failure,
                 doing + " failed with " + describe(failure.state()) + where(failure, values));
     }
 
-    /**
-     * Classifies a failure to insert claims. They contain only the id of a record, which has been checked, so the cause is the claims table
-     * or a trigger on it.
-     */
+    /** Classifies a failure to insert claims. */
     public static DatabaseException ofClaim(String doing, SQLException thrown) {
-        DatabaseException failure = ofStatement(doing, thrown);
-        if (failure.sqlState().equals("23514") && failure.kind() == Kind.UNDECIDED) {
-            // the partition of a day was dropped after the session had found it; a new session searches again
-            return new DatabaseException(Kind.ENVIRONMENT, failure.sqlState(), failure.getMessage());
-        }
-        boolean ofRecord = failure.kind() == Kind.RECORD && !OF_IDS.contains(failure.sqlState());
-        return ofRecord || failure.kind() == Kind.UNDECIDED
-                ? new DatabaseException(
-                        Kind.CONFIGURATION,
-                        failure.sqlState(),
-                        failure.getMessage()
-                                + "; look at the columns, the constraints and the triggers of the claims table")
-                : failure;
+        ServerFailure failure = ServerFailure.of(thrown);
+        FailureCause cause = FailureTable.causeOfClaim(failure);
+        DatabaseException plain = ofStatement(doing, thrown);
+        String remedy = cause == FailureCause.MISCONFIGURED && cause != plain.reason()
+                ? "; look at the columns, the constraints and the triggers of the claims table"
+                : "";
+        return new DatabaseException(cause, failure, plain.getMessage() + remedy);
     }
 
     /**
@@ -109,13 +95,12 @@ public final class SqlStateClassifier {
      */
     public static DatabaseException beforeAnyRecord(String doing, SQLException thrown) {
         ServerFailure failure = ServerFailure.of(thrown);
-        Kind kind = FailureTable.kindOf(failure) == Kind.ENVIRONMENT ? Kind.ENVIRONMENT : Kind.CONFIGURATION;
         SQLException cause = ServerFailure.deepest(thrown);
         String message = ServerFailure.message(cause)
                 .map(error -> error.getMessage() + position(error))
                 .orElse(String.valueOf(cause.getMessage()));
         return new DatabaseException(
-                kind,
+                FailureTable.causeWithoutRecord(failure),
                 failure,
                 doing + " failed with " + describe(failure.state()) + ": " + message.replaceFirst("\\.$", ""));
     }

@@ -16,68 +16,67 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.postgresql.util.PSQLException;
 import org.postgresql.util.ServerErrorMessage;
 
-/** Tests each row of the tables, and the page that shows them. {@code -Ddocs.write} rewrites the page. */
+/** Tests each row of the table, and the page that shows it. {@code -Ddocs.write} rewrites the page. */
 class FailureTableTest {
     private static final Path PAGE = Path.of(System.getProperty("project.root"), "docs", "jdbc-outages.md");
 
     /** The fields of the server's error have the protocol's names: R is the routine, n the constraint, q a function's query. */
     @ParameterizedTest
     @CsvSource({
-        "0,  '',    '',                    ENVIRONMENT",
-        "1,  08P01, Mauthentication failed, CONFIGURATION",
-        "2,  54000, RGetNewTransactionId,  ENVIRONMENT",
-        "3,  2200H, Rnextval_internal,     ENVIRONMENT",
-        "4,  23502, reach,                 UNDECIDED",
-        "4,  23505, reach,                 UNDECIDED",
-        "5,  23514, nthe_key,              RECORD",
-        "6,  23514, Rexec_stmt_raise,      RECORD",
-        "7,  23514, RExecFindPartition,    UNDECIDED",
-        "8,  42501, RExecWithCheckOptions, UNDECIDED",
-        "9,  XX000, Rlwgeom_from_text,     UNDECIDED",
-        "10, 22P02, Rstring_to_uuid,       RECORD",
-        "10, 23502, ccolumn,               RECORD",
-        "11, 42601, Rtsquery_yyerror,      RECORD",
-        "12, UE001, Rexec_stmt_raise,      RECORD",
-        "13, 08P01, Mserver out of reach,  ENVIRONMENT",
-        "13, 55P03, '',                    ENVIRONMENT",
-        "14, 42501, Raclcheck_error,       CONFIGURATION",
-        "14, 42601, qSELEC 1,              CONFIGURATION",
+        "'',    '',                     UNAVAILABLE",
+        "08P01, Mauthentication failed, LOGIN_REFUSED",
+        "28P01, '',                     LOGIN_REFUSED",
+        "54000, RGetNewTransactionId,   UNAVAILABLE",
+        "2200H, Rnextval_internal,      UNAVAILABLE",
+        "23503, nthe_key,               MISSING_REFERENCE",
+        "23503, Rexec_stmt_raise,       INVALID_DATA",
+        "23505, nthe_key,               DUPLICATE_KEY",
+        "23502, ccolumn,                MISSING_VALUE",
+        "23514, nthe_key,               INVALID_DATA",
+        "23514, Rexec_stmt_raise,       INVALID_DATA",
+        "23514, RExecFindPartition,     RECORD_OR_TABLE",
+        "42501, RExecWithCheckOptions,  RECORD_OR_TABLE",
+        "XX000, Rlwgeom_from_text,      RECORD_OR_TABLE",
+        "22P02, Rstring_to_uuid,        INVALID_DATA",
+        "42601, Rtsquery_yyerror,       INVALID_DATA",
+        "UE001, Rexec_stmt_raise,       INVALID_DATA",
+        "40P01, '',                     DEADLOCK",
+        "40001, '',                     LASTING_CONFLICT",
+        "55P03, '',                     TIMEOUT",
+        "08P01, Mserver out of reach,   UNAVAILABLE",
+        "42501, Raclcheck_error,        MISCONFIGURED",
+        "42601, qSELEC 1,               MISCONFIGURED",
     })
-    void eachRowHasItsCause(int row, String state, String field, Kind kind) {
-        ServerFailure original = ServerFailure.of(
+    void eachErrorHasItsCause(String state, String field, FailureCause cause) {
+        ServerFailure failure = ServerFailure.of(
                 new PSQLException(new ServerErrorMessage("SERROR\0C" + state + "\0" + field + "\0\0")));
-        ServerFailure failure = field.equals("reach") ? original.notFromRecord() : original;
-        assertThat(FailureTable.ROWS.stream()
-                        .filter(ruling -> ruling.fits(failure))
-                        .findFirst())
-                .contains(FailureTable.ROWS.get(row));
-        assertThat(FailureTable.kindOf(failure)).isEqualTo(kind);
+        assertThat(FailureTable.causeOf(failure)).isEqualTo(cause);
     }
 
     @ParameterizedTest
     @CsvSource({
-        "RECORD,        false, NONE,    INVALID_RECORD",
-        "RECORD,        true,  REFUSED, INVALID_RECORD",
-        "ENVIRONMENT,   false, NONE,    OUTAGE",
-        "ENVIRONMENT,   true,  WRITTEN, OUTAGE",
-        "CONFLICT,      true,  NONE,    OUTAGE",
-        "UNDECIDED,     false, WRITTEN, INVALID_RECORD",
-        "UNDECIDED,     true,  WRITTEN, INVALID_RECORD",
-        "UNDECIDED,     false, REFUSED, CONFIGURATION_ERROR",
-        "UNDECIDED,     true,  REFUSED, OUTAGE",
-        "UNDECIDED,     false, NONE,    OUTAGE",
-        "CONFIGURATION, false, NONE,    CONFIGURATION_ERROR",
-        "CONFIGURATION, true,  NONE,    OUTAGE",
+        "INVALID_DATA,    false, NONE,    INVALID_RECORD",
+        "INVALID_DATA,    true,  REFUSED, INVALID_RECORD",
+        "UNAVAILABLE,     false, NONE,    OUTAGE",
+        "UNAVAILABLE,     true,  WRITTEN, OUTAGE",
+        "CONFLICT,        true,  NONE,    OUTAGE",
+        "RECORD_OR_TABLE, false, WRITTEN, INVALID_RECORD",
+        "RECORD_OR_TABLE, true,  WRITTEN, INVALID_RECORD",
+        "RECORD_OR_TABLE, false, REFUSED, CONFIGURATION_ERROR",
+        "RECORD_OR_TABLE, true,  REFUSED, OUTAGE",
+        "RECORD_OR_TABLE, false, NONE,    OUTAGE",
+        "MISCONFIGURED,   false, NONE,    CONFIGURATION_ERROR",
+        "MISCONFIGURED,   true,  NONE,    OUTAGE",
     })
     void earlierSuccessAndFollowingRecordsDecideWhatHappens(
-            Kind kind, boolean worked, Followers followers, Verdict verdict) {
-        assertThat(FailureTable.verdict(kind, worked, followers)).isEqualTo(verdict);
+            FailureCause cause, boolean worked, Followers followers, Verdict verdict) {
+        assertThat(FailureTable.verdict(cause, worked, () -> followers)).isEqualTo(verdict);
     }
 
     @Test
-    void thePageShowsBothTables() throws IOException {
+    void thePageShowsTheRows() throws IOException {
         String page = Files.readString(PAGE);
-        String expected = withTable(withTable(page, "| SQLSTATE |", rows()), "| cause |", rulings());
+        String expected = withTable(page, "| SQLSTATE |", rows());
         if (System.getProperty("docs.write") != null) {
             Files.writeString(PAGE, expected);
         }
@@ -98,25 +97,17 @@ class FailureTableTest {
                                                 .collect(Collectors.joining(", ")),
                                 row.clue().text(),
                                 row.description(),
-                                row.kind().text()))
+                                text(row.cause().kind)))
                         .collect(Collectors.joining());
     }
 
-    private static String rulings() {
-        return "| cause | worked before? | the next records | what happens |\n| --- | --- | --- | --- |\n"
-                + FailureTable.RULINGS.stream()
-                        .map(ruling -> line(
-                                ruling.kind().text(),
-                                ruling.worked().size() == 2
-                                        ? ""
-                                        : ruling.worked().contains(true) ? "yes" : "no",
-                                ruling.followers().size() == Followers.values().length
-                                        ? ""
-                                        : ruling.followers().stream()
-                                                .map(Followers::text)
-                                                .collect(Collectors.joining(", ")),
-                                ruling.verdict().text()))
-                        .collect(Collectors.joining());
+    private static String text(Kind kind) {
+        return switch (kind) {
+            case RECORD -> "the record";
+            case ENVIRONMENT, CONFLICT -> "the server";
+            case CONFIGURATION -> "the configuration";
+            case UNDECIDED -> "the record or its table";
+        };
     }
 
     private static String line(String... cells) {

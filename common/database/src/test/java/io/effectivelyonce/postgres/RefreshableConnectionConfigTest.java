@@ -2,7 +2,7 @@ package io.effectivelyonce.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.effectivelyonce.postgres.DatabaseException.Kind;
+import java.sql.SQLException;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -16,7 +16,7 @@ class RefreshableConnectionConfigTest {
     }
 
     private static DatabaseException error(String state) {
-        return new DatabaseException(Kind.CONFIGURATION, state, "refused");
+        return SqlStateClassifier.beforeAnyRecord("connecting", new SQLException("refused", state));
     }
 
     @Test

@@ -6,7 +6,6 @@ import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.offsets.JdbcOffsetStore;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
 import io.effectivelyonce.postgres.DatabaseException;
-import io.effectivelyonce.postgres.DatabaseException.Kind;
 import io.effectivelyonce.postgres.FailureTable;
 import io.effectivelyonce.postgres.FailureTable.Followers;
 import io.effectivelyonce.postgres.FailureTable.Verdict;
@@ -139,7 +138,8 @@ final class BatchWriter {
             session = sessions.session();
         } catch (DatabaseException e) {
             refusals = 0;
-            return retryOrFail(part, e, FailureTable.verdict(e.kind(), sessions.hasConnected(), Followers.NONE));
+            return retryOrFail(
+                    part, e, FailureTable.verdict(e.reason(), sessions.hasConnected(), () -> Followers.NONE));
         }
         if (lastSession.filter(session::equals).isEmpty()) {
             lastSession = Optional.of(session);
@@ -179,10 +179,7 @@ final class BatchWriter {
         if (queue.closed()) {
             return false;
         }
-        Kind kind = error.kind();
-        boolean mayBeOneRecord =
-                kind == Kind.RECORD || kind == Kind.UNDECIDED || (kind == Kind.CONFIGURATION && hasWritten);
-        if (part.size() > 1 && mayBeOneRecord) {
+        if (part.size() > 1 && FailureTable.mayBeOneRecord(error.reason(), hasWritten)) {
             if (!error.sparesConnection()) {
                 sessions.drop();
             }
@@ -194,14 +191,13 @@ final class BatchWriter {
             references.postpone(part.get(0), parts);
             return true;
         }
-        Followers followers = kind == Kind.UNDECIDED ? followers(part) : Followers.NONE;
-        if (followers == Followers.WRITTEN && suspect != part.get(0)) {
+        PendingRecord<JdbcEvent> earlierSuspect = suspect;
+        Verdict verdict = FailureTable.verdict(error.reason(), hasWritten, () -> followers(part));
+        if (verdict == Verdict.INVALID_RECORD && suspect != earlierSuspect) {
             // the cause may have been removed just before the others were tried, so this record is retried once
-            suspect = part.get(0);
             parts.push(part);
             return true;
         }
-        Verdict verdict = FailureTable.verdict(kind, hasWritten, followers);
         if (verdict == Verdict.INVALID_RECORD && !part.isEmpty()) {
             return splitOrReject(
                     part,
@@ -228,11 +224,13 @@ final class BatchWriter {
         sessions.drop();
         Stream<PendingRecord<JdbcEvent>> following =
                 Stream.concat(parts.stream().flatMap(List::stream), queue.waiting().stream());
-        return FollowerTrial.of(
+        Followers followers = FollowerTrial.of(
                 part.get(0),
                 following,
                 record -> transactions.wouldApply(
                         sessions.session(), record, offsets.map(store -> store.checksFor(List.of(record)))));
+        suspect = followers == Followers.WRITTEN ? part.get(0) : null;
+        return followers;
     }
 
     /** Handles a failure that no record has caused. */

@@ -4,6 +4,7 @@ import io.effectivelyonce.jdbc.sql.MentionedNames;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import io.effectivelyonce.postgres.DatabaseException;
 import io.effectivelyonce.postgres.DatabaseException.Kind;
+import io.effectivelyonce.postgres.FailureCause;
 import io.effectivelyonce.postgres.SqlStateClassifier;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -100,8 +101,8 @@ final class LoneRecordCheck {
 
     private static boolean outOfReach(WriteSession session, JdbcEvent event, DatabaseException failure)
             throws SQLException {
-        boolean ofKey = failure.sqlState().equals("23505");
-        if (failure.table().isEmpty() || !(ofKey || failure.sqlState().equals("23502"))) {
+        boolean ofKey = failure.reason() == FailureCause.DUPLICATE_KEY;
+        if (failure.table().isEmpty() || !(ofKey || failure.reason() == FailureCause.MISSING_VALUE)) {
             return false;
         }
         try (PreparedStatement statement = session.prepare(REFUSING)) {

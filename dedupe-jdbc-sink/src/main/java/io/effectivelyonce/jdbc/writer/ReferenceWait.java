@@ -3,6 +3,7 @@ package io.effectivelyonce.jdbc.writer;
 import io.effectivelyonce.core.Backoff;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.postgres.DatabaseException;
+import io.effectivelyonce.postgres.FailureCause;
 import io.effectivelyonce.sink.PendingRecord;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,7 +17,6 @@ import java.util.List;
  * <p>The time limit starts with the batch, so many such records wait no longer than one.
  */
 final class ReferenceWait {
-    private static final String FOREIGN_KEY_VIOLATION = "23503";
 
     private static final Duration LONGEST_PAUSE = Duration.ofMillis(500);
 
@@ -45,9 +45,7 @@ final class ReferenceWait {
 
     /** Whether a record that failed alone is retried later. An error that names no constraint was raised by a function. */
     boolean allows(DatabaseException error) {
-        return error.sqlState().equals(FOREIGN_KEY_VIOLATION)
-                && error.constraint().isPresent()
-                && System.nanoTime() - begin < limit.toNanos();
+        return error.reason() == FailureCause.MISSING_REFERENCE && System.nanoTime() - begin < limit.toNanos();
     }
 
     /** Moves the record after those of other partitions, and pauses if none of them could insert the missing row. */

@@ -6,6 +6,7 @@ import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.core.metrics.WaitingMetrics;
 import io.effectivelyonce.core.metrics.WindowedStat;
 import io.effectivelyonce.postgres.DatabaseException;
+import io.effectivelyonce.postgres.FailureCause;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.WriteResult;
@@ -71,8 +72,6 @@ public final class WriterMetrics {
             EVENT_TO_COMMIT_MAX,
             HORIZON,
             OLDEST_DAY);
-
-    private static final String DEADLOCK = "40P01";
 
     private final LongAdder batches = new LongAdder();
     private final LongAdder deadlocks = new LongAdder();
@@ -157,7 +156,7 @@ public final class WriterMetrics {
     /** Called when a transaction was rolled back and will be retried. */
     void databaseUnavailable(DatabaseException error) {
         retries.add(error.sqlState().isEmpty() ? "none" : error.sqlState());
-        if (error.sqlState().equals(DEADLOCK)) {
+        if (error.reason() == FailureCause.DEADLOCK) {
             deadlocks.increment();
         }
         if (waitingSince == 0) {

@@ -1,0 +1,25 @@
+package io.effectivelyonce.postgres;
+
+import io.effectivelyonce.postgres.DatabaseException.Kind;
+
+/** Why a database refused something, independent of its error codes. {@link FailureTable} finds it, and decides what happens. */
+public enum FailureCause {
+    UNAVAILABLE(Kind.ENVIRONMENT),
+    DEADLOCK(Kind.ENVIRONMENT),
+    TIMEOUT(Kind.ENVIRONMENT),
+    LASTING_CONFLICT(Kind.ENVIRONMENT),
+    CONFLICT(Kind.CONFLICT),
+    LOGIN_REFUSED(Kind.CONFIGURATION),
+    MISCONFIGURED(Kind.CONFIGURATION),
+    MISSING_REFERENCE(Kind.RECORD),
+    DUPLICATE_KEY(Kind.RECORD),
+    MISSING_VALUE(Kind.RECORD),
+    INVALID_DATA(Kind.RECORD),
+    RECORD_OR_TABLE(Kind.UNDECIDED);
+
+    final Kind kind;
+
+    FailureCause(Kind kind) {
+        this.kind = kind;
+    }
+}
