@@ -24,7 +24,7 @@ public final class PoolerDetector {
      * Finds this statement itself if the server has it under the name that the driver gave it. A pooler that tracks prepared statements
      * gives them its own names.
      */
-    private static final String OWN_NAME = "SELECT name FROM pg_prepared_statements WHERE name LIKE 'S\\_%'"
+    private static final String OWN_NAME = "SELECT name FROM pg_prepared_statements WHERE starts_with(name, 'S_')"
             + " AND statement LIKE '%who keeps track of this%' /* who keeps track of this */";
 
     private final ConnectionConfig settings;

@@ -21,8 +21,8 @@ import java.util.Optional;
  */
 final class DailyPartitions {
     private static final String PARTITIONS = """
-            SELECT inhrelid::regclass::text, substring(bound FROM 'FROM \\(''([^'']+)''\\)'),
-                   substring(bound FROM 'TO \\(''([^'']+)''\\)')
+            SELECT inhrelid::regclass::text, substring(bound FROM 'FROM [(]''([^'']+)''[)]'),
+                   substring(bound FROM 'TO [(]''([^'']+)''[)]')
             FROM (SELECT inhrelid, pg_get_expr(relpartbound, inhrelid) AS bound
                   FROM pg_inherits JOIN pg_class ON pg_class.oid = inhrelid
                   WHERE inhparent = to_regclass(?)) AS partitions""";

@@ -35,7 +35,7 @@ final class TableDefinitionReader {
                 coalesce(collisdeterministic, true),
                 (own.attnotnull OR t.typnotnull) AND NOT own.atthasdef AND own.attidentity = '' AND t.typdefault IS NULL,
                 own.attidentity <> '' OR coalesce(pg_get_expr(adbin, adrelid), '')
-                    ~ '\\m(nextval|clock_timestamp|timeofday|uuidv7|uuid_generate_v1(mc)?)\\('
+                    ~ '[[:<:]](nextval|clock_timestamp|timeofday|uuidv7|uuid_generate_v1(mc)?)[(]'
             FROM pg_attribute a JOIN pg_type t ON t.oid = a.atttypid JOIN pg_namespace n ON n.oid = t.typnamespace
                 LEFT JOIN pg_collation co ON co.oid = a.attcollation
                 LEFT JOIN LATERAL (SELECT below.attrelid, below.attnum FROM pg_rewrite r

@@ -103,6 +103,24 @@ class RetentionIT {
         return day.atStartOfDay(ZoneOffset.UTC).toInstant().toEpochMilli();
     }
 
+    @Test
+    void partitionsAndTablesAreFoundIfBackslashesInStringsAreEscapes() {
+        postgres.run("ALTER DATABASE " + postgres.name() + " SET standard_conforming_strings = off;"
+                + " CREATE TABLE orders (place serial, account int, amount int, at text)");
+        claimedBefore("daily");
+        try (SinkTaskHarness task = keeping("daily").start();
+                SinkTaskHarness rows = JdbcSinkProperties.rows(postgres)
+                        .set("insert.mode", "insert")
+                        .set("name", "rows")
+                        .set("dedupe.mode", "none")
+                        .start()) {
+            task.write(paid(1, 2, 1));
+            rows.write(paid(0, 3, 1));
+        }
+        assertThat(amounts()).containsExactly("1", "2");
+        assertThat(postgres.rows("SELECT amount FROM orders")).containsExactly("3");
+    }
+
     /** The partition of a day. */
     private static String partition(LocalDate day) {
         return "processed_events_" + day.format(DateTimeFormatter.BASIC_ISO_DATE);
