@@ -15,10 +15,12 @@ import io.effectivelyonce.jdbc.config.TableModeOptions;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.jdbc.sql.IntegerArithmetic;
 import io.effectivelyonce.jdbc.statement.StatementExecutor;
+import io.effectivelyonce.jdbc.table.CopyRules;
 import io.effectivelyonce.jdbc.table.TableValidator;
 import io.effectivelyonce.postgres.Catalog;
 import io.effectivelyonce.postgres.ConnectionFactory;
 import io.effectivelyonce.postgres.DatabaseException;
+import io.effectivelyonce.postgres.FailureCause;
 import io.effectivelyonce.postgres.PoolerDetector;
 import io.effectivelyonce.postgres.SqlStateClassifier;
 import io.effectivelyonce.postgres.TableName;
@@ -55,9 +57,6 @@ final class DatabaseValidator {
     private static final Map<String, String> PLANNED = Map.of(
             "42501", "grant it to the role",
             "42P10", "create the unique index, or name the columns of an existing one");
-
-    /** A check took too long, or a table was locked for too long. */
-    private static final Set<String> TIMEOUTS = Set.of("57014", "55P03");
 
     private static final String READ_ONLY =
             "SELECT pg_is_in_recovery() OR current_setting('transaction_read_only')::boolean";
@@ -129,6 +128,11 @@ final class DatabaseValidator {
         run(connection, TableModeOptions.GUARD_TABLE, "looking at the guard table", () -> {
             problems.putAll(check.guardProblems(OffsetsTable.consumerHasWritten(connection, config.offsets())));
             return Optional.empty();
+        });
+        run(connection, TableModeOptions.REPLICATION_ROLE, "looking at foreign keys and triggers", () -> {
+            CopyRules rules = CopyRules.read(connection, config.table().orElseThrow());
+            rules.warning().ifPresent(LOG::warn);
+            return rules.problem();
         });
         for (TableName table : check.tables()) {
             run(connection, TableModeOptions.TABLE_NAME_FORMAT, "looking at table " + table, () -> {
@@ -215,7 +219,7 @@ final class DatabaseValidator {
             check.problem().ifPresent(problem -> problems.put(key, problem));
         } catch (SQLException e) {
             DatabaseException error = SqlStateClassifier.beforeAnyRecord(doing, e);
-            problems.put(key, error.getMessage() + (TIMEOUTS.contains(error.sqlState()) ? ServerCheck.REMEDY : ""));
+            problems.put(key, error.getMessage() + (error.reason() == FailureCause.TIMEOUT ? ServerCheck.REMEDY : ""));
         } finally {
             if (!connection.isClosed()) {
                 connection.rollback();

@@ -40,6 +40,14 @@ public final class FailureTable {
                 "by row level security, or raised by a function",
                 failure ->
                         Set.of("ExecWithCheckOptions", ServerFailure.FUNCTION).contains(failure.routine()));
+        static final Clue SETTING = new Clue(
+                "a setting is unknown",
+                failure -> Set.of("find_option", "GetConfigOptionByName").contains(failure.routine()));
+        static final Clue INSIDE_FUNCTION = new Clue(
+                "inside a function that didn't raise it",
+                failure -> failure.calledFunction()
+                        && !failure.inFunction()
+                        && !failure.routine().equals(ServerFailure.FUNCTION));
         static final Clue OF_A_VALUE =
                 new Clue("caused by a value, such as a text search query", failure -> !failure.inFunction());
         static final Clue OWN_CLASS = new Clue(
@@ -62,8 +70,8 @@ public final class FailureTable {
             row("28", Clue.ANYTHING, FailureCause.LOGIN_REFUSED, "a wrong user or password"),
             row("54000", Clue.TRANSACTION_IDS, FailureCause.UNAVAILABLE, "the server needs a vacuum"),
             row("2200H", Clue.ANYTHING, FailureCause.UNAVAILABLE, "a sequence is used up"),
-            row("23503", Clue.CONSTRAINT, FailureCause.MISSING_REFERENCE, "foreign key violation"),
-            row("23505", Clue.CONSTRAINT, FailureCause.DUPLICATE_KEY, "another row has the value"),
+            row("23503 23001", Clue.CONSTRAINT, FailureCause.MISSING_REFERENCE, "foreign key violation"),
+            row("23505 23P01", Clue.CONSTRAINT, FailureCause.DUPLICATE_KEY, "another row has the value"),
             row("23502", Clue.ANYTHING, FailureCause.MISSING_VALUE, "not-null violation"),
             row("23514", Clue.CONSTRAINT, FailureCause.INVALID_DATA, "check violation"),
             row("23514", Clue.RAISED, FailureCause.INVALID_DATA, "check violation"),
@@ -75,6 +83,12 @@ public final class FailureTable {
                     Clue.ANYTHING,
                     FailureCause.INVALID_DATA,
                     "the data breaks a rule"),
+            row("42704", Clue.SETTING, FailureCause.MISCONFIGURED, "a trigger, default or policy reads it"),
+            row(
+                    "42704",
+                    Clue.INSIDE_FUNCTION,
+                    FailureCause.RECORD_OR_TABLE,
+                    "a trigger uses something that doesn't exist"),
             row("42601 42704", Clue.OF_A_VALUE, FailureCause.INVALID_DATA, "the value isn't valid for its type"),
             row("", Clue.OWN_CLASS, FailureCause.INVALID_DATA, "a function of your own refuses the data"),
             row("40P01", Clue.ANYTHING, FailureCause.DEADLOCK, "deadlock"),
@@ -125,7 +139,21 @@ public final class FailureTable {
     public static boolean mayBeOneRecord(FailureCause cause, boolean worked) {
         return cause.kind == Kind.RECORD
                 || cause.kind == Kind.UNDECIDED
-                || (cause.kind == Kind.CONFIGURATION && worked);
+                || (cause.kind == Kind.CONFIGURATION && canBeWaitedOut(cause, worked));
+    }
+
+    /** Whether the configuration is known to be right, so that the remedy lies in the database. */
+    private static boolean canBeWaitedOut(FailureCause cause, boolean worked) {
+        return worked || cause == FailureCause.COLUMN_TOO_NARROW;
+    }
+
+    /**
+     * Whether a record waits for the change of another row before it gets its verdict.
+     *
+     * @param replacesRows whether records update their own rows, so that a duplicate key is one of another row, which may give it up
+     */
+    public static boolean waitsForAnotherRow(FailureCause cause, boolean replacesRows) {
+        return cause == FailureCause.MISSING_REFERENCE || (cause == FailureCause.DUPLICATE_KEY && replacesRows);
     }
 
     /** Whether the records could be written that follow the failed one and use the same table or statements. */
@@ -143,11 +171,13 @@ public final class FailureTable {
     }
 
     /**
+     * What happens to a record that has failed alone, or to a batch whose records are not the cause.
+     *
      * @param worked whether the same operation has worked before, so that the configuration can't have been wrong
      * @param followers called only if they decide
      */
     public static Verdict verdict(FailureCause cause, boolean worked, Supplier<Followers> followers) {
-        Verdict ofConfiguration = worked ? Verdict.OUTAGE : Verdict.CONFIGURATION_ERROR;
+        Verdict ofConfiguration = canBeWaitedOut(cause, worked) ? Verdict.OUTAGE : Verdict.CONFIGURATION_ERROR;
         return switch (cause.kind) {
             case RECORD -> Verdict.INVALID_RECORD;
             case ENVIRONMENT, CONFLICT -> Verdict.OUTAGE;

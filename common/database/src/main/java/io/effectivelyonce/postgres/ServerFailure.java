@@ -21,6 +21,7 @@ import org.postgresql.util.ServerErrorMessage;
  * @param constraint the violated constraint
  * @param denied the object for which the role lacks a privilege, such as {@code sequence orders_id_seq}
  * @param inFunction whether a function's own query failed
+ * @param calledFunction whether the error arose while a PL/pgSQL function ran
  * @param parameter the number of the parameter whose value could not be read
  * @param type the type that the value doesn't fit
  * @param loginRefused whether the driver or a pooler refused the login with a SQLSTATE that usually means a broken connection
@@ -34,6 +35,7 @@ record ServerFailure(
         Optional<String> constraint,
         Optional<String> denied,
         boolean inFunction,
+        boolean calledFunction,
         OptionalInt parameter,
         Optional<String> type,
         boolean loginRefused) {
@@ -75,6 +77,7 @@ record ServerFailure(
                 error.map(ServerErrorMessage::getConstraint),
                 error.flatMap(ServerFailure::denied),
                 error.map(ServerErrorMessage::getInternalQuery).isPresent(),
+                error.map(ServerErrorMessage::getWhere).orElse("").contains("PL/pgSQL"),
                 parameter(error.map(ServerErrorMessage::getWhere).orElse("")),
                 error.flatMap(ServerFailure::type),
                 loginRefused(state(cause), error));

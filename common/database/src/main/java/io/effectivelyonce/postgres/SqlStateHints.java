@@ -46,6 +46,9 @@ public final class SqlStateHints {
                         + ", which are read again at each attempt. If it is a startup parameter, remove "
                         + options.driverPrefix() + "currentSchema and " + options.driverPrefix()
                         + "options, and set it for the role with ALTER ROLE ... SET");
+        byState.put(
+                "42704",
+                "see in the server's log what is unknown; give the role a missing setting with ALTER ROLE ... SET");
         byState.put("26000", pooler);
         byState.put("42P05", pooler);
         byState.put(

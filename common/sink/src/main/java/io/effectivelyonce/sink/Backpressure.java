@@ -30,12 +30,17 @@ final class Backpressure {
 
     /** Pauses all partitions while the task is full, and only those with held-up records while these records fill half of its limits. */
     <E> void apply(OffsetTracker<E> tracker, Limits limits, SinkWriter<E> writer) {
-        Limits half = limits.half();
-        if (tracker.isFull(limits)) {
+        Limits half = limits.dividedBy(2);
+        if (isFull(tracker, limits, writer)) {
             pause(tracker.partitions(), tracker::partitions);
         } else {
             pause(tracker.isFull(half) ? tracker.filledBy(writer.heldUp(), half) : Set.of(), tracker::partitions);
         }
+    }
+
+    /** Held-up records never take all the room, because what they wait for may be among the records that follow. */
+    static <E> boolean isFull(OffsetTracker<E> tracker, Limits limits, SinkWriter<E> writer) {
+        return tracker.isFull(limits) && tracker.isFullWithout(writer.heldUp(), limits.dividedBy(10));
     }
 
     /** Pauses these partitions and resumes the others of {@code assigned}. */

@@ -22,9 +22,9 @@ public record Limits(int records, long bytes, Duration put, Duration close) {
         }
     }
 
-    /** Half of the records and bytes, with the same times. */
-    Limits half() {
-        return new Limits(records - records / 2, bytes - bytes / 2, put, close);
+    /** A share of the records and bytes, rounded up, with the same times. */
+    Limits dividedBy(int shares) {
+        return new Limits((records - 1) / shares + 1, (bytes - 1) / shares + 1, put, close);
     }
 
     /** Limits with times that fit a worker with default settings. */

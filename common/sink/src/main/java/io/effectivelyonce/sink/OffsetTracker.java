@@ -204,13 +204,27 @@ final class OffsetTracker<E> {
         return records >= limits.records() || bytes >= limits.bytes();
     }
 
-    /** The partitions of these records if they alone reach the limits; else none. */
+    /** Whether the pending records other than these reach the limits. */
+    boolean isFullWithout(List<PendingRecord<E>> entries, Limits limits) {
+        List<PendingRecord<E>> open = entries.stream().filter(this::isPending).toList();
+        return isFull(limits, records - open.size(), bytes - size(open));
+    }
+
+    private long size(List<PendingRecord<E>> entries) {
+        return entries.stream().mapToLong(PendingRecord::bytes).sum();
+    }
+
+    /** If these records alone reach the limits, those of their partitions that take an equal share of the limits or more; else none. */
     Set<TopicPartition> filledBy(List<PendingRecord<E>> entries, Limits limits) {
         List<PendingRecord<E>> open = entries.stream().filter(this::isPending).toList();
-        long size = open.stream().mapToLong(PendingRecord::bytes).sum();
-        return isFull(limits, open.size(), size)
-                ? open.stream().map(entry -> entry.assignment().partition()).collect(Collectors.toUnmodifiableSet())
-                : Set.of();
+        if (!isFull(limits, open.size(), size(open))) {
+            return Set.of();
+        }
+        Map<TopicPartition, List<PendingRecord<E>>> byPartition = new HashMap<>(open.stream()
+                .collect(Collectors.groupingBy(entry -> entry.assignment().partition())));
+        Limits share = limits.dividedBy(byPartition.size());
+        byPartition.values().removeIf(held -> !isFull(share, held.size(), size(held)));
+        return byPartition.keySet();
     }
 
     /** Ends the assignments of these partitions. */

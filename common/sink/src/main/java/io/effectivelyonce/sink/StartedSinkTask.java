@@ -288,7 +288,9 @@ public final class StartedSinkTask<E> {
      */
     private void waitForRoom() {
         long until = System.nanoTime() + limits.put().toNanos();
-        while (tracker.isFull(limits) && failure.isEmpty() && writer.failure().isEmpty()) {
+        while (Backpressure.isFull(tracker, limits, writer)
+                && failure.isEmpty()
+                && writer.failure().isEmpty()) {
             long left = until - System.nanoTime();
             if (left <= 0 || !awaitResults(Duration.ofNanos(left))) {
                 break;

@@ -177,6 +177,16 @@ class PutTest {
     }
 
     @Test
+    void heldUpRecordsThatFillTheTaskDoNotPauseAPartitionWithFewOfThem() {
+        TaskScenario scenario = TaskScenario.tolerant(limitedTo(6));
+        scenario.cluster.append(P0, OK, OK, OK, OK, OK, OK);
+        scenario.cluster.append(P1, OK);
+        scenario.worker.assign(P0, P1).poll();
+        scenario.writer.holdUp(scenario.writer.accepted());
+        assertThat(scenario.worker.poll().paused()).containsExactly(P0);
+    }
+
+    @Test
     void aRevocationThatMakesRoomResumesTheOtherPartitions() {
         TaskScenario scenario = TaskScenario.tolerant(limitedTo(2));
         scenario.cluster.append(P0, OK, OK);

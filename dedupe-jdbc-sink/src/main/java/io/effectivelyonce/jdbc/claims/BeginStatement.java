@@ -69,15 +69,16 @@ public final class BeginStatement {
     private final int offsetParameters;
 
     private Duration statementLimit = Duration.ZERO;
+    private final String begin;
     private final Form forSeveral;
     private final Form forSingle;
 
-    private BeginStatement(Connection connection, JdbcSinkConfig config) throws SQLException {
+    private BeginStatement(Connection connection, JdbcSinkConfig config, String moreSettings) throws SQLException {
         this.connection = connection;
         this.claims = config.claims();
         this.partitions = claims.filter(ClaimsConfig::daily).map(one -> new DailyPartitions(one.table()));
         this.offsetParameters = config.offsets().isPresent() ? OffsetsTable.PARAMETERS : 0;
-        String begin = BEGIN + "; SET LOCAL TimeZone = '" + config.timeZone() + "'" + settings();
+        this.begin = BEGIN + "; SET LOCAL TimeZone = '" + config.timeZone() + "'" + limits() + moreSettings;
         String move = config.offsets()
                 .map(one -> "; " + new OffsetsTable(one).update())
                 .orElse("");
@@ -85,8 +86,9 @@ public final class BeginStatement {
         this.forSingle = form(begin + move);
     }
 
-    public static BeginStatement prepare(Connection connection, JdbcSinkConfig config) throws SQLException {
-        return new BeginStatement(connection, config);
+    public static BeginStatement prepare(Connection connection, JdbcSinkConfig config, String moreSettings)
+            throws SQLException {
+        return new BeginStatement(connection, config, moreSettings);
     }
 
     /**
@@ -111,7 +113,12 @@ public final class BeginStatement {
         return statementLimit;
     }
 
-    private String settings() throws SQLException {
+    /** The statements with the settings of each transaction. */
+    public String settings() {
+        return begin;
+    }
+
+    private String limits() throws SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery(SETTINGS)) {
             row.next();

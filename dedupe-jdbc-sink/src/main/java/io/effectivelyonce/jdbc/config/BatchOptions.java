@@ -66,9 +66,9 @@ public final class BatchOptions {
                 10_000L,
                 between(0, HOUR),
                 Importance.LOW,
-                "Milliseconds, up to an hour, that a record waits before it is rejected for a foreign key violation (23503),"
-                        + " because the referenced row may still arrive from another topic. Records of other partitions are"
-                        + " written in the meantime. 0 rejects it immediately.");
+                "Milliseconds without progress, up to an hour, after which a record is rejected that waits for the change of"
+                        + " another row: because of a foreign key or, when rows are updated in table mode, a second unique key. Other"
+                        + " partitions continue meanwhile. No record waits more than 60 times as long. 0 rejects it immediately.");
         group.add(
                 MAX_RETRIES,
                 ConfigDef.Type.INT,

@@ -22,6 +22,7 @@ import java.util.Set;
  * @param onMissingRow what happens to an update that finds no row; empty to ignore it
  * @param unavailable the placeholder for a value that the source connector did not receive; empty if there is none
  * @param topics the topics with which records reach the sink; empty if unknown
+ * @param replica whether foreign keys and triggers are switched off, if the role may do that
  */
 public record TableConfig(
         InsertMode mode,
@@ -35,7 +36,8 @@ public record TableConfig(
         boolean evolve,
         Optional<Reaction> onMissingRow,
         String unavailable,
-        List<String> topics) {
+        List<String> topics,
+        boolean replica) {
 
     /** What a record does to its row if it isn't a deletion. */
     public enum InsertMode {

@@ -25,6 +25,7 @@ public final class TableModeOptions {
     public static final String QUOTE = "quote.sql.identifiers";
     public static final String AUTO_CREATE = "auto.create";
     public static final String AUTO_EVOLVE = "auto.evolve";
+    public static final String REPLICATION_ROLE = "session.replication.role";
     public static final String ON_MISSING_ROW = "behavior.on.missing.row";
     public static final String DELETE_ENABLED = "delete.enabled";
     static final String DELETE_WHEN_FROM = "delete.when.from";
@@ -46,6 +47,7 @@ public final class TableModeOptions {
             QUOTE,
             AUTO_CREATE,
             AUTO_EVOLVE,
+            REPLICATION_ROLE,
             ON_MISSING_ROW,
             DELETE_ENABLED,
             DELETE_WHEN_FROM,
@@ -133,7 +135,17 @@ public final class TableModeOptions {
                 false,
                 null,
                 Importance.MEDIUM,
-                "Whether a column is added for a field that the table lacks. Columns are never dropped, and never get another type.");
+                "Whether missing columns are added: for fields, the version and soft deletes. A column that follows another table"
+                        + " is widened if it would change or refuse a value. Columns are never dropped.");
+        group.add(
+                REPLICATION_ROLE,
+                ConfigDef.Type.STRING,
+                "origin",
+                ChoiceValidator.of("origin", "replica"),
+                Importance.MEDIUM,
+                "origin: rows are written as by any client. replica: the tables are a copy, so their foreign keys, cascades and"
+                        + " triggers don't act again. If the role may not set PostgreSQL's session_replication_role, rows wait for"
+                        + " each other instead, and tables with cascades are refused.");
         group.add(
                 ON_MISSING_ROW,
                 ConfigDef.Type.STRING,
@@ -234,7 +246,8 @@ public final class TableModeOptions {
                 options.getBoolean(AUTO_EVOLVE),
                 JdbcSinkConfig.reaction(options.getString(ON_MISSING_ROW)),
                 options.getString(UNAVAILABLE),
-                KnownTopics.in(config));
+                KnownTopics.in(config),
+                upper(options, REPLICATION_ROLE).equals("REPLICA"));
     }
 
     /** Maps topics to tables. */

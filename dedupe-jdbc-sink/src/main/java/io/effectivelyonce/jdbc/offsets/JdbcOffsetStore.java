@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -96,6 +97,11 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
     public synchronized boolean isRewinding(PartitionAssignment assignment) {
         StoredPartition<E> partition = partitions.get(assignment);
         return partition != null && partition.isRewinding();
+    }
+
+    /** Called before later records overtake a waiting one. The offset stands still then, so a marker has to show their loss. */
+    public synchronized void overtaken(PartitionAssignment assignment) {
+        Optional.ofNullable(partitions.get(assignment)).ifPresent(StoredPartition::useMarker);
     }
 
     /** Whether there are offsets to store. */

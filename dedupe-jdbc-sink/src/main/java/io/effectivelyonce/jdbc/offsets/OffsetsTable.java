@@ -6,6 +6,7 @@ import io.effectivelyonce.postgres.DatabaseException;
 import io.effectivelyonce.postgres.SqlStateClassifier;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -136,6 +137,18 @@ public final class OffsetsTable {
 
     public boolean exists(Connection connection) throws SQLException {
         return Catalog.exists(connection, config.table());
+    }
+
+    /** The sum of the consumer's offsets and markers. */
+    public String sum(Connection connection) throws SQLException {
+        try (PreparedStatement query = connection.prepareStatement(
+                "SELECT coalesce(sum(next_offset), 0) FROM " + config.table().sql() + " WHERE consumer = ?")) {
+            query.setString(1, config.consumer());
+            try (ResultSet row = query.executeQuery()) {
+                row.next();
+                return row.getString(1);
+            }
+        }
     }
 
     /** Whether the offsets table shows that the consumer has written before; false without such a table. */

@@ -24,7 +24,7 @@ final class StoredPartition<E> {
     /** The last offset in the partition's row that was confirmed to this task. */
     private long inRow = -1;
 
-    /** The offset in the row when an event below it was new; -1 if that never happened. */
+    /** The offset in the row when an event below it was new, or 0 once a record was overtaken; -1 if no marker is needed. */
     private long rowAbove = -1;
 
     private long marker = -1;
@@ -59,9 +59,13 @@ final class StoredPartition<E> {
         return bound;
     }
 
-    /** Whether the confirmed offset is below the one that is safe once these records are committed. */
+    /** Whether the confirmed offset is below the one that is safe once these records are committed, or the marker has to rise. */
     boolean hasUpdate(List<PendingRecord<E>> records) {
-        return safeAfter(records) > confirmed;
+        return safeAfter(records) > confirmed || (rowAbove >= 0 && !records.isEmpty());
+    }
+
+    void useMarker() {
+        rowAbove = Math.max(rowAbove, 0);
     }
 
     /** The rows that a transaction with these records writes: the partition's if its offset increases, and the marker if needed. */
@@ -74,7 +78,7 @@ final class StoredPartition<E> {
         }
         OptionalLong nextMarker = OptionalLong.of(Math.max(marker + 1, System.currentTimeMillis()));
         OffsetUpdate markerRow = new OffsetUpdate(assignment, begin, nextMarker, orEmpty(marker), next, true);
-        return safe > rowAbove ? List.of(markerRow, row) : List.of(markerRow);
+        return safe > rowAbove || rowAbove == 0 ? List.of(markerRow, row) : List.of(markerRow);
     }
 
     /** The row that a transaction checks if it writes nothing for this partition. */

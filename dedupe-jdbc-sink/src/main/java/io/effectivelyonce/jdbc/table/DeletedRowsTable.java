@@ -178,12 +178,15 @@ final class DeletedRowsTable {
         return values;
     }
 
-    /** The key as a JSON array, in SQL. */
     private static String key(EncodedChange row) {
+        return key(row.definition(), row.keyNames());
+    }
+
+    /** The key as a JSON array, in SQL. */
+    static String key(TableDefinition table, List<String> names) {
         return "jsonb_build_array("
-                + SqlFragments.listed(row.keyNames().size(), i -> {
-                    TableDefinition.ColumnShape column =
-                            row.definition().column(row.keyNames().get(i));
+                + SqlFragments.listed(names.size(), i -> {
+                    TableDefinition.ColumnShape column = table.column(names.get(i));
                     return COMPARABLE
                             .getOrDefault(column.type().name(), Function.identity())
                             .apply("s.c" + i + "::" + column.sqlType());

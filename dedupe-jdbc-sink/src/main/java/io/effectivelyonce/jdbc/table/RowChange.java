@@ -1,7 +1,10 @@
 package io.effectivelyonce.jdbc.table;
 
 import io.effectivelyonce.postgres.TableName;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
@@ -17,6 +20,7 @@ public final class RowChange {
     private final OptionalLong version;
     private final boolean described;
     private final boolean moved;
+    private final boolean followed;
 
     /**
      * @param key the columns of the key
@@ -24,6 +28,7 @@ public final class RowChange {
      * @param version the record's version; only if rows are guarded
      * @param described whether the record has a schema that describes its fields
      * @param moved whether the row had another key before, and is new under this one
+     * @param followed whether the record is a row of another table, whose schema shows the types of that table
      */
     RowChange(
             TableName table,
@@ -32,7 +37,8 @@ public final class RowChange {
             List<ColumnValue> others,
             OptionalLong version,
             boolean described,
-            boolean moved) {
+            boolean moved,
+            boolean followed) {
         this.table = table;
         this.deletion = deletion;
         this.key = key;
@@ -40,6 +46,7 @@ public final class RowChange {
         this.version = version;
         this.described = described;
         this.moved = moved;
+        this.followed = followed;
     }
 
     /** The columns for which the record has a field. */
@@ -79,5 +86,45 @@ public final class RowChange {
 
     boolean moved() {
         return moved;
+    }
+
+    boolean followed() {
+        return followed;
+    }
+
+    /** Whether later changes may be written first. The version then makes this one stale, and they describe the whole row. */
+    public boolean mayBeOvertaken() {
+        return version.isPresent() && (described || deletion);
+    }
+
+    /** Equal for all changes of one row. */
+    public List<Object> rowId() {
+        List<Object> id = new ArrayList<>(List.of(table));
+        for (ColumnValue column : key) {
+            Object value = column.value().value();
+            id.add(
+                    value instanceof byte[] bytes
+                            ? ByteBuffer.wrap(bytes)
+                            : value instanceof Number ? value.toString() : value);
+        }
+        return id;
+    }
+
+    /** Returns the newer of two changes of a row. If that is the next one, it first takes the values that its source left out. */
+    public RowChange passOnTo(RowChange next) {
+        if (next.version.orElse(0) <= version.orElse(0)) {
+            return this;
+        }
+        if (!next.deletion) {
+            next.others.replaceAll(column ->
+                    column.value().present() ? column : column(column.name()).orElse(column));
+        }
+        return next;
+    }
+
+    Optional<ColumnValue> column(String name) {
+        return Stream.concat(key.stream(), others.stream())
+                .filter(column -> column.name().equals(name))
+                .findFirst();
     }
 }

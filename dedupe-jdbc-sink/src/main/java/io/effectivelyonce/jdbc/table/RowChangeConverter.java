@@ -31,6 +31,7 @@ public final class RowChangeConverter {
     private final TableConfig config;
     private final RowKeyExtractor keyExtractor;
     private final UnavailableValue unavailable;
+    private final SourceWarnings sourceWarnings = new SourceWarnings();
     private boolean warned;
 
     public RowChangeConverter(TableConfig config) {
@@ -63,6 +64,10 @@ public final class RowChangeConverter {
             throw new RecordException(
                     "the record has no field to write; correct it, or " + TableModeOptions.FIELDS_WHITELIST);
         }
+        boolean followed = isFollowed(record);
+        if (followed) {
+            sourceWarnings.check(record);
+        }
         return Optional.of(new RowChange(
                 table(record),
                 deletion,
@@ -70,7 +75,17 @@ public final class RowChangeConverter {
                 others,
                 version,
                 record.value() instanceof Struct,
-                record.headers().lastWithName(OLD_KEY) != null));
+                record.headers().lastWithName(OLD_KEY) != null,
+                followed));
+    }
+
+    /** Debezium names the schema of a row {@code prefix.schema.table.Value}. */
+    private boolean isFollowed(SinkRecord record) {
+        return record.value() instanceof Struct row
+                && (config.guard()
+                                .filter(guard -> guard.from().root() == SelectorRoot.OFFSET)
+                                .isPresent()
+                        || String.valueOf(row.schema().name()).endsWith(".Value"));
     }
 
     /**
@@ -167,7 +182,7 @@ public final class RowChangeConverter {
                     throw new RecordException("two fields of the value would be written to column " + name + "; set "
                             + TableModeOptions.QUOTE + "=always, or rename one");
                 }
-                others.add(new ColumnValue(name, available(name, column.value())));
+                others.add(new ColumnValue(name, available(record, name, column.value())));
             }
         }
         return others;
@@ -181,7 +196,7 @@ public final class RowChangeConverter {
                 .isPresent();
     }
 
-    private SelectedValue available(String name, SelectedValue value) {
+    private SelectedValue available(SinkRecord record, String name, SelectedValue value) {
         if (!unavailable.is(value.value())) {
             return value;
         }
@@ -192,6 +207,7 @@ public final class RowChangeConverter {
                     + " instead, and a new row has no old value to keep. Set REPLICA IDENTITY"
                     + " FULL on the source table, or " + TableModeOptions.INSERT_MODE + "=upsert");
         }
+        sourceWarnings.valueLeftOut(record, name);
         return new SelectedValue(false, value.schema(), null);
     }
 }

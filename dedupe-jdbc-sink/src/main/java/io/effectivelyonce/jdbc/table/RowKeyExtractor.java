@@ -57,7 +57,8 @@ final class RowKeyExtractor {
     private List<ColumnValue> ofRecordKey(SinkRecord record) {
         if (record.key() == null) {
             throw new RecordException("the record has no key, and " + TableModeOptions.PK_MODE
-                    + " is record_key; let the producer send one, or add one with a transform");
+                    + " is record_key; let the producer send one, or add one with a transform. For a source table"
+                    + " without a primary key, set Debezium's message.key.columns");
         }
         if (RecordFields.has(record.key())) {
             return selectColumns(RecordFields.of(record.keySchema(), record.key(), "key"));

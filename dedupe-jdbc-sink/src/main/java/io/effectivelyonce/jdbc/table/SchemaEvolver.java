@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc.table;
 
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.sql.SqlFragments;
+import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
 import io.effectivelyonce.postgres.AdvisoryLock;
 import io.effectivelyonce.postgres.ConnectionFactory;
 import io.effectivelyonce.postgres.SqlIdentifier;
@@ -11,12 +12,15 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates tables and adds columns, never anything else. Each statement runs in its own transaction on a separate connection, because it
+ * Creates tables, and adds and widens columns. Each statement runs in its own transaction on a separate connection, because it
  * doesn't depend on the rows that made it necessary. It runs under a lock, because concurrent statements can conflict in the server's
  * catalog despite {@code IF NOT EXISTS}.
  */
@@ -39,7 +43,7 @@ final class SchemaEvolver {
         List<String> columns = new ArrayList<>();
         example.key().forEach(column -> columns.add(definition(column) + " NOT NULL"));
         example.others().forEach(column -> columns.add(definition(column)));
-        own().forEach(columns::add);
+        columns.addAll(own(config, name -> true));
         if (!example.key().isEmpty()) {
             columns.add(example.key().stream()
                     .map(column -> SqlIdentifier.quoted(column.name()))
@@ -48,23 +52,45 @@ final class SchemaEvolver {
         run(table, "CREATE TABLE IF NOT EXISTS " + table.sql() + " (" + String.join(", ", columns) + ")");
     }
 
-    /** Adds columns, which are null in existing rows. */
-    void add(TableName table, List<ColumnValue> missing) throws SQLException {
-        run(
-                table,
-                missing.stream()
-                        .map(column -> "ADD COLUMN IF NOT EXISTS " + definition(column))
-                        .collect(Collectors.joining(", ", "ALTER TABLE " + table.sql() + " ", "")));
+    /** The statement that adds these columns and the missing ones that the sink itself fills; empty if there are none. */
+    static Optional<String> adding(TableConfig config, TableDefinition table, List<ColumnValue> missing) {
+        return Stream.concat(
+                        missing.stream().map(SchemaEvolver::definition), own(config, name -> !table.has(name)).stream())
+                .map(column -> "ADD COLUMN IF NOT EXISTS " + column)
+                .reduce((first, next) -> first + ", " + next)
+                .map(columns -> "ALTER TABLE " + table.sql() + " " + columns);
     }
 
     /** The columns that the sink itself fills. */
-    private List<String> own() {
+    private static List<String> own(TableConfig config, Predicate<String> wanted) {
         List<String> own = new ArrayList<>();
-        config.guard().ifPresent(guard -> own.add(SqlIdentifier.quoted(guard.column()) + " bigint"));
+        config.guard()
+                .map(TableConfig.Guard::column)
+                .filter(wanted)
+                .ifPresent(version -> own.add(SqlIdentifier.quoted(version) + " bigint"));
         config.deletes()
                 .flatMap(TableConfig.Deletes::flag)
+                .filter(wanted)
                 .ifPresent(flag -> own.add(SqlIdentifier.quoted(flag) + " boolean NOT NULL DEFAULT false"));
         return own;
+    }
+
+    /** Does nothing if the column is no longer as it was, because another task may have made it wider than this statement would. */
+    void alterColumn(TableName table, String column, ColumnShape before, String statement) throws SQLException {
+        try (Connection connection = connections.open()) {
+            new AdvisoryLock(table, LOCK_TIMEOUT).run(connection, () -> {
+                if (new TableDefinitionReader(connection)
+                        .read(table)
+                        .filter(now -> before.equals(now.column(column)))
+                        .isPresent()) {
+                    SqlFragments.run(connection, "SET LOCAL TimeZone = 'UTC'; " + statement);
+                    LOG.warn(
+                            "Widened a column for a value of its source: {}. Existing rows were converted by a cast; if the source"
+                                    + " has converted them in another way, take a new snapshot.",
+                            statement);
+                }
+            });
+        }
     }
 
     private static String definition(ColumnValue column) {

@@ -38,10 +38,12 @@ record TableDefinition(
      * @param identity whether it is an identity column that is always generated
      * @param generated whether the server computes the values, so that none can be written
      * @param textual whether values are equal only if their text is
+     * @param modifier its length or precision, as the catalog encodes it; -1 if it has none
      */
-    record ColumnShape(String sqlType, PostgresType type, boolean identity, boolean generated, boolean textual) {
+    record ColumnShape(
+            String sqlType, PostgresType type, boolean identity, boolean generated, boolean textual, int modifier) {
         ColumnShape of(PostgresType other) {
-            return new ColumnShape(sqlType, other, identity, generated, textual);
+            return new ColumnShape(sqlType, other, identity, generated, textual, modifier);
         }
     }
 

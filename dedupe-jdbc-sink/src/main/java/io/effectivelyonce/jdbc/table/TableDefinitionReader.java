@@ -35,7 +35,8 @@ final class TableDefinitionReader {
                 coalesce(collisdeterministic, true),
                 (own.attnotnull OR t.typnotnull) AND NOT own.atthasdef AND own.attidentity = '' AND t.typdefault IS NULL,
                 own.attidentity <> '' OR coalesce(pg_get_expr(adbin, adrelid), '')
-                    ~ '[[:<:]](nextval|clock_timestamp|timeofday|uuidv7|uuid_generate_v1(mc)?)[(]'
+                    ~ '[[:<:]](nextval|clock_timestamp|timeofday|uuidv7|uuid_generate_v1(mc)?)[(]',
+                greatest(a.atttypmod, t.typtypmod) AS modifier
             FROM pg_attribute a JOIN pg_type t ON t.oid = a.atttypid JOIN pg_namespace n ON n.oid = t.typnamespace
                 LEFT JOIN pg_collation co ON co.oid = a.attcollation
                 LEFT JOIN LATERAL (SELECT below.attrelid, below.attnum FROM pg_rewrite r
@@ -95,7 +96,8 @@ final class TableDefinitionReader {
                                 new PostgresType(column.getString(3)),
                                 column.getBoolean(4),
                                 column.getBoolean(5),
-                                column.getBoolean(6)));
+                                column.getBoolean(6),
+                                column.getInt("modifier")));
                 if (column.getBoolean(7)) {
                     required.add(name);
                 }

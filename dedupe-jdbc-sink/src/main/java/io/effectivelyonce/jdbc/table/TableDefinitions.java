@@ -28,6 +28,7 @@ final class TableDefinitions {
     private final TableDefinitionReader reader;
     private final TableConfig config;
     private final SchemaEvolver evolver;
+    private final ColumnWidener widener;
     private final Map<TableName, TableDefinition> known = new HashMap<>();
 
     /** The keys that have been checked, by the names of their columns. */
@@ -38,6 +39,7 @@ final class TableDefinitions {
         this.reader = new TableDefinitionReader(connection);
         this.config = config;
         this.evolver = evolver;
+        this.widener = new ColumnWidener(connection, evolver, config);
     }
 
     /** A table that {@link #prepare} has read. */
@@ -50,11 +52,12 @@ final class TableDefinitions {
         return changes.stream().allMatch(this::isPrepared);
     }
 
-    private boolean isPrepared(RowChange change) {
+    boolean isPrepared(RowChange change) {
         TableDefinition definition = known.get(change.table());
         return definition != null
                 && change.others().stream().allMatch(column -> definition.has(column.name()))
-                && checkedKeys.getOrDefault(change.table(), Set.of()).contains(names(change.key()));
+                && checkedKeys.getOrDefault(change.table(), Set.of()).contains(names(change.key()))
+                && widener.fits(definition, change);
     }
 
     private static List<String> names(List<ColumnValue> columns) {
@@ -85,8 +88,13 @@ final class TableDefinitions {
         List<MissingColumn> missing = missing(table, changes);
         if (!missing.isEmpty()) {
             evolve(table, missing);
+        } else if (config.evolve()) {
+            add(table, List.of());
         }
         checkKeys(table, changes);
+        if (widener.widen(table, definition(table), changes)) {
+            prepare(table, changes);
+        }
     }
 
     private void checkKeys(TableName table, List<RowChange> changes) throws SQLException, DatabaseException {
@@ -98,7 +106,11 @@ final class TableDefinitions {
                         new TableRequirements(config).problem(table, definition(table), Set.copyOf(key));
                 if (problem.isPresent()) {
                     checkedKeys.remove(table);
-                    throw DatabaseException.configuration(problem.get().message());
+                    throw DatabaseException.configuration(problem.get().message()
+                            + problem.get()
+                                    .sql()
+                                    .map(sql -> "; add it with: " + sql)
+                                    .orElse(""));
                 }
             }
         }
@@ -239,18 +251,26 @@ final class TableDefinitions {
                     "column " + added.column().name() + " of table " + table,
                     definition(table).folded(added.column().name()));
         }
-        try {
-            evolver.add(table, missing.stream().map(MissingColumn::column).toList());
-        } catch (SQLException e) {
-            throw SqlStateClassifier.beforeAnyRecord("adding columns to table " + table, e);
-        }
-        read(table);
+        add(table, missing.stream().map(MissingColumn::column).toList());
         for (MissingColumn added : missing) {
             if (!definition(table).has(added.column().name())) {
                 throw DatabaseException.configuration(
                         "column " + SqlIdentifier.quoted(added.column().name()) + " was added to table " + table
                                 + " but is missing; look for something that removes it, such as an event trigger");
             }
+        }
+    }
+
+    private void add(TableName table, List<ColumnValue> columns) throws SQLException, DatabaseException {
+        Optional<String> statement = SchemaEvolver.adding(config, definition(table), columns);
+        if (statement.isPresent()) {
+            try {
+                evolver.run(table, statement.get());
+            } catch (SQLException e) {
+                throw SqlStateClassifier.beforeAnyRecord(
+                        "adding columns to table " + table + " (" + statement.get() + ")", e);
+            }
+            read(table);
         }
     }
 }

@@ -5,6 +5,7 @@ import io.effectivelyonce.jdbc.config.TableModeOptions;
 import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
 import io.effectivelyonce.postgres.SqlIdentifier;
 import io.effectivelyonce.postgres.TableName;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -22,8 +23,9 @@ final class TableRequirements {
      * A problem with a table.
      *
      * @param key the option that causes it
+     * @param sql the statement that adds a missing column
      */
-    record Problem(String key, String message) {}
+    record Problem(String key, String message, Optional<String> sql) {}
 
     /** The first problem with the table for rows with this key; an empty key isn't checked. */
     Optional<Problem> problem(TableName table, TableDefinition definition, Set<String> key) {
@@ -60,8 +62,7 @@ final class TableRequirements {
                                 + " others with " + TableModeOptions.PK_FIELDS);
     }
 
-    private static Optional<Problem> versionProblem(
-            TableName table, TableDefinition definition, TableConfig.Guard guard) {
+    private Optional<Problem> versionProblem(TableName table, TableDefinition definition, TableConfig.Guard guard) {
         return columnProblem(
                 table,
                 definition,
@@ -71,7 +72,7 @@ final class TableRequirements {
                 "a version needs a column of type bigint (or integer)");
     }
 
-    private static Optional<Problem> flagProblem(TableName table, TableDefinition definition, String flag) {
+    private Optional<Problem> flagProblem(TableName table, TableDefinition definition, String flag) {
         return columnProblem(
                 table,
                 definition,
@@ -81,7 +82,7 @@ final class TableRequirements {
                 "the mark of deleted rows needs a column of type boolean");
     }
 
-    private static Optional<Problem> columnProblem(
+    private Optional<Problem> columnProblem(
             TableName table,
             TableDefinition definition,
             String name,
@@ -89,10 +90,11 @@ final class TableRequirements {
             String key,
             String requirement) {
         if (!definition.has(name)) {
-            return problem(
+            return Optional.of(new Problem(
                     key,
                     "table " + table + " has no column " + SqlIdentifier.quoted(name) + ", which " + key + " names; "
-                            + requirement);
+                            + requirement,
+                    SchemaEvolver.adding(config, definition, List.of())));
         }
         ColumnShape column = definition.column(name);
         return types.contains(column.type().name()) && !column.generated()
@@ -105,6 +107,6 @@ final class TableRequirements {
     }
 
     private static Optional<Problem> problem(String key, String message) {
-        return Optional.of(new Problem(key, message));
+        return Optional.of(new Problem(key, message, Optional.empty()));
     }
 }

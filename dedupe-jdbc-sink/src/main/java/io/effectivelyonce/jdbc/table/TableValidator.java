@@ -4,12 +4,14 @@ import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.config.TableConfig.InsertMode;
 import io.effectivelyonce.jdbc.config.TableConfig.KeyMode;
 import io.effectivelyonce.jdbc.config.TableModeOptions;
+import io.effectivelyonce.jdbc.table.TableRequirements.Problem;
 import io.effectivelyonce.postgres.Catalog;
 import io.effectivelyonce.postgres.SqlIdentifier;
 import io.effectivelyonce.postgres.TableName;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,9 +20,15 @@ import java.util.Set;
 
 /** Checks that the database fits the configuration, before any record is written. */
 public final class TableValidator {
+    private static final String OWNS =
+            "SELECT pg_has_role(relowner, 'USAGE') AND relkind <> 'v' FROM pg_class WHERE oid = to_regclass(?)";
+
     private final TableConfig config;
     private final Connection connection;
     private final Map<String, String> problems = new LinkedHashMap<>();
+
+    /** By option, the statements that remove its problem from all tables checked so far. */
+    private final Map<String, List<String>> remedies = new HashMap<>();
 
     public TableValidator(TableConfig config, Connection connection) {
         this.config = config;
@@ -56,12 +64,28 @@ public final class TableValidator {
             missing(table);
             return problems;
         }
+        boolean adds = config.evolve() && Catalog.isTrue(connection, OWNS, table.sql());
         new TableRequirements(config)
                 .problem(table, reader.withKey(definition.get(), Set.copyOf(keyColumns())), Set.copyOf(keyColumns()))
-                .ifPresent(problem -> problems.put(problem.key(), problem.message()));
+                .filter(problem -> !adds || problem.sql().isEmpty())
+                .ifPresent(this::report);
         fields(table, definition.get());
         privileges(table);
         return problems;
+    }
+
+    private void report(Problem problem) {
+        List<String> statements = remedies.computeIfAbsent(problem.key(), first -> new ArrayList<>());
+        problem.sql().ifPresent(statements::add);
+        problems.put(
+                problem.key(),
+                problem.message()
+                        + (statements.isEmpty() ? "" : ". For all tables, run: " + String.join("; ", statements)));
+    }
+
+    private void reportPrivilege(String key, String message, String privilege, TableName table) throws SQLException {
+        String role = SqlIdentifier.quoted(connection.getMetaData().getUserName());
+        report(new Problem(key, message, Optional.of("GRANT " + privilege + " ON " + table.sql() + " TO " + role)));
     }
 
     private void missing(TableName table) throws SQLException {
@@ -119,14 +143,17 @@ public final class TableValidator {
         }
         for (String privilege : needed) {
             if (!granted("has_any_column_privilege", table, privilege)) {
-                problems.put(
+                reportPrivilege(
                         TableModeOptions.INSERT_MODE,
                         "the role needs " + String.join(", ", needed) + " on table " + table + "; it lacks "
-                                + privilege);
+                                + privilege,
+                        privilege,
+                        table);
             }
         }
         if (hard && !granted("has_table_privilege", table, "DELETE")) {
-            problems.put(TableModeOptions.DELETE_ENABLED, "the role needs DELETE on table " + table);
+            reportPrivilege(
+                    TableModeOptions.DELETE_ENABLED, "the role needs DELETE on table " + table, "DELETE", table);
         }
     }
 

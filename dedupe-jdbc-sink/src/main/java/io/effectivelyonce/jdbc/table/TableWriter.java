@@ -98,6 +98,10 @@ public final class TableWriter {
         }
     }
 
+    public BlockedRows blockedRows() {
+        return new BlockedRows(connection, definitions, config);
+    }
+
     /** Whether the table of a change has been altered since it was read. Must be called between transactions. */
     public boolean hasChangedSinceRead(RowChange change) throws DatabaseException {
         try {

@@ -1,17 +1,13 @@
 package io.effectivelyonce.jdbc.writer;
 
 import io.effectivelyonce.core.TimedWait;
-import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PendingRecord;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Deque;
-import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -35,13 +31,13 @@ final class BatchQueue {
     }
 
     /**
-     * Waits for the next batch. Returns an empty one if offsets are due earlier, or if the queue has been closed.
+     * Waits for the next batch. Returns an empty one if other work is due earlier, or if the queue has been closed.
      *
-     * @param nextOffsetWrite the time until offsets have to be written without records; called again after each {@link #wakeUp()}
+     * @param nextWrite the time until the writer has work without new records; called again after each {@link #wakeUp()}
      */
-    synchronized List<PendingRecord<JdbcEvent>> take(Supplier<Duration> nextOffsetWrite) throws InterruptedException {
+    synchronized List<PendingRecord<JdbcEvent>> take(Supplier<Duration> nextWrite) throws InterruptedException {
         while (waiting.isEmpty() && !closed) {
-            long left = nextOffsetWrite.get().toNanos();
+            long left = nextWrite.get().toNanos();
             if (left <= 0) {
                 return List.of();
             }
@@ -52,21 +48,7 @@ final class BatchQueue {
         while (!closed && batch.size() < batchSize && !waiting.isEmpty()) {
             batch.add(waiting.removeFirst());
         }
-        return batch.isEmpty() && !closed ? take(nextOffsetWrite) : batch;
-    }
-
-    /** Takes records of other partitions than this one before their turn, up to the size of a batch. */
-    synchronized List<PendingRecord<JdbcEvent>> takeOthers(PartitionAssignment assignment) {
-        List<PendingRecord<JdbcEvent>> others = waiting.stream()
-                .filter(record -> record.assignment() != assignment)
-                .limit(batchSize)
-                .toList();
-        if (!others.isEmpty()) {
-            Set<PendingRecord<JdbcEvent>> taken = Collections.newSetFromMap(new IdentityHashMap<>());
-            taken.addAll(others);
-            waiting.removeIf(taken::contains);
-        }
-        return others;
+        return batch.isEmpty() && !closed ? take(nextWrite) : batch;
     }
 
     /** A copy of the waiting records. */

@@ -29,6 +29,7 @@ import org.apache.kafka.connect.errors.ConnectException;
  * <ul>
  *   <li>An invalid record: the batch is split, and each half is written in its own transaction, the earlier one first, until the
  *       record is alone. It leaves no claim, and the order is kept.
+ *   <li>A record that needs the change of another row: {@link ReferenceWait} keeps it, and the others are written.
  *   <li>An unavailable database: the same batch is retried.
  *   <li>An apparent configuration error after earlier writes succeeded, or a database that refuses the batch repeatedly: the batch
  *       is split, so that the records before the cause are written, and the rest is retried.
@@ -84,35 +85,63 @@ final class BatchWriter {
         this.tolerance = tolerance;
         this.outage = new Outage("Writing to the database", config.retry());
         metrics.waiting().add(outage::since);
-        this.references = new ReferenceWait(config, queue);
+        this.references = new ReferenceWait(config, sessions, offsets);
+        metrics.waiting().add(references::since);
         this.metrics = metrics;
         this.offsets = offsets;
         this.writesOffsets = writesOffsets;
     }
 
-    /** Writes the whole batch. Returns false if the writer has to stop. */
+    /**
+     * Writes a batch, which is empty if only offsets or waiting records are due. Returns false if the writer has to stop.
+     */
     boolean write(List<PendingRecord<JdbcEvent>> batch) throws InterruptedException {
-        parts.clear();
-        parts.push(batch);
-        references.begin();
+        references.beginBatch(batch);
+        if (!(batch.isEmpty() ? !nextOffsetWrite().isZero() || writeOffsets() : writeAll(List.of(batch)))) {
+            return false;
+        }
+        return references.untilRetry().filter(Duration::isNegative).isEmpty() || retryWaiting();
+    }
+
+    private boolean retryWaiting() throws InterruptedException {
+        long begin = System.nanoTime();
+        boolean continues = writeAll(references.beginRetry());
+        references.endRetry(Duration.ofNanos(System.nanoTime() - begin));
+        return continues;
+    }
+
+    List<PendingRecord<JdbcEvent>> heldUp() {
+        return references.heldUp();
+    }
+
+    /** The time until there is something to write, unless records arrive earlier. */
+    Duration nextWrite() {
+        Duration forOffsets = nextOffsetWrite();
+        return references
+                .untilRetry()
+                .filter(time -> time.compareTo(forOffsets) < 0)
+                .orElse(forOffsets);
+    }
+
+    private boolean writeAll(List<List<PendingRecord<JdbcEvent>>> work) throws InterruptedException {
+        parts.addAll(work);
         while (!parts.isEmpty()) {
-            List<PendingRecord<JdbcEvent>> part = stillAssigned(parts.pop());
+            List<PendingRecord<JdbcEvent>> part = references.admit(stillAssigned(parts.pop()));
             if (queue.closed() || (!part.isEmpty() && !tryOnce(part))) {
                 return false;
             }
         }
         outage.reset();
-        metrics.databaseAvailable();
+        references.publish();
         return true;
     }
 
-    /** The time until offsets have to be written, unless records arrive earlier. */
-    Duration nextOffsetWrite() {
+    private Duration nextOffsetWrite() {
         return writesOffsets && offsets.isPresent() ? offsets.get().due() : NEVER;
     }
 
     /** Writes offsets that have advanced without records, or checks unchanged ones. Returns false if the writer has to stop. */
-    boolean writeOffsets() throws InterruptedException {
+    private boolean writeOffsets() throws InterruptedException {
         if (!hasOffsetsToWrite()) {
             outage.reset();
         }
@@ -152,6 +181,7 @@ final class BatchWriter {
             Optional<TransactionWriter.Committed> committed = transactions.write(session, part, updates);
             if (committed.isPresent()) {
                 updates.ifPresent(stored -> offsets.orElseThrow().committed(stored, part));
+                references.written(part);
                 written(committed.get(), Duration.ofNanos(System.nanoTime() - begin));
             } else if (!part.isEmpty()) {
                 parts.push(part);
@@ -167,7 +197,7 @@ final class BatchWriter {
     private void written(TransactionWriter.Committed committed, Duration duration) {
         hasWritten |= !committed.results().isEmpty();
         refusals = 0;
-        references.written();
+
         outage.end();
         metrics.committed(committed.results(), duration);
         metrics.versionTies(committed.versionTies());
@@ -179,16 +209,17 @@ final class BatchWriter {
         if (queue.closed()) {
             return false;
         }
+        List<PendingRecord<JdbcEvent>> others = references.keepWaiting(part, error);
+        if (others.size() < part.size()) {
+            metrics.retried(error);
+            parts.push(others);
+            return true;
+        }
         if (part.size() > 1 && FailureTable.mayBeOneRecord(error.reason(), hasWritten)) {
             if (!error.sparesConnection()) {
                 sessions.drop();
             }
             split(part);
-            return true;
-        }
-        if (part.size() == 1 && references.allows(error)) {
-            metrics.databaseUnavailable(error);
-            references.postpone(part.get(0), parts);
             return true;
         }
         PendingRecord<JdbcEvent> earlierSuspect = suspect;
@@ -259,7 +290,7 @@ final class BatchWriter {
 
     private void pauseBeforeRetry(List<PendingRecord<JdbcEvent>> part, DatabaseException error)
             throws InterruptedException {
-        metrics.databaseUnavailable(error);
+        metrics.retried(error);
         String first = part.isEmpty()
                 ? "offsets of records that need no other write"
                 : Coordinates.of(part.get(0).record());

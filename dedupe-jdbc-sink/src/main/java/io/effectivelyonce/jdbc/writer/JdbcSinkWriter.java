@@ -134,6 +134,11 @@ public final class JdbcSinkWriter implements SinkWriter<JdbcEvent> {
     }
 
     @Override
+    public List<PendingRecord<JdbcEvent>> heldUp() {
+        return threads.stream().flatMap(thread -> thread.heldUp().stream()).toList();
+    }
+
+    @Override
     public Optional<OffsetStore<JdbcEvent>> offsetStore() {
         return offsets.map(store -> store);
     }

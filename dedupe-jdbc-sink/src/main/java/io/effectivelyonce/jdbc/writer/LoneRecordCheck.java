@@ -25,7 +25,9 @@ final class LoneRecordCheck {
                         AND before.attnum BETWEEN 1 AND refusing.attnum AND NOT before.attisdropped)
             FROM pg_attribute AS refusing JOIN pg_class ON pg_class.oid = attrelid
             WHERE attrelid = to_regclass(?) AND (attname = ? OR attnum = ANY (
-                SELECT unnest(indkey::int2[]) FROM pg_index JOIN pg_class AS i ON i.oid = indexrelid
+                SELECT unnest(indkey::int2[] || ARRAY(SELECT refobjsubid::int2 FROM pg_depend WHERE indexprs IS NOT NULL
+                    AND classid = 'pg_class'::regclass AND objid = indexrelid AND refobjid = indrelid))
+                FROM pg_index JOIN pg_class AS i ON i.oid = indexrelid
                 WHERE indrelid = attrelid AND i.relname = ?))""";
 
     /** The tables, columns and constraints that refused a row in table mode just after the table was altered. */

@@ -1,71 +1,191 @@
 package io.effectivelyonce.jdbc.writer;
 
 import io.effectivelyonce.core.Backoff;
+import io.effectivelyonce.core.RepeatedWarning;
+import io.effectivelyonce.jdbc.config.BatchOptions;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
+import io.effectivelyonce.jdbc.config.TableConfig.InsertMode;
+import io.effectivelyonce.jdbc.offsets.JdbcOffsetStore;
+import io.effectivelyonce.jdbc.table.RowChange;
 import io.effectivelyonce.postgres.DatabaseException;
-import io.effectivelyonce.postgres.FailureCause;
+import io.effectivelyonce.postgres.FailureTable;
+import io.effectivelyonce.sink.Coordinates;
 import io.effectivelyonce.sink.PendingRecord;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Lets a record wait while the row that its foreign key references is missing, because that row may come from another partition. Records of
- * other partitions are written first, because there is no order between partitions. Later records of the same partition wait too.
+ * Decides how long a record waits for another row: one that it refers to, that still refers to its row, or that still has its unique
+ * value. Kafka keeps no order between rows, so that row's change may still come.
  *
- * <p>The time limit starts with the batch, so many such records wait no longer than one.
+ * <p>The time starts again with progress. For a record that waits alone, that is anything which a task of the connector writes. For one
+ * that blocks its partition, it is only this task's backlog, so that steady traffic doesn't prolong the block.
  */
 final class ReferenceWait {
-
+    private static final Logger LOG = LoggerFactory.getLogger(ReferenceWait.class);
     private static final Duration LONGEST_PAUSE = Duration.ofMillis(500);
 
-    private final Duration limit;
+    /** Despite progress, a wait ends after this multiple of its limit, because it holds back the offset of its partition. */
+    private static final int LONGEST_WAIT = 60;
+
+    private final JdbcSinkConfig config;
+    private final SessionProvider sessions;
+    private final Optional<JdbcOffsetStore<JdbcEvent>> offsets;
     private final Backoff backoff;
-    private final BatchQueue queue;
-    private long begin;
-    private boolean progress;
+    private final WaitingRecords records = new WaitingRecords();
+    private final RepeatedWarning warning = new RepeatedWarning(InstantSource.system());
 
-    ReferenceWait(JdbcSinkConfig config, BatchQueue queue) {
-        this.limit = config.referenceWait();
+    private volatile List<PendingRecord<JdbcEvent>> heldUp = List.of();
+    private volatile long since;
+    private Instant nextRetry = Instant.EPOCH;
+    private Instant anyProgress = Instant.EPOCH;
+    private Instant backlogProgress = Instant.EPOCH;
+    private Optional<String> storedOffsets = Optional.empty();
+
+    ReferenceWait(JdbcSinkConfig config, SessionProvider sessions, Optional<JdbcOffsetStore<JdbcEvent>> offsets) {
+        this.config = config;
+        this.sessions = sessions;
+        this.offsets = offsets;
         this.backoff = new Backoff(config.retry().first(), LONGEST_PAUSE);
-        this.queue = queue;
     }
 
-    /** Called when a new batch begins. */
-    void begin() {
-        begin = System.nanoTime();
-        backoff.reset();
+    /** The waiting records. Any thread may ask. */
+    List<PendingRecord<JdbcEvent>> heldUp() {
+        return heldUp;
     }
 
-    /** Called after a successful write, which may have inserted the missing row. */
-    void written() {
-        progress = true;
+    /** When the first of them began to wait, in milliseconds since 1970; 0 if none waits. Any thread may ask. */
+    long since() {
+        return since;
     }
 
-    /** Whether a record that failed alone is retried later. An error that names no constraint was raised by a function. */
-    boolean allows(DatabaseException error) {
-        return error.reason() == FailureCause.MISSING_REFERENCE && System.nanoTime() - begin < limit.toNanos();
+    void beginBatch(List<PendingRecord<JdbcEvent>> batch) {
+        records.beginBatch(batch);
     }
 
-    /** Moves the record after those of other partitions, and pauses if none of them could insert the missing row. */
-    void postpone(PendingRecord<JdbcEvent> record, Deque<List<PendingRecord<JdbcEvent>>> parts)
-            throws InterruptedException {
-        List<PendingRecord<JdbcEvent>> others = new ArrayList<>();
-        List<PendingRecord<JdbcEvent>> samePartition = new ArrayList<>();
-        parts.forEach(part ->
-                part.forEach(other -> (other.assignment() == record.assignment() ? samePartition : others).add(other)));
-        List<PendingRecord<JdbcEvent>> taken = queue.takeOthers(record.assignment());
-        others.addAll(taken);
-        parts.clear();
-        for (List<PendingRecord<JdbcEvent>> part : List.of(samePartition, List.of(record), others)) {
-            if (!part.isEmpty()) {
-                parts.push(part);
+    /** Returns the records that don't have to wait behind another. */
+    List<PendingRecord<JdbcEvent>> admit(List<PendingRecord<JdbcEvent>> part) {
+        return records.admit(part);
+    }
+
+    /** Called after each batch and each retry. */
+    void publish() {
+        heldUp = records.all();
+        since = records.oldest().map(Instant::toEpochMilli).orElse(0L);
+    }
+
+    void written(List<PendingRecord<JdbcEvent>> part) {
+        if (since != 0 && !part.isEmpty()) {
+            anyProgress = Instant.now();
+            if (part.stream()
+                    .anyMatch(record -> !records.isRetried(record)
+                            && Objects.requireNonNullElse(record.record().timestamp(), 0L) <= since)) {
+                backlogProgress = anyProgress;
             }
         }
-        if (!progress && taken.isEmpty()) {
-            queue.pause(backoff.next());
+    }
+
+    /** Keeps the records of a failed transaction that are known to wait for another row, and returns the others. */
+    List<PendingRecord<JdbcEvent>> keepWaiting(List<PendingRecord<JdbcEvent>> part, DatabaseException error) {
+        boolean replacesRows = config.table()
+                .filter(table -> table.mode() != InsertMode.INSERT)
+                .isPresent();
+        if (!FailureTable.waitsForAnotherRow(error.reason(), replacesRows)) {
+            return part;
         }
-        progress = false;
+        if (part.size() == 1 && mayWait(part.get(0))) {
+            keep(part.get(0), error.getMessage());
+            return List.of();
+        }
+        return keepBlocked(part);
+    }
+
+    private List<PendingRecord<JdbcEvent>> keepBlocked(List<PendingRecord<JdbcEvent>> part) {
+        List<RowChange> changes = part.stream()
+                .filter(record -> WaitingRecords.waitsAlone(record) && mayWait(record))
+                .map(WaitingRecords::row)
+                .toList();
+        if (changes.isEmpty()) {
+            return part;
+        }
+        Map<RowChange, String> blocked =
+                sessions.current().map(session -> session.blocked(changes)).orElse(Map.of());
+        List<PendingRecord<JdbcEvent>> others = new ArrayList<>();
+        for (PendingRecord<JdbcEvent> record : part) {
+            record.event()
+                    .row()
+                    .map(blocked::get)
+                    .ifPresentOrElse(reason -> keep(record, reason), () -> others.add(record));
+        }
+        return others;
+    }
+
+    private boolean mayWait(PendingRecord<JdbcEvent> record) {
+        Instant begin = records.since(record);
+        Instant progress = WaitingRecords.waitsAlone(record) ? anyProgress : backlogProgress;
+        Instant now = Instant.now();
+        return now.isBefore((progress.isAfter(begin) ? progress : begin).plus(config.referenceWait()))
+                && now.isBefore(begin.plus(config.referenceWait().multipliedBy(LONGEST_WAIT)));
+    }
+
+    private void keep(PendingRecord<JdbcEvent> record, String reason) {
+        records.add(record);
+        if (WaitingRecords.waitsAlone(record)) {
+            offsets.ifPresent(store -> store.overtaken(record.assignment()));
+        }
+        if (warning.isDue("")) {
+            LOG.warn(
+                    "{} waits for the change of another row, since {}: {}. Other partitions continue. It is rejected once there has"
+                            + " been no progress for {} ({} ms).",
+                    Coordinates.of(record.record()),
+                    records.since(record).truncatedTo(ChronoUnit.SECONDS),
+                    reason,
+                    BatchOptions.REFERENCE_WAIT,
+                    config.referenceWait().toMillis());
+        }
+    }
+
+    /** The time until the waiting records are tried again, which may have passed; empty if none waits. */
+    Optional<Duration> untilRetry() {
+        return heldUp.isEmpty() ? Optional.empty() : Optional.of(Duration.between(Instant.now(), nextRetry));
+    }
+
+    /** The transactions of another attempt. The first record of each partition goes alone, because it is the most likely to fail. */
+    List<List<PendingRecord<JdbcEvent>>> beginRetry() {
+        Optional<String> stored =
+                config.offsets().flatMap(table -> sessions.current().flatMap(session -> session.progress(table)));
+        if (!stored.equals(storedOffsets)) {
+            storedOffsets = stored;
+            anyProgress = Instant.now();
+        }
+        List<List<PendingRecord<JdbcEvent>>> parts = new ArrayList<>();
+        for (List<PendingRecord<JdbcEvent>> partition : keepBlocked(records.beginRetry()).stream()
+                .collect(Collectors.groupingBy(PendingRecord::assignment))
+                .values()) {
+            parts.add(partition.subList(0, 1));
+            for (int from = 1; from < partition.size(); from += config.batchSize()) {
+                parts.add(partition.subList(from, Math.min(partition.size(), from + config.batchSize())));
+            }
+        }
+        return parts;
+    }
+
+    /** @param took the pause after an attempt in vain is longer than the attempt, so that new records get most of the time */
+    void endRetry(Duration took) {
+        if (records.endRetry()) {
+            backoff.reset();
+        } else {
+            nextRetry = Instant.now().plus(backoff.next()).plus(took.multipliedBy(2));
+        }
     }
 }

@@ -6,14 +6,19 @@ import io.effectivelyonce.postgres.DatabaseException;
 import io.effectivelyonce.postgres.RefreshableConnectionConfig;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.postgresql.PGConnection;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Opens the session of a writer when it is needed, and again after it failed. Only the writer's thread uses it; other threads may stop it.
  */
 final class SessionProvider {
+    private static final Logger LOG = LoggerFactory.getLogger(SessionProvider.class);
+
     private final JdbcSinkConfig config;
     private final RefreshableConnectionConfig connectionConfig;
     private final Consumer<WriteSession> onOpen;
@@ -21,6 +26,7 @@ final class SessionProvider {
     private volatile boolean stopped;
     private volatile Connection connection;
     private WriteSession session;
+    private Optional<String> warned = Optional.empty();
     private Thread connecting;
 
     /**
@@ -44,8 +50,17 @@ final class SessionProvider {
             session = open();
             connectedBefore.set(true);
             onOpen.accept(session);
+            if (!warned.equals(session.warning())) {
+                warned = session.warning();
+                warned.ifPresent(LOG::warn);
+            }
         }
         return session;
+    }
+
+    /** The session, if one is open. */
+    Optional<WriteSession> current() {
+        return Optional.ofNullable(session);
     }
 
     private WriteSession open() throws DatabaseException {

@@ -4,8 +4,13 @@ import io.effectivelyonce.jdbc.claims.BeginStatement;
 import io.effectivelyonce.jdbc.claims.ClaimsTable;
 import io.effectivelyonce.jdbc.claims.SharedConsumerCheck;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
+import io.effectivelyonce.jdbc.config.OffsetsConfig;
+import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable;
+import io.effectivelyonce.jdbc.sql.SqlFragments;
 import io.effectivelyonce.jdbc.statement.PreparedStatements;
+import io.effectivelyonce.jdbc.table.CopyRules;
+import io.effectivelyonce.jdbc.table.RowChange;
 import io.effectivelyonce.jdbc.table.TableWriter;
 import io.effectivelyonce.postgres.ConnectionConfig;
 import io.effectivelyonce.postgres.ConnectionFactory;
@@ -13,9 +18,12 @@ import io.effectivelyonce.postgres.DatabaseException;
 import io.effectivelyonce.postgres.PoolerDetector;
 import io.effectivelyonce.postgres.RefreshableConnectionConfig;
 import io.effectivelyonce.postgres.SqlStateClassifier;
+import io.effectivelyonce.sink.RecordException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -35,16 +43,19 @@ final class WriteSession implements AutoCloseable {
     private final PreparedStatements statements;
     private final Optional<TableWriter> tables;
     private final BeginStatement beginStatement;
+    private final Optional<CopyRules> copyRules;
 
     private WriteSession(
             Connection connection,
             PreparedStatements statements,
             Optional<TableWriter> tables,
-            BeginStatement beginStatement) {
+            BeginStatement beginStatement,
+            Optional<CopyRules> copyRules) {
         this.connection = connection;
         this.statements = statements;
         this.tables = tables;
         this.beginStatement = beginStatement;
+        this.copyRules = copyRules;
     }
 
     /**
@@ -96,7 +107,55 @@ final class WriteSession implements AutoCloseable {
                     .prepareGuardTable(
                             connectedBefore || OffsetsTable.consumerHasWritten(connection, config.offsets()));
         }
-        return new WriteSession(connection, statements, tables, BeginStatement.prepare(connection, config));
+        Optional<CopyRules> rules = tables.isPresent()
+                ? Optional.of(copyRules(connection, config.table().orElseThrow()))
+                : Optional.empty();
+        BeginStatement begin = BeginStatement.prepare(
+                connection, config, rules.map(CopyRules::setting).orElse(""));
+        return new WriteSession(connection, statements, tables, begin, rules);
+    }
+
+    private static CopyRules copyRules(Connection connection, TableConfig config)
+            throws SQLException, DatabaseException {
+        connection.setAutoCommit(false);
+        CopyRules rules = CopyRules.read(connection, config);
+        connection.rollback();
+        connection.setAutoCommit(true);
+        if (rules.problem().isPresent()) {
+            throw DatabaseException.configuration(rules.problem().get());
+        }
+        return rules;
+    }
+
+    /** What can make the tables differ from their source. */
+    Optional<String> warning() {
+        return copyRules.flatMap(CopyRules::warning);
+    }
+
+    /** The changes that are known to need the change of another row, each with the reason. Must be called between transactions. */
+    Map<RowChange, String> blocked(List<RowChange> changes) {
+        return lookUp(() -> tables.orElseThrow().blockedRows().among(changes)).orElse(Map.of());
+    }
+
+    /** A value that changes whenever a task of the consumer writes. Must be called between transactions. */
+    Optional<String> progress(OffsetsConfig offsets) {
+        return lookUp(() -> new OffsetsTable(offsets).sum(connection));
+    }
+
+    private interface Lookup<T> {
+        T run() throws SQLException;
+    }
+
+    /** Empty if it fails; the next write then meets the cause and reports it. */
+    private <T> Optional<T> lookUp(Lookup<T> lookup) {
+        try {
+            SqlFragments.run(connection, beginStatement.settings());
+            return Optional.of(lookup.run());
+        } catch (SQLException | RecordException e) {
+            return Optional.empty();
+        } finally {
+            rollback();
+        }
     }
 
     /** Begins each transaction. */

@@ -82,7 +82,6 @@ public final class WriterMetrics {
     private final TaggedCounter retries;
     private final TaskMetrics metrics;
     private final WaitingMetrics waiting;
-    private volatile long waitingSince;
 
     public WriterMetrics(TaskMetrics metrics) {
         this.metrics = metrics;
@@ -94,7 +93,7 @@ public final class WriterMetrics {
         metrics.show(DEADLOCKS, deadlocks::sum);
         metrics.show(TIES, ties::sum);
         this.waiting = new WaitingMetrics(metrics);
-        waiting.add(() -> waitingSince);
+
         metrics.show(EVENT_TO_COMMIT_AVG, eventToCommit::average);
         metrics.show(EVENT_TO_COMMIT_MAX, eventToCommit::max);
     }
@@ -120,7 +119,7 @@ public final class WriterMetrics {
 
     /** Called after a transaction was committed. */
     void committed(List<WriteResult<JdbcEvent>> outcomes, Duration took) {
-        databaseAvailable();
+
         if (outcomes.isEmpty()) {
             // a transaction with only offsets would make batches look smaller and faster than they are
             return;
@@ -148,19 +147,11 @@ public final class WriterMetrics {
                 .or(() -> Optional.ofNullable(entry.record().timestamp()));
     }
 
-    /** Called when no write is waiting for the database. */
-    void databaseAvailable() {
-        waitingSince = 0;
-    }
-
     /** Called when a transaction was rolled back and will be retried. */
-    void databaseUnavailable(DatabaseException error) {
+    void retried(DatabaseException error) {
         retries.add(error.sqlState().isEmpty() ? "none" : error.sqlState());
         if (error.reason() == FailureCause.DEADLOCK) {
             deadlocks.increment();
-        }
-        if (waitingSince == 0) {
-            waitingSince = System.currentTimeMillis();
         }
     }
 }

@@ -35,12 +35,16 @@ final class WriterThread {
         thread.start();
     }
 
+    List<PendingRecord<JdbcEvent>> heldUp() {
+        return writer.heldUp();
+    }
+
     private void run() throws InterruptedException {
         try {
             boolean continues = true;
             while (continues) {
-                List<PendingRecord<JdbcEvent>> batch = queue.take(writer::nextOffsetWrite);
-                continues = !queue.closed() && (batch.isEmpty() ? writer.writeOffsets() : writer.write(batch));
+                List<PendingRecord<JdbcEvent>> batch = queue.take(writer::nextWrite);
+                continues = !queue.closed() && writer.write(batch);
             }
         } finally {
             sessions.drop();

@@ -20,7 +20,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class WritePlannerTest {
-    private static final ColumnShape TEXT = new ColumnShape("text", new PostgresType("text"), false, false, true);
+    private static final ColumnShape TEXT = new ColumnShape("text", new PostgresType("text"), false, false, true, -1);
     private static final TableDefinition ORDERS = new TableDefinition(
             "orders",
             Map.of("id", TEXT, "v", TEXT),
@@ -48,7 +48,8 @@ class WritePlannerTest {
                         false,
                         Optional.of(RecordException.Reaction.REJECT),
                         "",
-                        List.of()),
+                        List.of(),
+                        false),
                 steps);
     }
 

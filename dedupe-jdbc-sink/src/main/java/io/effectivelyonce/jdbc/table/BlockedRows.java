@@ -1,0 +1,146 @@
+package io.effectivelyonce.jdbc.table;
+
+import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.postgres.ConnectionFactory;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Finds the changes that a foreign or unique key would refuse at the moment, with one query for each key. Finding them by failed
+ * transactions takes two for each change. The result only saves work: no change is rejected unless the server has refused it.
+ */
+public final class BlockedRows {
+    private static final String RULES = """
+            WITH family AS (SELECT own AS id FROM to_regclass(?) AS own UNION SELECT relid FROM pg_partition_tree(to_regclass(?))),
+            foreign_keys AS (SELECT * FROM pg_constraint WHERE contype = 'f' AND conparentid = 0
+                             AND current_setting('session_replication_role') <> 'replica'),
+            rules (kind, name, own, own_key, other, other_key) AS (
+                SELECT 'PARENT', conname, conrelid, conkey, confrelid, confkey FROM foreign_keys JOIN family ON id = conrelid
+                UNION ALL
+                SELECT 'CHILDREN', conname, confrelid, confkey, conrelid, conkey FROM foreign_keys JOIN family ON id = confrelid
+                WHERE confdeltype IN ('a', 'r')
+                UNION ALL
+                SELECT 'UNIQUE', relname, indrelid, columns, indrelid, columns
+                FROM pg_index JOIN pg_class ON oid = indexrelid, LATERAL (SELECT (indkey::int2[])[0:indnkeyatts - 1] AS columns) AS k
+                WHERE indrelid = to_regclass(?) AND indisunique AND indimmediate AND indpred IS NULL AND indexprs IS NULL)
+            SELECT kind, min(name::text), (pg_identify_object('pg_class'::regclass, other, 0)).identity,
+                ARRAY(SELECT attname::text FROM pg_attribute WHERE attrelid = own AND attnum = ANY (own_key)
+                      ORDER BY array_position(own_key, attnum)),
+                ARRAY(SELECT attname::text FROM pg_attribute WHERE attrelid = other AND attnum = ANY (other_key)
+                      ORDER BY array_position(other_key, attnum))
+            FROM rules WHERE has_table_privilege(other, 'SELECT') AND NOT row_security_active(other) GROUP BY 1, 3, 4, 5""";
+
+    private enum Kind {
+        PARENT,
+        CHILDREN,
+        UNIQUE
+    }
+
+    private record Rule(Kind kind, String name, String other, List<String> columns, List<String> otherColumns) {}
+
+    private final Connection connection;
+    private final TableDefinitions definitions;
+    private final TableConfig config;
+    private final RowLookup lookup;
+
+    BlockedRows(Connection connection, TableDefinitions definitions, TableConfig config) {
+        this.connection = connection;
+        this.definitions = definitions;
+        this.config = config;
+        this.lookup = new RowLookup(connection, config);
+    }
+
+    /** The blocked changes, each with the reason. */
+    public Map<RowChange, String> among(List<RowChange> changes) throws SQLException {
+        Map<RowChange, String> blocked = new HashMap<>();
+        for (List<RowChange> group : changes.stream()
+                .filter(definitions::isPrepared)
+                .collect(Collectors.groupingBy(change -> List.of(change.table(), RowLookup.keyNames(List.of(change)))))
+                .values()) {
+            TableDefinition table = definitions.of(group.get(0).table());
+            for (Rule rule : rules(table)) {
+                String reason = reason(table, rule);
+                lookup.newerThanTheirRows(table, refusedBy(rule, table, group))
+                        .forEach(change -> blocked.put(change, reason));
+            }
+        }
+        return blocked;
+    }
+
+    private List<RowChange> refusedBy(Rule rule, TableDefinition table, List<RowChange> changes) throws SQLException {
+        List<String> key = RowLookup.keyNames(changes);
+        List<String> columns =
+                Stream.concat(key.stream(), rule.columns().stream()).toList();
+        if (!columns.stream().allMatch(table::has)
+                || (rule.kind() == Kind.UNIQUE && rule.columns().containsAll(key))) {
+            return List.of();
+        }
+        // OFFSET 0 keeps the server from reading a whole table that is being filled and has no statistics yet
+        String exists = "EXISTS (SELECT FROM " + rule.other() + " AS o WHERE "
+                + RowLookup.equal(table, rule.columns(), rule.otherColumns(), key.size());
+        boolean sameTable = rule.other().equals(table.sql());
+        String another = sameTable ? " AND NOT (" + RowLookup.equal(table, key, key, 0) + ")" : "";
+        String condition = switch (rule.kind()) {
+            case PARENT -> "NOT " + exists + " OFFSET 0)";
+            case UNIQUE -> exists + another + " OFFSET 0)";
+            case CHILDREN -> exists + another + ")";
+        };
+        List<RowChange> affected = changes.stream()
+                .filter(change -> rule.kind() == Kind.CHILDREN
+                        ? change.deletion() && config.remembersDeleted()
+                        : !change.deletion())
+                .filter(change -> !(rule.kind() == Kind.PARENT && sameTable && refersToItself(change, rule)))
+                .toList();
+        return lookup.matching(table, affected, columns, condition);
+    }
+
+    private static boolean refersToItself(RowChange change, Rule rule) {
+        Function<String, Optional<String>> text = name ->
+                change.column(name).map(column -> String.valueOf(column.value().value()));
+        return rule.columns().stream()
+                .map(text)
+                .toList()
+                .equals(rule.otherColumns().stream().map(text).toList());
+    }
+
+    private static String reason(TableDefinition table, Rule rule) {
+        return "constraint " + rule.name() + " refuses the change of table " + table.sql()
+                + switch (rule.kind()) {
+                    case PARENT -> ", because " + rule.other() + " lacks the row that it refers to";
+                    case CHILDREN -> ", because rows of " + rule.other() + " still refer to its row";
+                    case UNIQUE -> ", because another row still has the value";
+                };
+    }
+
+    /** Read each time, because dropping a constraint is one way to end a wait. */
+    private List<Rule> rules(TableDefinition table) throws SQLException {
+        List<Rule> rules = new ArrayList<>();
+        try (PreparedStatement query = connection.prepareStatement(RULES)) {
+            query.setFetchSize(ConnectionFactory.ALL_ROWS);
+            for (int parameter = 1; parameter <= 3; parameter++) {
+                query.setString(parameter, table.sql());
+            }
+            try (ResultSet rows = query.executeQuery()) {
+                while (rows.next()) {
+                    rules.add(new Rule(
+                            Kind.valueOf(rows.getString(1)),
+                            rows.getString(2),
+                            rows.getString(3),
+                            List.of((String[]) rows.getArray(4).getArray()),
+                            List.of((String[]) rows.getArray(5).getArray())));
+                }
+            }
+        }
+        return rules;
+    }
+}

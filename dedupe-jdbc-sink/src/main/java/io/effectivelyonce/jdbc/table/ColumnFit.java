@@ -1,0 +1,149 @@
+package io.effectivelyonce.jdbc.table;
+
+import io.effectivelyonce.jdbc.encoding.PostgresType;
+import io.effectivelyonce.jdbc.encoding.ValueEncoder;
+import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
+import io.effectivelyonce.sink.selector.SelectedValue;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.Struct;
+
+/**
+ * Finds out whether a column would change or refuse a value of the table that it follows. The value decides and not its type, because a
+ * copy may have narrower types on purpose, and a source may send numbers as text.
+ */
+final class ColumnFit {
+    private static final Set<String> NUMBERS =
+            Set.of("smallint", "integer", "bigint", "numeric", "real", "double precision");
+    private static final Map<String, Integer> BITS = Map.of("int2", 16, "int4", 32, "int8", 64);
+    private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9]\\d{0,999})(\\.\\d{1,999})?");
+    private static final Pattern NOT_FINITE = Pattern.compile("NaN|NAN|-?Infinity|(POSI|NEGA)TIVE_INFINITY");
+    private static final Pattern FRACTION = Pattern.compile("\\.(\\d{0,5}[1-9])");
+
+    /** The types whose values all fit into a type of numbers. Any other column becomes numeric, so that its rows keep their values. */
+    private static final Map<String, Set<String>> WIDER_THAN = Map.of(
+            "integer",
+            Set.of("int2"),
+            "bigint",
+            Set.of("int2", "int4"),
+            "double precision",
+            Set.of("int2", "int4", "float4"));
+
+    /** The texts that these types return as they were written. */
+    private static final Map<String, Pattern> CANONICAL = Map.of(
+            "bool", Pattern.compile("true|false"),
+            "date", Pattern.compile("\\d{4}-\\d\\d-\\d\\d"),
+            "uuid", Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"));
+
+    /** For the type of a field, the columns that convert its values in ways which aren't checked for each value. */
+    private static final Map<String, Set<String>> CONVERTING = Map.of(
+            "text", Set.of("timestamp", "timestamptz", "time", "timetz", "interval", "jsonb", "bytea"),
+            "timestamptz", Set.of("timestamp", "time", "timetz"),
+            "timestamp", Set.of("time", "timetz"),
+            "timetz", Set.of("time"),
+            "interval", Set.of("time", "timetz"));
+
+    /** PostgreSQL adds this to the length or precision in the modifier of a text or a number. */
+    private static final int HEADER = 4;
+
+    private ColumnFit() {}
+
+    /** The type that the column needs for this value; empty if it holds the value as it is. */
+    static Optional<String> neededType(SelectedValue value, ColumnShape column) {
+        if (value.schema() == null
+                || column.generated()
+                || holds(column.type(), column.modifier(), value.schema(), value.value())) {
+            return Optional.empty();
+        }
+        String type = ColumnTypeMapper.of(value.schema());
+        String element = type.replace("[]", "");
+        boolean keepsRows = !NUMBERS.contains(element)
+                || WIDER_THAN
+                        .getOrDefault(element, Set.of())
+                        .contains(column.type().name().replace("_", ""));
+        return Optional.of(keepsRows ? type : type.replace(element, "numeric"));
+    }
+
+    /** Whether the column may store values of this field in another form. */
+    static boolean converts(Schema field, ColumnShape column) {
+        return CONVERTING
+                .getOrDefault(ColumnTypeMapper.of(field), Set.of())
+                .contains(column.type().name());
+    }
+
+    private static boolean holds(PostgresType type, int modifier, Schema schema, Object value) {
+        if (value == null) {
+            return true;
+        }
+        if (value instanceof List<?> items) {
+            return !type.array()
+                    || items.stream().allMatch(item -> holds(type.element(), modifier, schema.valueSchema(), item));
+        }
+        String field = ColumnTypeMapper.of(schema);
+        return switch (type.name()) {
+            case "int2", "int4", "int8", "numeric", "float4", "float8" ->
+                !(NUMBERS.contains(field) || field.equals("text")) || holdsNumber(type.name(), modifier, schema, value);
+            case "varchar", "bpchar" ->
+                modifier < 0
+                        || !(value instanceof String text)
+                        || text.codePointCount(0, text.length()) <= modifier - HEADER;
+            case "time", "timetz", "timestamp", "timestamptz" ->
+                modifier < 0
+                        || !field.startsWith("time")
+                        || FRACTION.matcher(ValueEncoder.of(SelectedValue.of(schema, value), type))
+                                .results()
+                                .allMatch(digits -> digits.group(1).length() <= modifier);
+            case "date", "bool", "uuid" ->
+                field.equals("text")
+                        ? CANONICAL.get(type.name()).matcher(value.toString()).matches()
+                        : !field.startsWith("timestamp");
+            default -> true;
+        };
+    }
+
+    private static boolean holdsNumber(String type, int modifier, Schema schema, Object value) {
+        if (value instanceof Long || value instanceof Integer || value instanceof Short) {
+            return holdsNumber(type, modifier, BigDecimal.valueOf(((Number) value).longValue()));
+        }
+        if (type.startsWith("float")
+                && (value instanceof Float || (value instanceof Double && type.equals("float8")))) {
+            return true;
+        }
+        String text = value instanceof Struct
+                ? ValueEncoder.of(SelectedValue.of(schema, value), new PostgresType("numeric"))
+                : value.toString();
+        if (NOT_FINITE.matcher(text).matches()) {
+            return !BITS.containsKey(type);
+        }
+        if (value instanceof String
+                && (!NUMBER.matcher(text).matches() || (BITS.containsKey(type) && text.contains(".")))) {
+            return false;
+        }
+        return holdsNumber(type, modifier, new BigDecimal(text).stripTrailingZeros());
+    }
+
+    private static boolean holdsNumber(String type, int modifier, BigDecimal number) {
+        long wholeDigits = number.signum() == 0 ? Integer.MIN_VALUE : (long) number.precision() - number.scale();
+        return switch (type) {
+            case "float4" ->
+                Float.isFinite(number.floatValue())
+                        && new BigDecimal(Float.toString(number.floatValue())).compareTo(number) == 0;
+            case "float8" ->
+                Double.isFinite(number.doubleValue())
+                        && BigDecimal.valueOf(number.doubleValue()).compareTo(number) == 0;
+            case "numeric" -> {
+                // the precision is in the upper 16 bits, and the scale in the lowest 11, with a sign
+                int scale = (modifier - HEADER) << 21 >> 21;
+                yield modifier < 0
+                        || (number.scale() <= Math.max(scale, 0) && wholeDigits <= ((modifier - HEADER) >> 16) - scale);
+            }
+            default ->
+                number.scale() <= 0 && wholeDigits < 20 && number.toBigInteger().bitLength() < BITS.get(type);
+        };
+    }
+}

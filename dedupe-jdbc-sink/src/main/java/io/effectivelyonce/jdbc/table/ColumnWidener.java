@@ -1,0 +1,132 @@
+package io.effectivelyonce.jdbc.table;
+
+import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.jdbc.config.TableModeOptions;
+import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
+import io.effectivelyonce.postgres.DatabaseException;
+import io.effectivelyonce.postgres.FailureCause;
+import io.effectivelyonce.postgres.SqlIdentifier;
+import io.effectivelyonce.postgres.SqlStateClassifier;
+import io.effectivelyonce.postgres.TableName;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Widens the columns of a copy whose source has changed their types, or names the statement that does it. */
+final class ColumnWidener {
+    private static final Logger LOG = LoggerFactory.getLogger(ColumnWidener.class);
+
+    private final Connection connection;
+    private final SchemaEvolver evolver;
+    private final TableConfig config;
+    private final Set<String> warned = new HashSet<>();
+
+    /** Changes that don't fit but won't be written, as in a replay after source and copy were given a narrower type. */
+    private final Set<RowChange> stale = Collections.newSetFromMap(new WeakHashMap<>());
+
+    private record Widening(String column, String type) {}
+
+    ColumnWidener(Connection connection, SchemaEvolver evolver, TableConfig config) {
+        this.connection = connection;
+        this.evolver = evolver;
+        this.config = config;
+    }
+
+    boolean fits(TableDefinition table, RowChange change) {
+        return needed(table, change).isEmpty() || stale.contains(change);
+    }
+
+    private Optional<Widening> needed(TableDefinition table, RowChange change) {
+        return change.followed()
+                ? needed(table, change.key()).or(() -> needed(table, change.others()))
+                : Optional.empty();
+    }
+
+    private Optional<Widening> needed(TableDefinition table, List<ColumnValue> columns) {
+        for (ColumnValue column : columns) {
+            ColumnShape shape = table.column(column.name());
+            if (shape != null && column.value().schema() != null) {
+                Optional<String> type = ColumnFit.neededType(column.value(), shape);
+                if (type.isPresent()) {
+                    return Optional.of(new Widening(column.name(), type.get()));
+                }
+                warnOfConversion(table, column, shape);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private void warnOfConversion(TableDefinition table, ColumnValue column, ColumnShape shape) {
+        if (ColumnFit.converts(column.value().schema(), shape) && warned.add(table.sql() + column.name())) {
+            String type = ColumnTypeMapper.of(column.value().schema());
+            LOG.warn(
+                    "Column {} of table {} is of type {}, and the source sends {}, so values may be stored in another form. If that"
+                            + " isn't intended, run this and restart the task: {}",
+                    column.name(),
+                    table.sql(),
+                    shape.type().name(),
+                    type,
+                    statement(table, new Widening(column.name(), type)));
+        }
+    }
+
+    /**
+     * Widens the first column that is too narrow for these changes. Must be called between transactions.
+     *
+     * @return whether the table has to be read again
+     * @throws DatabaseException if the sink may not or can't widen it
+     */
+    boolean widen(TableName name, TableDefinition table, List<RowChange> changes)
+            throws SQLException, DatabaseException {
+        for (RowChange change : changes) {
+            if (!fits(table, change) && !isStale(table, change)) {
+                alter(name, table, needed(table, change).orElseThrow());
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean isStale(TableDefinition table, RowChange change) throws SQLException {
+        try {
+            return needed(table, change.key()).isEmpty()
+                    && new RowLookup(connection, config)
+                            .newerThanTheirRows(table, List.of(change))
+                            .isEmpty()
+                    && stale.add(change);
+        } finally {
+            connection.rollback();
+        }
+    }
+
+    private void alter(TableName name, TableDefinition table, Widening widening) throws DatabaseException {
+        String obstacle = TableModeOptions.AUTO_EVOLVE + " is false";
+        if (config.evolve()) {
+            try {
+                evolver.alterColumn(
+                        name, widening.column(), table.column(widening.column()), statement(table, widening));
+                return;
+            } catch (SQLException e) {
+                obstacle = SqlStateClassifier.ofStatement("widening it", e).getMessage();
+            }
+        }
+        throw new DatabaseException(
+                FailureCause.COLUMN_TOO_NARROW,
+                "",
+                "column " + SqlIdentifier.quoted(widening.column()) + " of table " + name
+                        + " would change or refuse a value of its source, and " + obstacle + "; widen it with: "
+                        + statement(table, widening));
+    }
+
+    private static String statement(TableDefinition table, Widening widening) {
+        return "ALTER TABLE " + table.sql() + " ALTER COLUMN " + SqlIdentifier.quoted(widening.column()) + " TYPE "
+                + widening.type();
+    }
+}

@@ -1,0 +1,127 @@
+package io.effectivelyonce.jdbc.table;
+
+import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.jdbc.config.TableModeOptions;
+import io.effectivelyonce.jdbc.sql.SqlFragments;
+import io.effectivelyonce.postgres.Catalog;
+import io.effectivelyonce.postgres.SqlIdentifier;
+import io.effectivelyonce.postgres.TableName;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The foreign keys and triggers that can make a copy differ from its source. They have acted there already, and Kafka keeps no order
+ * between the changes of different rows.
+ */
+public final class CopyRules {
+    private static final String REPLICA = "SET LOCAL session_replication_role = replica";
+
+    /** Trying it also works for the administrator roles of managed servers, which have no entry in the catalog. */
+    private static final String TRY_REPLICA =
+            "DO $$ BEGIN " + REPLICA + "; EXCEPTION WHEN insufficient_privilege THEN NULL; END $$";
+
+    /** Each circle has a foreign key to a table with a higher name, so dropping those opens all circles. */
+    private static final String ACTIVE = """
+            WITH RECURSIVE named AS (SELECT to_regclass(name) AS id FROM unnest(?::text[]) AS name),
+            own AS (SELECT oid AS id, coalesce(pg_partition_root(oid), oid) AS root FROM pg_class
+                    WHERE relkind IN ('r', 'p') AND CASE WHEN EXISTS (TABLE named)
+                        THEN oid IN (TABLE named) OR pg_partition_root(oid) IN (TABLE named)
+                        ELSE has_table_privilege(oid, 'INSERT') END),
+            keys AS (SELECT c.*, root FROM pg_constraint c JOIN own ON id = conrelid WHERE conparentid = 0 AND NOT ?),
+            paths (child, parent) AS (SELECT root, confrelid FROM keys WHERE contype = 'f'
+                                      UNION SELECT child, confrelid FROM paths JOIN keys ON root = parent AND contype = 'f')
+            SELECT cascades, format('ALTER TABLE %s DROP CONSTRAINT %I', conrelid::regclass, conname)
+                || CASE WHEN together THEN '' ELSE format(', ADD CONSTRAINT %I %s', conname,
+                    regexp_replace(pg_get_constraintdef(oid), ' ON (UPDATE|DELETE) .*', '')) END
+            FROM keys, LATERAL (SELECT
+                confdeltype IN ('c', 'n', 'd') OR confupdtype IN ('c', 'n', 'd')
+                    AND conindid NOT IN (SELECT indexrelid FROM pg_index WHERE indisprimary) AS cascades,
+                contype IN ('u', 'x') AND condeferrable OR root::regclass::text < confrelid::regclass::text
+                    AND (confrelid, root) IN (TABLE paths) AS together) AS kinds
+            WHERE cascades OR together
+            UNION ALL
+            SELECT false, format('ALTER TABLE %s DISABLE TRIGGER %I', tgrelid::regclass, tgname) FROM pg_trigger JOIN own ON id = tgrelid
+            WHERE NOT tgisinternal AND tgenabled::text IN ('A', CASE WHEN ? THEN 'R' ELSE 'O' END)
+            ORDER BY 2""";
+
+    private final TableConfig config;
+    private final List<String> remedies = new ArrayList<>();
+    private boolean switchesOff;
+    private boolean off;
+    private boolean cascades;
+    private String role = "";
+
+    private CopyRules(TableConfig config) {
+        this.config = config;
+    }
+
+    /** Reads the rules of the configured tables, or of all that the role may write if topics aren't known. The caller rolls back. */
+    public static CopyRules read(Connection connection, TableConfig config) throws SQLException {
+        CopyRules rules = new CopyRules(config);
+        if (config.replica() || config.deletes().isPresent()) {
+            rules.readRole(connection);
+            rules.readActive(connection);
+        }
+        return rules;
+    }
+
+    private void readRole(Connection connection) throws SQLException {
+        String isReplica = "SELECT current_setting('session_replication_role') = 'replica'";
+        role = SqlIdentifier.quoted(connection.getMetaData().getUserName());
+        off = Catalog.isTrue(connection, isReplica);
+        if (config.replica() && !off) {
+            SqlFragments.run(connection, TRY_REPLICA);
+            switchesOff = Catalog.isTrue(connection, isReplica);
+            off = switchesOff;
+        }
+    }
+
+    private void readActive(Connection connection) throws SQLException {
+        try (PreparedStatement query = connection.prepareStatement(ACTIVE)) {
+            query.setArray(
+                    1,
+                    connection.createArrayOf(
+                            "text",
+                            new TableValidator(config, connection)
+                                    .tables().stream().map(TableName::sql).toArray()));
+            query.setBoolean(2, off);
+            query.setBoolean(3, off);
+            try (ResultSet rows = query.executeQuery()) {
+                while (rows.next()) {
+                    cascades |= rows.getBoolean(1);
+                    remedies.add(rows.getString(2));
+                }
+            }
+        }
+    }
+
+    /** What each transaction adds to its settings. */
+    public String setting() {
+        return switchesOff ? "; " + REPLICA : "";
+    }
+
+    /** A declared copy is refused if a cascade could remove its rows, because nothing would show the loss. */
+    public Optional<String> problem() {
+        return warning().filter(any -> config.replica() && cascades);
+    }
+
+    public Optional<String> warning() {
+        if (remedies.isEmpty()) {
+            return Optional.empty();
+        }
+        String switchOff = config.replica()
+                ? "Let the sink switch them off with GRANT SET ON PARAMETER session_replication_role TO " + role
+                        + " (before PostgreSQL 15: ALTER ROLE " + role
+                        + " SET session_replication_role = replica) and restart it"
+                : "If the tables are a copy, set " + TableModeOptions.REPLICATION_ROLE + "=replica";
+        return Optional.of(
+                "Cascades, circles of keys or triggers act on the tables, so a copy can lose rows or differ from its source. "
+                        + (off ? "" : switchOff + ", or remove them. ") + "For all tables, run: "
+                        + String.join("; ", remedies));
+    }
+}

@@ -1,0 +1,103 @@
+package io.effectivelyonce.jdbc.table;
+
+import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.jdbc.encoding.ValueEncoder;
+import io.effectivelyonce.jdbc.sql.SqlFragments;
+import io.effectivelyonce.postgres.ConnectionFactory;
+import io.effectivelyonce.postgres.SqlIdentifier;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Compares changes with the rows that exist, without writing or locking any. All changes of a call have one table and the same key columns. */
+final class RowLookup {
+    private final Connection connection;
+    private final TableConfig config;
+
+    RowLookup(Connection connection, TableConfig config) {
+        this.connection = connection;
+        this.config = config;
+    }
+
+    /** The changes that their version lets through. */
+    List<RowChange> newerThanTheirRows(TableDefinition table, List<RowChange> changes) throws SQLException {
+        if (config.guard().isEmpty() || changes.isEmpty()) {
+            return changes;
+        }
+        TableConfig.Guard guard = config.guard().get();
+        List<String> key = keyNames(changes);
+        String version = "(SELECT o." + SqlIdentifier.quoted(guard.column()) + " FROM " + table.sql() + " AS o WHERE "
+                + equal(table, key, key, 0) + ")";
+        if (config.remembersDeleted()) {
+            version += ", (SELECT version FROM " + guard.table().sql() + " WHERE table_name = own.name AND row_key = "
+                    + DeletedRowsTable.key(table, key) + ")";
+        }
+        return matching(table, changes, key, "s.c" + key.size() + "::bigint > greatest(-1, " + version + ")");
+    }
+
+    static List<String> keyNames(List<RowChange> changes) {
+        return changes.get(0).key().stream().map(ColumnValue::name).toList();
+    }
+
+    /** The condition that columns of the row {@code o} have the values of a change, which begin at {@code s.c<first>}. */
+    static String equal(TableDefinition table, List<String> columns, List<String> others, int first) {
+        return SqlFragments.joined(
+                columns.size(),
+                " AND ",
+                i -> "o." + SqlIdentifier.quoted(others.get(i)) + " = s.c" + (first + i) + "::"
+                        + table.column(columns.get(i)).sqlType());
+    }
+
+    /**
+     * The changes that have a value for each of these columns and meet a condition.
+     *
+     * @param condition reads the values and then the version as {@code s.c0}, {@code s.c1} and so on, and the table as {@code own.name}
+     */
+    List<RowChange> matching(TableDefinition table, List<RowChange> changes, List<String> columns, String condition)
+            throws SQLException {
+        List<RowChange> complete = changes.stream()
+                .filter(change -> columns.stream()
+                        .allMatch(name -> change.column(name)
+                                .filter(column -> column.value().hasValue())
+                                .isPresent()))
+                .toList();
+        List<RowChange> found = new ArrayList<>();
+        if (complete.isEmpty()) {
+            return found;
+        }
+        int size = columns.size() + 1;
+        try (PreparedStatement query = connection.prepareStatement("SELECT s.ord FROM "
+                + SqlFragments.numberedRows(size, "s") + ", (SELECT ?::text) AS own (name) WHERE " + condition)) {
+            query.setFetchSize(ConnectionFactory.ALL_ROWS);
+            SqlFragments.bindRows(
+                    query,
+                    1,
+                    complete.stream()
+                            .map(change -> values(table, change, columns))
+                            .toList(),
+                    row -> row,
+                    size);
+            query.setString(size + 1, table.sql());
+            try (ResultSet rows = query.executeQuery()) {
+                while (rows.next()) {
+                    found.add(complete.get(rows.getInt(1) - 1));
+                }
+            }
+        }
+        return found;
+    }
+
+    private static List<String> values(TableDefinition table, RowChange change, List<String> columns) {
+        List<String> values = new ArrayList<>();
+        for (String name : columns) {
+            values.add(ValueEncoder.of(
+                    change.column(name).orElseThrow().value(),
+                    table.column(name).type()));
+        }
+        values.add(Long.toString(change.version().orElse(0)));
+        return values;
+    }
+}

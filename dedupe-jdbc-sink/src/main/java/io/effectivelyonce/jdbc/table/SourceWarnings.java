@@ -1,0 +1,67 @@
+package io.effectivelyonce.jdbc.table;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.connect.data.Field;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Warns once for each field if records show that the source leaves out something that a copy needs. */
+final class SourceWarnings {
+    private static final Logger LOG = LoggerFactory.getLogger(SourceWarnings.class);
+    private static final int MOST_WARNINGS = 1_000;
+
+    /** By partition, because one partition may still have records with the schema that another has left behind. */
+    private final Map<TopicPartition, Schema> schemas = new HashMap<>();
+
+    private final Set<List<String>> warned = new HashSet<>();
+
+    /** Checks the schema of a record whose value is a struct. */
+    void check(SinkRecord record) {
+        Schema schema = ((Struct) record.value()).schema();
+        Schema before = schemas.put(new TopicPartition(record.topic(), record.originalKafkaPartition()), schema);
+        if (schema.equals(before)) {
+            return;
+        }
+        for (Field field : schema.fields()) {
+            if ("io.debezium.time.MicroDuration".equals(field.schema().name())) {
+                warn(
+                        record,
+                        field.name(),
+                        "is an interval in microseconds, so months and days become hours. Set"
+                                + " interval.handling.mode=string in the source connector");
+            }
+        }
+        for (Field field : before == null ? List.<Field>of() : before.fields()) {
+            if (schema.field(field.name()) == null) {
+                warn(
+                        record,
+                        field.name(),
+                        "is no longer in the records, so it isn't written any more. If the source has dropped or"
+                                + " renamed the column, do the same in the copy. If it is generated, the copy must generate it too");
+            }
+        }
+    }
+
+    void valueLeftOut(SinkRecord record, String field) {
+        warn(
+                record,
+                field,
+                "has large values that updates leave out, so the row keeps its own. If a change of such a value is"
+                        + " rejected, the old value stays, also after that record is sent again. Set REPLICA IDENTITY FULL on the"
+                        + " source table");
+    }
+
+    private void warn(SinkRecord record, String field, String problem) {
+        if (warned.size() < MOST_WARNINGS && warned.add(List.of(record.topic(), field, problem))) {
+            LOG.warn("Field {} of topic {} {}.", field, record.topic(), problem);
+        }
+    }
+}

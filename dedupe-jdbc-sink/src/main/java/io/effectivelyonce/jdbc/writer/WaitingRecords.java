@@ -1,0 +1,121 @@
+package io.effectivelyonce.jdbc.writer;
+
+import io.effectivelyonce.jdbc.table.RowChange;
+import io.effectivelyonce.sink.PartitionAssignment;
+import io.effectivelyonce.sink.PendingRecord;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The records that wait for another row. A change with a version waits alone, because what it waits for may come later in its own
+ * partition. Any other record keeps its order, so the rest of its partition waits behind it.
+ */
+final class WaitingRecords {
+    private Map<PendingRecord<JdbcEvent>, Instant> waiting = new LinkedHashMap<>();
+
+    /** The records that are being tried again. */
+    private Map<PendingRecord<JdbcEvent>, Instant> retried = Map.of();
+
+    private final Set<PartitionAssignment> blocked = new HashSet<>();
+
+    /** The newest change of each waiting row. The next one takes from it what its source left out, since the table may not have that yet. */
+    private final Map<List<Object>, PendingRecord<JdbcEvent>> newest = new HashMap<>();
+
+    private List<PendingRecord<JdbcEvent>> batch = List.of();
+
+    static boolean waitsAlone(PendingRecord<JdbcEvent> record) {
+        return record.event().row().filter(RowChange::mayBeOvertaken).isPresent();
+    }
+
+    void beginBatch(List<PendingRecord<JdbcEvent>> records) {
+        batch = records;
+        if (!newest.isEmpty()) {
+            passOnValues();
+        }
+    }
+
+    private void passOnValues() {
+        batch.stream()
+                .filter(WaitingRecords::waitsAlone)
+                .forEach(record -> newest.merge(
+                        row(record).rowId(),
+                        record,
+                        (last, next) ->
+                                last.assignment().isActive() && row(last).passOnTo(row(next)) == row(last)
+                                        ? last
+                                        : next));
+        batch = List.of();
+    }
+
+    static RowChange row(PendingRecord<JdbcEvent> record) {
+        return record.event().row().orElseThrow();
+    }
+
+    void add(PendingRecord<JdbcEvent> record) {
+        waiting.put(record, since(record));
+        if (waitsAlone(record)) {
+            passOnValues();
+        } else {
+            blocked.add(record.assignment());
+        }
+    }
+
+    /** When the record began to wait; now if it hasn't waited before. */
+    Instant since(PendingRecord<JdbcEvent> record) {
+        return retried.getOrDefault(record, Instant.now());
+    }
+
+    boolean isRetried(PendingRecord<JdbcEvent> record) {
+        return retried.containsKey(record);
+    }
+
+    /** Keeps the records of blocked partitions, and returns the others. */
+    List<PendingRecord<JdbcEvent>> admit(List<PendingRecord<JdbcEvent>> records) {
+        if (blocked.isEmpty()) {
+            return records;
+        }
+        records.stream().filter(record -> blocked.contains(record.assignment())).forEach(this::add);
+        return records.stream()
+                .filter(record -> !blocked.contains(record.assignment()))
+                .toList();
+    }
+
+    /** Takes out all records for another attempt, in the order of their offsets. */
+    List<PendingRecord<JdbcEvent>> beginRetry() {
+        retried = waiting;
+        waiting = new LinkedHashMap<>();
+        blocked.clear();
+        return retried.keySet().stream()
+                .filter(record -> record.assignment().isActive())
+                .sorted(Comparator.comparingLong(PendingRecord::offset))
+                .toList();
+    }
+
+    /** Returns whether fewer records wait than before the attempt. */
+    boolean endRetry() {
+        boolean fewer = waiting.size() < retried.size();
+        retried = Map.of();
+        newest.keySet()
+                .retainAll(waiting.keySet().stream()
+                        .filter(WaitingRecords::waitsAlone)
+                        .map(record -> row(record).rowId())
+                        .collect(Collectors.toSet()));
+        return fewer;
+    }
+
+    List<PendingRecord<JdbcEvent>> all() {
+        return List.copyOf(waiting.keySet());
+    }
+
+    Optional<Instant> oldest() {
+        return waiting.values().stream().min(Comparator.naturalOrder());
+    }
+}

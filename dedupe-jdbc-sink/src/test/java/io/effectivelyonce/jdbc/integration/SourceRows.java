@@ -1,0 +1,63 @@
+package io.effectivelyonce.jdbc.integration;
+
+import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.sink.testing.SinkRecords;
+import java.util.Map;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaAndValue;
+import org.apache.kafka.connect.data.SchemaBuilder;
+import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.sink.SinkRecord;
+
+/** The changes of a followed table, as they reach the sink. */
+final class SourceRows {
+    private static final Map<Class<?>, Schema> SCHEMAS =
+            Map.of(Integer.class, Schema.INT32_SCHEMA, String.class, Schema.STRING_SCHEMA);
+
+    private final SinkRecords records;
+
+    SourceRows(String table) {
+        this.records = SinkRecords.topic(table);
+    }
+
+    /** A sink with versions from offsets, on tables whose foreign keys and triggers act. */
+    static JdbcSinkProperties sink(PostgresExtension postgres, String tables) {
+        return JdbcSinkProperties.rows(postgres)
+                .set("topics", tables)
+                .set("insert.mode", "upsert")
+                .set("pk.mode", "record_key")
+                .set("pk.fields", "id")
+                .set("delete.enabled", "true")
+                .set("auto.evolve", "true")
+                .set("version.from", "offset")
+                .set("version.column", "kafka_offset")
+                .set("dedupe.mode", "none")
+                .set("foreign.key.wait.ms", "600000");
+    }
+
+    /** @param fields names and values; a value is a string, an integer or a {@link SchemaAndValue} */
+    SinkRecord put(int id, Object... fields) {
+        SchemaBuilder schema = SchemaBuilder.struct();
+        for (int i = 0; i < fields.length; i += 2) {
+            schema.field((String) fields[i], typed(fields[i + 1]).schema());
+        }
+        Struct row = new Struct(schema.build());
+        for (int i = 0; i < fields.length; i += 2) {
+            row.put((String) fields[i], typed(fields[i + 1]).value());
+        }
+        return records.key(id).value(row);
+    }
+
+    private static SchemaAndValue typed(Object value) {
+        return value instanceof SchemaAndValue typed ? typed : new SchemaAndValue(SCHEMAS.get(value.getClass()), value);
+    }
+
+    SinkRecord delete(int id) {
+        return records.key(id).value(null);
+    }
+
+    TopicPartition partition() {
+        return new TopicPartition(records.name(), 0);
+    }
+}
