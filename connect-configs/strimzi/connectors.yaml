@@ -192,6 +192,7 @@ spec:
     publication.autocreate.mode: filtered
     publish.via.partition.root: true
     slot.name: tables_slot
+    interval.handling.mode: string
     table.include.list: public.orders
     heartbeat.interval.ms: 10000
     key.converter: org.apache.kafka.connect.json.JsonConverter
@@ -234,6 +235,8 @@ spec:
     delete.enabled: true
     auto.create: true
     auto.evolve: true
+    session.replication.role: replica
+    foreign.key.wait.ms: 600000
     version.from: offset
     version.column: kafka_offset
     dedupe.mode: none

@@ -46,7 +46,7 @@ final class FollowedSource implements AutoCloseable {
             to_jsonb(t) || jsonb_build_object(
               'made', to_char(made, 'YYYY-MM-DD"T"HH24:MI:SS.US"Z"'),
               'seen', to_char(seen at time zone 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.US"Z"'),
-              'lasted', to_char(lasted, '"PT"FMHH24"H"FMMI"M"FMSS"S"'),
+              'lasted', to_char(lasted, '"P0Y0M0DT"FMHH24"H"FMMI"M"FMSS"S"'),
               'data', encode(data, 'base64'))
             """;
 
