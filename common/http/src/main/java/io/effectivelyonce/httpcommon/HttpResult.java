@@ -10,12 +10,14 @@ public sealed interface HttpResult {
         private final int status;
         private final HttpHeaders headers;
         private final byte[] body;
+        private final boolean complete;
 
         /** @param body not copied, because it may be large */
-        Response(int status, HttpHeaders headers, byte[] body) {
+        Response(int status, HttpHeaders headers, byte[] body, boolean complete) {
             this.status = status;
             this.headers = headers;
             this.body = body;
+            this.complete = complete;
         }
 
         public int status() {
@@ -29,6 +31,11 @@ public sealed interface HttpResult {
         /** The body; not copied, so don't change it. */
         public byte[] body() {
             return body;
+        }
+
+        /** False if the body was cut at the limit, broke off or stalled. */
+        public boolean isComplete() {
+            return complete;
         }
     }
 

@@ -141,7 +141,7 @@ public final class HttpSender implements AutoCloseable {
      *     not block. Cancelling it aborts the request.
      */
     public CompletableFuture<HttpResult> sendAsync(HttpRequest request, long maxResponseBytes) {
-        return send(request, head -> new LimitedBodySubscriber(maxResponseBytes), noResponse -> noResponse);
+        return send(request, head -> new LimitedBodySubscriber(maxResponseBytes), UnaryOperator.identity());
     }
 
     /**
@@ -162,7 +162,8 @@ public final class HttpSender implements AutoCloseable {
         return send(
                 body.in(request),
                 partial,
-                noResponse -> partial.orElse(body.giveUp() ? unsent((HttpResult.NoResponse) noResponse) : noResponse));
+                result -> partial.orElse(
+                        result instanceof HttpResult.NoResponse none && body.giveUp() ? unsent(none) : result));
     }
 
     private static HttpResult unsent(HttpResult.NoResponse none) {
@@ -173,7 +174,7 @@ public final class HttpSender implements AutoCloseable {
 
     @SuppressWarnings("FutureReturnValueIgnored") // the callbacks can't fail
     private CompletableFuture<HttpResult> send(
-            HttpRequest request, BodyHandler<byte[]> body, UnaryOperator<HttpResult> withoutResponse) {
+            HttpRequest request, BodyHandler<byte[]> body, UnaryOperator<HttpResult> completion) {
         Client used = currentClient();
         CompletableFuture<HttpResponse<byte[]>> exchange = used.http().sendAsync(request, body);
         CompletableFuture<HttpResult> ended = new CompletableFuture<>();
@@ -184,7 +185,7 @@ public final class HttpSender implements AutoCloseable {
             if (each instanceof HttpResult.NoResponse none && none.failure() == Failure.TOO_LATE) {
                 replaceClient(used);
             }
-            return each instanceof HttpResult.NoResponse ? withoutResponse.apply(each) : each;
+            return completion.apply(each);
         });
         result.whenComplete((any, cancelled) -> exchange.cancel(true));
         exchange.whenComplete((response, cause) -> ended.complete(result(response, cause)));
@@ -202,7 +203,7 @@ public final class HttpSender implements AutoCloseable {
     private HttpResult result(HttpResponse<byte[]> response, Throwable failure) {
         if (failure == null) {
             config.answered(response.statusCode());
-            return new HttpResult.Response(response.statusCode(), response.headers(), response.body());
+            return new HttpResult.Response(response.statusCode(), response.headers(), response.body(), true);
         }
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;

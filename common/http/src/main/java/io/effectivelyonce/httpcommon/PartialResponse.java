@@ -12,12 +12,13 @@ import java.util.concurrent.Flow;
 
 /**
  * Keeps the received part of a response: the status line, the headers and the beginning of the body. A body that is longer than the limit
- * or that breaks off is treated as if it were complete.
+ * or that breaks off is marked as incomplete.
  */
 final class PartialResponse implements BodyHandler<byte[]>, BodySubscriber<byte[]> {
     private final int maxBytes;
     private final ByteArrayOutputStream body = new ByteArrayOutputStream(0);
     private final CompletableFuture<byte[]> ended = new CompletableFuture<>();
+    private boolean complete;
     private ResponseInfo head;
     private Flow.Subscription subscription;
 
@@ -35,7 +36,7 @@ final class PartialResponse implements BodyHandler<byte[]>, BodySubscriber<byte[
     synchronized HttpResult orElse(HttpResult otherwise) {
         return head == null
                 ? otherwise
-                : new HttpResult.Response(head.statusCode(), head.headers(), body.toByteArray());
+                : new HttpResult.Response(head.statusCode(), head.headers(), body.toByteArray(), complete);
     }
 
     @Override
@@ -75,6 +76,9 @@ final class PartialResponse implements BodyHandler<byte[]>, BodySubscriber<byte[
 
     @Override
     public void onComplete() {
+        synchronized (this) {
+            complete = !ended.isDone();
+        }
         end();
     }
 

@@ -78,7 +78,7 @@ final class DeadLetterReporter<E> {
     /** Connect converts and sends the record here, and may throw any exception. */
     private Future<Void> submit(PendingRecord<E> entry, RecordException error) {
         try {
-            return tolerance.reporter().report(entry.record(), error);
+            return tolerance.reporter().report(entry.record(), tolerance.logsReports() ? error : error.showingDetail());
         } catch (RuntimeException e) {
             throw failed(entry, e);
         }

@@ -18,11 +18,13 @@ public final class ErrorTolerance {
     private final ErrantRecordReporter reporter;
     private final String whyNot;
     private final boolean hasQueue;
+    private final boolean logsReports;
 
-    private ErrorTolerance(ErrantRecordReporter reporter, String whyNot, boolean hasQueue) {
+    private ErrorTolerance(ErrantRecordReporter reporter, String whyNot, boolean hasQueue, boolean logsReports) {
         this.reporter = reporter;
         this.whyNot = whyNot;
         this.hasQueue = hasQueue;
+        this.logsReports = logsReports;
     }
 
     /** Reads the options from the connector's configuration as the task got it. */
@@ -37,14 +39,12 @@ public final class ErrorTolerance {
                     + " errors.deadletterqueue.topic.name (or errors.log.enable=true to log such records and drop"
                     + " them)");
         }
-        return new ErrorTolerance(reporter, "", namesQueue(config));
+        return new ErrorTolerance(reporter, "", namesQueue(config), enablesLog(config));
     }
 
     /** Refuses to tolerate records that would have nowhere to go. */
     public static Map<String, String> problems(Map<String, String> config) {
-        boolean logged = Boolean.parseBoolean(
-                config.getOrDefault("errors.log.enable", "").trim());
-        return tolerates(config) && !namesQueue(config) && !logged
+        return tolerates(config) && !namesQueue(config) && !enablesLog(config)
                 ? Map.of(
                         TOLERANCE,
                         "all without a dead letter queue or a log would lose records silently: set " + QUEUE
@@ -69,8 +69,13 @@ public final class ErrorTolerance {
         return !config.getOrDefault(QUEUE, "").isBlank();
     }
 
+    private static boolean enablesLog(Map<String, String> config) {
+        return "true"
+                .equalsIgnoreCase(config.getOrDefault("errors.log.enable", "").trim());
+    }
+
     private static ErrorTolerance stopping(String why) {
-        return new ErrorTolerance(null, why, false);
+        return new ErrorTolerance(null, why, false, false);
     }
 
     /** Whether the task stops at a record with this error. */
@@ -85,6 +90,11 @@ public final class ErrorTolerance {
     /** Whether rejected records go to a dead letter queue, and not only to the log. */
     boolean hasQueue() {
         return hasQueue;
+    }
+
+    /** Whether Connect also writes each report to the worker's log. */
+    boolean logsReports() {
+        return logsReports;
     }
 
     ErrantRecordReporter reporter() {

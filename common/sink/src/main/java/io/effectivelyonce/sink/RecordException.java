@@ -24,6 +24,7 @@ public final class RecordException extends ConnectException {
 
     private final Reaction reaction;
     private final String reason;
+    private final String detail;
 
     /** An error for which the record is rejected if Connect's error handling allows it. */
     public RecordException(String problemAndRemedy) {
@@ -31,23 +32,34 @@ public final class RecordException extends ConnectException {
     }
 
     public RecordException(Reaction reaction, String problemAndRemedy) {
-        this(reaction, problemAndRemedy, RECORD);
+        this(reaction, problemAndRemedy, RECORD, "");
     }
 
-    private RecordException(Reaction reaction, String problemAndRemedy, String reason) {
+    private RecordException(Reaction reaction, String problemAndRemedy, String reason, String detail) {
         super(problemAndRemedy);
         this.reaction = reaction;
         this.reason = reason;
+        this.detail = detail;
     }
 
     /** The same error with a short code by which it is counted, such as a SQLSTATE. */
     public RecordException withReason(String code) {
-        return new RecordException(reaction, getMessage(), code);
+        return new RecordException(reaction, getMessage(), code, detail);
     }
 
     /** The same error with the record's coordinates before its message. */
     public RecordException withContext(String where) {
-        return new RecordException(reaction, where + ": " + getMessage(), reason);
+        return new RecordException(reaction, where + ": " + getMessage(), reason, detail);
+    }
+
+    /** The same error with text that the user wants in the dead letter. It may contain values, so it is no part of the message. */
+    public RecordException withDetail(String text) {
+        return new RecordException(reaction, getMessage(), reason, text);
+    }
+
+    /** The same error with the detail at the end of its message, which must not be logged. */
+    RecordException showingDetail() {
+        return new RecordException(reaction, getMessage() + detail, reason, "");
     }
 
     /** The code by which the error is counted. */

@@ -12,6 +12,8 @@ public enum AnswerMeaning {
     REJECT,
     /** No request would be accepted, because of the credentials, the address or the receiver. All records wait. */
     WAIT,
+    /** The request wasn't processed, and only the records with its key have to wait. */
+    DELAY,
     /** It is unknown whether the request was processed. */
     UNKNOWN;
 

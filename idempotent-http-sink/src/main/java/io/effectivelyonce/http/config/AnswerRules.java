@@ -55,7 +55,8 @@ public record AnswerRules(List<Rule> rules, StatusCodes success, StatusCodes ret
             if (Arrays.stream(AnswerMeaning.values())
                     .noneMatch(meaning -> meaning.word().equalsIgnoreCase(parts[0].trim()))) {
                 throw new IllegalArgumentException(
-                        "a rule must begin with success, retry, reject, wait or unknown, not with '" + parts[0] + "'");
+                        "a rule must begin with success, retry, reject, wait, delay or unknown, not with '" + parts[0]
+                                + "'");
             }
             StatusCodes statuses = StatusCodes.parse(parts[1]);
             rules.add(new Rule(AnswerMeaning.of(parts[0].trim()), statuses, parts.length == 3 ? parts[2] : ""));

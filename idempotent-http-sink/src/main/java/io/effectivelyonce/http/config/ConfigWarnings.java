@@ -55,6 +55,26 @@ final class ConfigWarnings {
             warnings.add(CredentialOptions.BEARER_TOKEN
                     + " begins with the word Bearer, which the sink adds itself; remove it");
         }
+        warnings.addAll(aboutMemory(config, props));
+        return warnings;
+    }
+
+    private static List<String> aboutMemory(HttpSinkConfig config, Map<String, String> props) {
+        List<String> warnings = new ArrayList<>();
+        boolean table = config.deliveryTable().isPresent();
+        if (table && !config.namesConsumer() && props.containsKey("dedupe.consumer")) {
+            warnings.add(
+                    "dedupe.consumer has no effect in this sink, so requests are recorded under the connector's name; set "
+                            + DeliveryOptions.CONSUMER + " to the name that its rows have");
+        }
+        if (!table && config.reliesOnKeys() && config.eventId().isOfCoordinates()) {
+            warnings.add(
+                    "the keys are made of offsets, so the receiver would ignore the new events of a recreated topic; set "
+                            + DeliveryOptions.TABLE + ", with which the sink notices that");
+        }
+        if (!table && !props.getOrDefault(DeliveryOptions.RESPONSE_FIELDS, "").isBlank()) {
+            warnings.add(DeliveryOptions.RESPONSE_FIELDS + " has no effect without " + DeliveryOptions.TABLE);
+        }
         return warnings;
     }
 

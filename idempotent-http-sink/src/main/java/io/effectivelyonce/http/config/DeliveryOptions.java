@@ -10,7 +10,7 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigException;
 
-/** Options for receivers without idempotency keys: the table that records requests, and what happens if the outcome of a request is unknown. */
+/** Options for the table that records requests, and what happens if the outcome of a request is unknown. */
 public final class DeliveryOptions {
     public static final String TABLE = "delivery.table";
     public static final String CREATE = "delivery.table.create";
@@ -22,7 +22,9 @@ public final class DeliveryOptions {
     public static final String ON_UNKNOWN = "behavior.on.unknown";
     public static final String RECONCILE_URL = "reconcile.url";
     static final String RECONCILE_STATUSES = "reconcile.delivered.status.codes";
-    static final String RECONCILE_TEXT = "reconcile.delivered.text";
+    public static final String RESPONSE_FIELDS = "delivery.response.fields";
+    public static final String RECONCILE_SETTLE = "reconcile.settle.ms";
+    public static final String RECONCILE_TEXT = "reconcile.delivered.text";
 
     /** The names of the connection options in messages. */
     public static final ConnectionOptionNames NAMES = new ConnectionOptionNames(URL, USER, PASSWORD, URL + " with ?");
@@ -45,22 +47,23 @@ public final class DeliveryOptions {
                         null,
                         Importance.HIGH,
                         "A table in PostgreSQL, with or without a schema name, that records each request before it is sent, and its"
-                                + " result afterwards. For receivers that don't support idempotency keys: after a crash, the sink then"
-                                + " knows which requests have an unknown outcome, and behavior.on.unknown decides. Empty: no table.")
+                                + " result afterwards. Recommended also with idempotency keys, because receivers forget them: what the table"
+                                + " has as sent is never sent again, and after a crash it shows which requests have an unknown outcome. Empty: no table.")
                 .add(
                         CREATE,
                         ConfigDef.Type.BOOLEAN,
                         true,
                         null,
                         Importance.LOW,
-                        "Whether to create the delivery table if it is missing.")
+                        "Whether to create the delivery table if it is missing, and to add its column response if that is needed.")
                 .add(
                         CONSUMER,
                         ConfigDef.Type.STRING,
                         "",
                         null,
                         Importance.MEDIUM,
-                        "The name under which events are recorded in the delivery table. Default: the connector's name. Set it if the"
+                        "The name under which events are recorded in the delivery table. Default: the connector's name; with"
+                                + " redrive.dead.letters, that of the connector that first rejected the record. Set it if the"
                                 + " connector may be renamed: under a different name, records that are read again are sent again.")
                 .add(
                         URL,
@@ -91,18 +94,27 @@ public final class DeliveryOptions {
                         (ConfigDef.Validator) DeliveryOptions::requireDay,
                         Importance.MEDIUM,
                         "How long the results of requests are kept in the delivery table, in milliseconds: at least a day"
-                                + " (86400000), or -1 to keep them forever. It should be longer than the topics keep their records, because a"
-                                + " record that is read again after this time is sent again.")
+                                + " (86400000), or -1 to keep them forever. It should be longer than the topics keep their records, because"
+                                + " behavior.on.too.old decides about older ones.")
+                .add(
+                        RESPONSE_FIELDS,
+                        ConfigDef.Type.LIST,
+                        "",
+                        null,
+                        Importance.MEDIUM,
+                        "What is kept of the response to a successful request, in the column response of the delivery table: fields of its JSON,"
+                                + " such as id or messages.0.id, and headers, such as header.X-Message-Id. Each is stored as text of up to 1024 characters.")
                 .add(
                         ON_UNKNOWN,
                         ConfigDef.Type.STRING,
                         "",
                         ChoiceValidator.of("", "resend", "skip", "fail", "reconcile"),
                         Importance.HIGH,
-                        "What to do with a request without an idempotency key if it is unknown, after a crash or a timeout, whether it"
+                        "What to do with a request without a valid idempotency key if it is unknown, after a crash or a timeout, whether it"
                                 + " was processed. resend: send it again; it may take effect twice. skip: don't send it again; it may"
                                 + " never take effect. fail: stop the task at the record. reconcile: ask the receiver at reconcile.url. All"
-                                + " but resend require the delivery table. Default: fail with a delivery table, resend without.")
+                                + " but resend require the delivery table. Default: fail with a delivery table, resend without."
+                                + " If this is set, the id of a signed webhook doesn't count as a key, because receivers needn't honour it.")
                 .add(
                         RECONCILE_URL,
                         ConfigDef.Type.PASSWORD,
@@ -112,6 +124,14 @@ public final class DeliveryOptions {
                         "Where the receiver shows whether it has processed a request, as in https://api.example.com/mails?reference=${header.id}."
                                 + " The sink sends a GET request, with the headers and credentials of the other requests. Selectors work as in"
                                 + " http.api.url.")
+                .add(
+                        RECONCILE_SETTLE,
+                        ConfigDef.Type.LONG,
+                        60_000L,
+                        ConfigDef.Range.between(0, DAY),
+                        Importance.MEDIUM,
+                        "How long after a failed attempt the receiver may still process it, or not yet show it at reconcile.url, in milliseconds."
+                                + " Only after this time does the sink believe that a request wasn't processed.")
                 .add(
                         RECONCILE_STATUSES,
                         ConfigDef.Type.STRING,

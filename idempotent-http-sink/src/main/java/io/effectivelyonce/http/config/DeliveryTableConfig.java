@@ -1,7 +1,7 @@
 package io.effectivelyonce.http.config;
 
 import io.effectivelyonce.postgres.ConnectionConfig;
-import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.config.types.Password;
@@ -15,7 +15,7 @@ import org.apache.kafka.common.config.types.Password;
  * @param url JDBC URL of the database
  * @param user empty for the driver's default
  * @param password empty if there is none
- * @param retention how long finished requests are kept; empty to keep them forever
+ * @param responseFields what is kept of the response to a successful request
  */
 public record DeliveryTableConfig(
         String name,
@@ -24,7 +24,7 @@ public record DeliveryTableConfig(
         String url,
         String user,
         String password,
-        Optional<Duration> retention) {
+        List<String> responseFields) {
 
     /** How to connect to its database. */
     public ConnectionConfig connection(String application) {

@@ -1,5 +1,6 @@
 package io.effectivelyonce.http.config;
 
+import io.effectivelyonce.core.RetryConfig;
 import io.effectivelyonce.http.auth.CredentialsConfig;
 import io.effectivelyonce.http.config.RequestConfig.BodyFormat;
 import io.effectivelyonce.http.config.RequestConfig.NullValues;
@@ -10,10 +11,12 @@ import io.effectivelyonce.httpcommon.InvalidOptionException;
 import io.effectivelyonce.httpcommon.StatusCodes;
 import io.effectivelyonce.sink.Limits;
 import io.effectivelyonce.sink.RecordException.Reaction;
+import io.effectivelyonce.sink.config.RedriveOptions;
 import io.effectivelyonce.sink.event.EventIdExtractor;
 import io.effectivelyonce.sink.event.EventIdType;
 import io.effectivelyonce.sink.json.UnavailableValue;
 import io.effectivelyonce.sink.json.ValueFormat;
+import io.effectivelyonce.sink.replay.TooOldBehavior;
 import io.effectivelyonce.sink.selector.RecordTemplate;
 import io.effectivelyonce.sink.selector.Selector;
 import java.time.Duration;
@@ -81,7 +84,37 @@ public final class HttpSinkConfig {
                 values.getString(DeliveryOptions.URL),
                 values.getString(DeliveryOptions.USER),
                 values.getPassword(DeliveryOptions.PASSWORD).value(),
-                duration(DeliveryOptions.RETENTION)));
+                values.getList(DeliveryOptions.RESPONSE_FIELDS)));
+    }
+
+    public boolean namesConsumer() {
+        return !values.getString(DeliveryOptions.CONSUMER).isEmpty();
+    }
+
+    public boolean redrives() {
+        return RedriveOptions.isEnabled(props);
+    }
+
+    /** Whether the receiver recognises a repeated request. Receivers of webhooks are only advised to, so the user's choice comes first. */
+    public boolean reliesOnKeys() {
+        return idempotency().enabled()
+                || (credentials().webhookPrefix().isPresent()
+                        && values.getString(DeliveryOptions.ON_UNKNOWN).isEmpty());
+    }
+
+    public AgeLimits ageLimits() {
+        boolean repeatable = deliveryTable().isEmpty() && RequestConfig.isIdempotent(upper(RequestOptions.METHOD));
+        return new AgeLimits(
+                repeatable ? Optional.empty() : duration(IdempotencyOptions.WINDOW),
+                duration(IdempotencyOptions.MAX_AGE),
+                deliveryTable().flatMap(table -> duration(DeliveryOptions.RETENTION)),
+                Optional.of(upper(TooOldBehavior.OPTION))
+                        .filter(word -> !word.isEmpty())
+                        .map(TooOldBehavior::valueOf));
+    }
+
+    public Duration settlingTime() {
+        return Duration.ofMillis(values.getLong(DeliveryOptions.RECONCILE_SETTLE));
     }
 
     public OnUnknown onUnknown() {
@@ -179,17 +212,20 @@ public final class HttpSinkConfig {
         return values.getString(option).toUpperCase(Locale.ROOT);
     }
 
-    public io.effectivelyonce.core.RetryConfig retry() {
-        return io.effectivelyonce.core.RetryConfig.of(values);
+    public RetryConfig retry() {
+        return RetryConfig.of(values);
     }
 
-    public RetryConfig retries() {
-        return new RetryConfig(
-                retry().first(),
-                retry().longest(),
-                Duration.ofMillis(values.getLong(RetryOptions.RETRY_AFTER_MAX)),
-                retry().timeout(),
-                duration(RetryOptions.RECORD_TIMEOUT));
+    public Duration longestRequestedPause() {
+        return Duration.ofMillis(values.getLong(RetryOptions.RETRY_AFTER_MAX));
+    }
+
+    public Optional<Duration> recordTimeout() {
+        return duration(RetryOptions.RECORD_TIMEOUT);
+    }
+
+    public int maxErrorLength() {
+        return values.getInt(RetryOptions.ERROR_LENGTH);
     }
 
     public AnswerRules answers() {
@@ -205,7 +241,6 @@ public final class HttpSinkConfig {
 
     /** Empty means forever. */
     private Optional<Duration> duration(String key) {
-        long millis = values.getLong(key);
-        return millis < 0 ? Optional.empty() : Optional.of(Duration.ofMillis(millis));
+        return RetryConfig.limit(values.getLong(key));
     }
 }

@@ -19,7 +19,7 @@ public final class HttpSinkOptions extends SinkOptions {
         RequestOptions.define(new OptionGroup(DEFINITIONS, "Requests"));
         TemplateOptions.define(new OptionGroup(DEFINITIONS, "Templates"));
         IdempotencyOptions.define(new OptionGroup(DEFINITIONS, "Idempotency keys"));
-        DeliveryOptions.define(new OptionGroup(DEFINITIONS, "Receivers without keys"));
+        DeliveryOptions.define(new OptionGroup(DEFINITIONS, "Delivery table"));
         RetryOptions.define(new OptionGroup(DEFINITIONS, "Answers and retries"));
         CredentialOptions.define(DEFINITIONS);
         ClientOptions.define(DEFINITIONS);

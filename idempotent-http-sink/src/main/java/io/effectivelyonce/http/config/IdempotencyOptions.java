@@ -3,6 +3,7 @@ package io.effectivelyonce.http.config;
 import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.sink.config.SelectorValidator;
+import io.effectivelyonce.sink.replay.TooOldBehavior;
 import io.effectivelyonce.sink.selector.SelectorRoot;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
@@ -16,6 +17,7 @@ public final class IdempotencyOptions {
     static final String PREFIX = "idempotency.key.prefix";
     public static final String MAX_LENGTH = "idempotency.key.max.length";
     public static final String WINDOW = "key.window.ms";
+    public static final String MAX_AGE = "max.record.age.ms";
     public static final String ID_FROM = "event.id.from";
     static final String DEFAULT_ID = "header.id";
     static final String ID_TYPE = "event.id.type";
@@ -75,6 +77,14 @@ public final class IdempotencyOptions {
                         "How long the receiver remembers a key, in milliseconds. A request that may have arrived is sent again only"
                                 + " within this time; after that, behavior.on.unknown decides. Many receivers promise a day, some only minutes.")
                 .add(
+                        MAX_AGE,
+                        ConfigDef.Type.LONG,
+                        -1L,
+                        Range.atLeast(-1),
+                        Importance.MEDIUM,
+                        "The age beyond which a record is too old, in milliseconds by its timestamp; -1 sets no limit. With behavior.on.too.old=skip"
+                                + " nothing older is sent, except requests that the delivery table has already recorded.")
+                .add(
                         ID_FROM,
                         ConfigDef.Type.LIST,
                         DEFAULT_ID,
@@ -105,5 +115,10 @@ public final class IdempotencyOptions {
                         Importance.MEDIUM,
                         "What to do with a record without an event id if one is needed. reject: apply errors.tolerance, with the dead"
                                 + " letter queue. fail: stop the task at this record.");
+        TooOldBehavior.defineWithoutDefault(
+                group,
+                "What to do with a record that has no row in the delivery table and is too old by its timestamp."
+                        + " If it is older than delivery.retention.ms or max.record.age.ms, the default is fail. If it is older than key.window.ms and no"
+                        + " delivery table reaches back to it, the default is apply, because it may never have been sent.");
     }
 }

@@ -1,5 +1,6 @@
 package io.effectivelyonce.http.config;
 
+import io.effectivelyonce.core.RetryConfig;
 import io.effectivelyonce.http.auth.CredentialOptions;
 import java.util.Map;
 import java.util.Optional;
@@ -31,7 +32,7 @@ final class LensesKeys {
                     ReceiverOptions.CONNECT_TIMEOUT + " and " + ReceiverOptions.REQUEST_TIMEOUT),
             Map.entry("retries.max.timeout.ms", RetryOptions.RETRY_TIMEOUT),
             Map.entry("retries.on.status.codes", RetryOptions.RETRY),
-            Map.entry("retry.fixed.interval.ms", io.effectivelyonce.core.RetryConfig.BACKOFF),
+            Map.entry("retry.fixed.interval.ms", RetryConfig.BACKOFF),
             Map.entry("null.payload.handler", RequestOptions.ON_NULL));
 
     private LensesKeys() {}

@@ -15,6 +15,8 @@ public final class RetryOptions {
     public static final String RETRY_TIMEOUT = "retry.timeout.ms";
     public static final String RECORD_TIMEOUT = "record.retry.timeout.ms";
 
+    static final String ERROR_LENGTH = "response.error.max.length";
+
     private static final long HOUR = 3_600_000;
 
     private RetryOptions() {}
@@ -34,9 +36,9 @@ public final class RetryOptions {
                         "408,409,421,423,425,429,500,502-504,506-",
                         StatusCodes.VALIDATOR,
                         Importance.LOW,
-                        "Statuses after which the same request is sent again, as codes and ranges such as 404,408,500-. After any"
-                                + " other status it depends on the other records: if only this request is refused, its record is invalid, and"
-                                + " while all are refused, all wait.")
+                        "Statuses after which the same request is sent again, as codes and ranges such as 404,408,500-. Those of an"
+                                + " outage (401, 403, 407, 408, 429, and a gateway's 502 to 504 and 520 to 530) or of a wrong address are repeated in any case. Any other status"
+                                + " rejects the record at its third refusal, unless the last five different records have all failed.")
                 .add(
                         RULES,
                         ConfigDef.Type.STRING,
@@ -47,7 +49,16 @@ public final class RetryOptions {
                                 + " reject:409:invalid_idempotent_request|success:404,410|retry:200:\"ok\":false. Each rule has a meaning, statuses,"
                                 + " and optionally text that the response contains; the first match counts. success: the request was accepted, now"
                                 + " or earlier. retry: it wasn't, and is sent again. reject: the record is invalid. wait: the record isn't the"
-                                + " problem, and all records wait. unknown: it is unknown whether the request was processed.")
+                                + " problem, and all records wait. delay: only the records with this key wait, as for a rate limit of one"
+                                + " channel. unknown: it is unknown whether the request was processed.")
+                .add(
+                        ERROR_LENGTH,
+                        ConfigDef.Type.INT,
+                        0,
+                        Range.between(0, 16_384),
+                        Importance.MEDIUM,
+                        "How many characters of the response to a rejected request are added to the reason in its dead letter. They may quote the"
+                                + " record, so they are never logged, and are left out with errors.log.enable=true.")
                 .add(
                         RETRY_AFTER_MAX,
                         ConfigDef.Type.LONG,
@@ -61,7 +72,8 @@ public final class RetryOptions {
                         -1L,
                         Range.atLeast(-1),
                         Importance.MEDIUM,
-                        "How long to retry one record while others succeed before it is rejected, in milliseconds; -1 retries forever."
-                                + " Only records with the same key wait for it.");
+                        "How long the receiver may respond to one record with errors before it is rejected, in milliseconds; -1 retries forever."
+                                + " The time doesn't run while the receiver is unreachable, asks for a pause, refuses the credentials or is answered for by its"
+                                + " gateway, nor while the last five different records have all failed.");
     }
 }

@@ -2,8 +2,9 @@ package io.effectivelyonce.http.delivery;
 
 import io.effectivelyonce.http.config.AnswerMeaning;
 import io.effectivelyonce.http.config.AnswerRules;
+import io.effectivelyonce.http.config.RequestOptions;
+import io.effectivelyonce.http.config.RetryOptions;
 import io.effectivelyonce.httpcommon.StatusCodes;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -11,29 +12,31 @@ import java.util.function.Supplier;
 
 /** Classifies responses by the configured rules and lists, and otherwise by the meaning of the status in HTTP (RFC 9110). */
 final class AnswerClassifier {
+    /** The statuses with which gateways respond for a server that they can't reach; Cloudflare has its own. */
+    static final StatusCodes GATEWAY = StatusCodes.parse("408,502-504,520-530");
 
-    /** The meaning of a status if the configuration doesn't define it. The first matching line counts. */
-    private static final List<Map.Entry<StatusCodes, AttemptOutcome>> BY_STATUS = List.of(
-            line("200-299", AttemptOutcome.DELIVERED),
-            line(
-                    "300-399",
-                    AttemptOutcome.MISCONFIGURED), // never followed: headers and body would go to another server
-            line("401,402,403,407", AttemptOutcome.MISCONFIGURED), // credentials, or an unpaid account
-            line(
-                    "404,405,410,426,501,505",
-                    AttemptOutcome.MISCONFIGURED), // the address, the method or the version of HTTP
-            line("408", AttemptOutcome.UNKNOWN), // also sent by gateways when their server is slow
-            line("409", AttemptOutcome.CONFLICT),
-            line("421,423,425", AttemptOutcome.NOT_DONE), // misdirected, locked, too early
-            line("429,503", AttemptOutcome.OVERLOADED),
-            line("400-499", AttemptOutcome.REFUSED), // the request itself
-            line("100-599", AttemptOutcome.UNKNOWN)); // the server or a gateway failed, before or after processing
+    private static final StatusCodes CREDENTIALS = StatusCodes.parse("401,403,407");
+
+    /** The account, the address, the method or the version of HTTP; the cause is rarely a single record. */
+    private static final StatusCodes CONFIGURATION = StatusCodes.parse("300-399,402,404,405,410,426,501,505");
+
+    static final StatusCodes NOT_FOUND = StatusCodes.parse("404,405,410");
+
+    /** Any other status may follow the work: 302 and 303 lead to its result, and some gateways respond with 503 after a timeout. */
+    private static final StatusCodes NOT_PROCESSED = StatusCodes.parse("300,301,304-407,409-499,501,505");
 
     /** Headers that mark a failure as stored under the idempotency key, or as permanent. */
     private static final Map<String, String> PERMANENT_FAILURE = Map.of(
             "idempotent-replayed", "true",
             "stripe-should-retry", "false",
             "x-should-retry", "false");
+
+    /**
+     * What a response means. {@link AttemptOutcome#DUPLICATE} is a deletion that has found nothing, which {@link Deletions} has to confirm.
+     *
+     * @param mayBeDone whether the request may have been processed although it has failed
+     */
+    record Meaning(AttemptOutcome outcome, boolean mayBeDone) {}
 
     private final AnswerRules rules;
     private final boolean addressOfRecord;
@@ -46,10 +49,6 @@ final class AnswerClassifier {
         this.addressOfRecord = addressOfRecord;
     }
 
-    private static Map.Entry<StatusCodes, AttemptOutcome> line(String statuses, AttemptOutcome outcome) {
-        return Map.entry(StatusCodes.parse(statuses), outcome);
-    }
-
     /**
      * Classifies a response.
      *
@@ -57,60 +56,58 @@ final class AnswerClassifier {
      * @param header the first value of a header
      * @param body called only if a rule needs it
      */
-    AttemptOutcome classify(
-            String method, int status, Function<String, Optional<String>> header, Supplier<String> body) {
+    Meaning classify(String method, int status, Function<String, Optional<String>> header, Supplier<String> body) {
         Optional<AnswerMeaning> rule = rules.meaning(status, rules.readBody() ? body.get() : "");
         if (rule.isPresent()) {
-            return byRule(rule.get(), status);
+            return new Meaning(byRule(rule.get(), status), rule.get() == AnswerMeaning.UNKNOWN);
         }
         if (rules.success().contains(status)) {
-            return AttemptOutcome.DELIVERED;
+            return new Meaning(AttemptOutcome.DELIVERED, false);
         }
-        boolean retried = rules.retry().contains(status);
-        if (addressOfRecord && method.equals("DELETE") && (status == 404 || status == 410) && !retried) {
-            return AttemptOutcome.GONE;
-        }
-        AttemptOutcome defaultOutcome = byStatusAndAddress(status);
-        if (defaultOutcome.mayBeDone() && isPermanentFailure(header)) {
-            return AttemptOutcome.PERMANENT_FAILURE;
-        }
-        boolean alwaysRetried = defaultOutcome != AttemptOutcome.DELIVERED && defaultOutcome.maxRefusals() == 0;
-        if (retried) {
-            return alwaysRetried ? defaultOutcome : AttemptOutcome.NOT_DONE;
-        }
-        if (defaultOutcome == AttemptOutcome.DELIVERED
-                || defaultOutcome.mayBeDone()) { // configured as neither a success nor a status to retry
-            return AttemptOutcome.PERMANENT_FAILURE;
-        }
-        return alwaysRetried ? AttemptOutcome.REFUSED : defaultOutcome;
+        boolean mayBeDone = !NOT_PROCESSED.contains(status)
+                && !(status == 503 && header.apply("retry-after").isPresent());
+        return new Meaning(
+                mayBeDone && isPermanentFailure(header) ? AttemptOutcome.REFUSED : byStatus(method, status), mayBeDone);
     }
 
     private static AttemptOutcome byRule(AnswerMeaning meaning, int status) {
         return switch (meaning) {
             case SUCCESS -> AttemptOutcome.DELIVERED;
-            case RETRY -> notDone(status);
-            case REJECT -> AttemptOutcome.REJECTED;
-            case WAIT -> AttemptOutcome.OVERLOADED;
-            case UNKNOWN -> AttemptOutcome.UNKNOWN;
+            case RETRY, UNKNOWN -> whenRetried(status);
+            case REJECT -> AttemptOutcome.INVALID;
+            case WAIT -> AttemptOutcome.PAUSED;
+            case DELAY -> AttemptOutcome.DELAYED;
         };
     }
 
-    /** The outcome of an attempt that had no effect. */
-    static AttemptOutcome notDone(int status) {
-        return byStatus(status) == AttemptOutcome.OVERLOADED ? AttemptOutcome.OVERLOADED : AttemptOutcome.NOT_DONE;
+    private AttemptOutcome byStatus(String method, int status) {
+        AttemptOutcome retried = whenRetried(status);
+        if (retried.isOutage() || rules.retry().contains(status)) {
+            return retried;
+        }
+        if (addressOfRecord && NOT_FOUND.contains(status)) {
+            return method.equals("DELETE") && status != 405 ? AttemptOutcome.DUPLICATE : AttemptOutcome.REFUSED;
+        }
+        return CONFIGURATION.contains(status) ? AttemptOutcome.FAILED : AttemptOutcome.REFUSED;
     }
 
-    private AttemptOutcome byStatusAndAddress(int status) {
-        boolean notFound = status == 404 || status == 405 || status == 410;
-        return notFound && addressOfRecord ? AttemptOutcome.NOT_FOUND : byStatus(status);
+    /** The outcome of a status after which the request is sent again. */
+    static AttemptOutcome whenRetried(int status) {
+        if (status == 429 || status == 503) {
+            return AttemptOutcome.PAUSED;
+        }
+        if (GATEWAY.contains(status) || CREDENTIALS.contains(status)) {
+            return AttemptOutcome.UNAVAILABLE;
+        }
+        return status == 409 ? AttemptOutcome.UNRESOLVED : AttemptOutcome.FAILED;
     }
 
-    private static AttemptOutcome byStatus(int status) {
-        return BY_STATUS.stream()
-                .filter(line -> line.getKey().contains(status))
-                .map(Map.Entry::getValue)
-                .findFirst()
-                .orElse(AttemptOutcome.UNKNOWN);
+    /** What to check after this status, as the end of a message. */
+    static String remedy(int status) {
+        return CREDENTIALS.contains(status) || CONFIGURATION.contains(status)
+                ? "; check the credentials, " + RequestOptions.URL + " and " + RequestOptions.METHOD
+                        + ". If the receiver means the record, add reject:" + status + " to " + RetryOptions.RULES
+                : "";
     }
 
     private static boolean isPermanentFailure(Function<String, Optional<String>> header) {

@@ -1,21 +1,36 @@
 package io.effectivelyonce.http.delivery;
 
-import io.effectivelyonce.http.credentials.NoCredentialsException;
 import java.time.Duration;
 import java.util.Optional;
 
 /**
  * The result of one attempt.
  *
+ * @param mayBeDone whether the request may have been processed although it has failed
  * @param cause the status of the response, or a word if there was none; the label of the metric
  * @param message what happened, for logs; contains nothing of the record, the headers or the response body
  * @param pause the pause that the receiver requests
- * @param atOnce whether the next attempt needs no pause
+ * @param excerpt what the user wants kept of the response; never logged
+ * @param atOnce whether the next attempt needs no pause, and this one doesn't count as a failure
  */
-record AttemptResult(AttemptOutcome outcome, String cause, String message, Optional<Duration> pause, boolean atOnce) {
+record AttemptResult(
+        AttemptOutcome outcome,
+        boolean mayBeDone,
+        String cause,
+        String message,
+        Optional<Duration> pause,
+        Optional<String> excerpt,
+        boolean atOnce) {
 
-    /** Nothing can be sent at the moment, because there are no credentials. */
-    static AttemptResult withoutCredentials(NoCredentialsException why) {
-        return new AttemptResult(AttemptOutcome.OVERLOADED, "credentials", why.getMessage(), Optional.empty(), false);
+    static AttemptResult of(AttemptOutcome outcome, String cause, String message) {
+        return new AttemptResult(outcome, false, cause, message, Optional.empty(), Optional.empty(), false);
+    }
+
+    AttemptResult atOnceIf(boolean condition) {
+        return new AttemptResult(outcome, mayBeDone, cause, message, pause, excerpt, condition);
+    }
+
+    AttemptResult withPause(Optional<Duration> requested) {
+        return new AttemptResult(outcome, mayBeDone, cause, message, requested, excerpt, atOnce);
     }
 }

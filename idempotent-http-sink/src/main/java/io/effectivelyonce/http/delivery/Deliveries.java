@@ -1,11 +1,11 @@
 package io.effectivelyonce.http.delivery;
 
-import io.effectivelyonce.http.delivery.RequestLog.AlreadySent;
-import io.effectivelyonce.http.delivery.RequestLog.Answer;
-import io.effectivelyonce.http.delivery.RequestLog.InvalidEventId;
-import io.effectivelyonce.http.delivery.RequestLog.MaySend;
-import io.effectivelyonce.http.delivery.RequestLog.Result;
+import io.effectivelyonce.http.config.HttpSinkConfig;
 import io.effectivelyonce.http.request.DeliveryRequest;
+import io.effectivelyonce.http.table.Claim;
+import io.effectivelyonce.http.table.ClaimAnswer;
+import io.effectivelyonce.http.table.RequestLog;
+import io.effectivelyonce.http.table.RequestStatus;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PendingRecord;
@@ -13,12 +13,14 @@ import io.effectivelyonce.sink.RecordException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.apache.kafka.connect.errors.ConnectException;
 
 /**
  * Sends the requests of records. These are the steps for a record, in the order of the methods here:
@@ -26,7 +28,7 @@ import java.util.function.LongSupplier;
  * <ol>
  *   <li>It waits in the queue until the previous record with the same key has its outcome.
  *   <li>The request log records that its request is about to be sent.
- *   <li>The request is sent, and the response classified.
+ *   <li>The sender makes an attempt.
  *   <li>The request log records the result.
  *   <li>The record has its outcome, or goes back into the queue to be sent again.
  * </ol>
@@ -36,333 +38,299 @@ import java.util.function.LongSupplier;
  */
 final class Deliveries {
     /** The pause before a request that another task has claimed is looked up again. */
-    private static final Duration CLAIM_RETRY = Duration.ofMillis(500);
+    private static final long CLAIM_RETRY = Duration.ofMillis(500).toNanos();
+
+    /** How long results wait to be written together with the next claims, while the receiver has enough to do. */
+    private static final long RESULT_WAIT = Duration.ofMillis(50).toNanos();
 
     private final DeliveryQueue queue = new DeliveryQueue();
     private final ReceiverHealth health;
-    private final RequestRate rate;
     private final RequestLimits limits;
     private final RetryPolicy policy;
-    private final RequestLog log;
-    private final RequestSender sender;
-    private final ReceiverInquiry inquiry;
+    private final FailingRecords failing;
     private final UnknownRequests unknownRequests;
+    private final EventClaims claims;
+    private final RequestLog log;
+    private final Sender sender;
     private final DeliveryResults results;
     private final LongSupplier nanos;
 
     /** The records between the second step and the end of the fourth. */
-    private final Set<Delivery> unsettled = new HashSet<>();
-
-    /** The records that have failed and have no outcome yet, the oldest failure first. */
-    private final Set<Delivery> failing = new LinkedHashSet<>();
+    private final Map<Delivery, Claim> unsettled = new HashMap<>();
 
     /** The recorded requests that wait until fewer requests are in flight. */
     private final Deque<Claimed> claimed = new ArrayDeque<>();
 
-    private boolean awaitingCredentials;
+    private long flushDue;
+    private boolean preparing;
     private boolean stopping;
 
-    private record Claimed(Delivery delivery, MaySend may) {}
+    private record Claimed(Delivery delivery, long sendBefore) {}
 
     /** @param nanos the clock, normally {@link System#nanoTime()} */
     Deliveries(
-            ReceiverHealth health,
-            RequestRate rate,
-            RetryPolicy policy,
+            HttpSinkConfig config,
             RequestLog log,
-            RequestSender sender,
-            ReceiverInquiry inquiry,
-            UnknownRequests unknownRequests,
+            Sender sender,
             DeliveryResults results,
+            DeliveryMetrics metrics,
             LongSupplier nanos) {
-        this.health = health;
-        this.rate = rate;
-        this.limits = new RequestLimits(health, rate);
-        this.policy = policy;
+        long now = nanos.getAsLong();
+        this.policy = new RetryPolicy(config);
+        this.health = new ReceiverHealth(
+                config.receiver().maxInFlight(), policy.newBackoff(), config.longestRequestedPause(), now);
+        this.limits = new RequestLimits(config, health, now);
+        this.failing = new FailingRecords(config.retry(), health, metrics);
+        this.unknownRequests = new UnknownRequests(config.onUnknown(), metrics);
+        this.claims = new EventClaims(config, metrics);
         this.log = log;
         this.sender = sender;
-        this.inquiry = inquiry;
-        this.unknownRequests = unknownRequests;
         this.results = results;
         this.nanos = nanos;
+        this.flushDue = now;
     }
 
     void add(List<PendingRecord<DeliveryRequest>> records) {
-        records.forEach(record -> queue.add(new Delivery(record)));
+        records.forEach(record -> queue.add(new Delivery(record, policy.newBackoff())));
     }
 
-    /** Starts all requests that may be sent now. Returns after how many nanoseconds more may be sent if nothing else happens. */
+    /** Starts all requests that may be sent now. Returns after how many nanoseconds there is more to do if nothing else happens. */
     long proceed() {
         long now = nanos.getAsLong();
         sendClaimed();
-        while (canBegin(now)) {
-            Optional<Delivery> next = queue.next(now);
+        if (limits.needsClaims(claimed.size())) {
+            beginNext(now);
+        }
+        if (claimed.isEmpty() || now - flushDue >= 0) {
+            log.flush();
+            flushDue = now + RESULT_WAIT;
+        }
+        long pause = limits.pauseLeft(now);
+        long next = pause > 0 ? pause : queue.untilDue(now);
+        return claimed.isEmpty() ? next : Math.min(next, flushDue - now);
+    }
+
+    private void beginNext(long now) {
+        while (!isStopped() && !preparing && limits.canClaim(claimed.size(), now)) {
+            Optional<Delivery> next = health.refusesAll() ? queue.newest(now) : queue.next(now);
             if (next.isEmpty()) {
-                break;
+                return;
             }
+            flushDue = now;
             begin(next.get(), now);
         }
-        log.flush();
-        long pause = health.pauseLeft(now);
-        return pause > 0
-                ? pause
-                : Math.min(later(rate.pauseLeft(now)), later(queue.nextDue().orElse(now) - now));
     }
 
-    /** Requests that are already due wait for a response, which wakes the thread. */
-    private static long later(long nanos) {
-        return nanos > 0 ? nanos : Long.MAX_VALUE;
+    private boolean isStopped() {
+        return stopping || results.stopped();
     }
 
-    private boolean canBegin(long now) {
-        return !stopping && !results.stopped() && !awaitingCredentials && limits.canClaim(claimed.size(), now);
-    }
-
-    /**
-     * Gets the credentials before the request is recorded. Otherwise its outcome would be unknown if the process died while the token server is
-     * unavailable.
-     */
+    /** Prepares the sender before the request is recorded. Otherwise its outcome would be unknown if the process died meanwhile. */
     private void begin(Delivery delivery, long now) {
-        awaitingCredentials = true;
-        sender.prepareCredentials(failure -> {
-            awaitingCredentials = false;
-            if (failure.isPresent()) {
-                failing.add(delivery);
-                retry(delivery, afterFailure(delivery, failure.get(), now, nanos.getAsLong()));
-            } else if (stopping || results.stopped() || !delivery.isActive()) {
-                retry(delivery, now);
-            } else {
-                claim(delivery);
-            }
-        });
+        preparing = true;
+        sender.prepare(
+                delivery,
+                () -> {
+                    preparing = false;
+                    claim(delivery);
+                },
+                failure -> {
+                    preparing = false;
+                    health.failed(delivery, failure, now, nanos.getAsLong());
+                    retry(delivery, afterFailure(delivery, failure, nanos.getAsLong()));
+                });
     }
 
     private void claim(Delivery delivery) {
         long now = nanos.getAsLong();
-        int bytes = delivery.request().body().length;
-        limits.claimBegan(bytes);
-        unsettled.add(delivery);
-        log.begin(delivery, answer -> {
-            limits.claimEnded(bytes, Duration.ofNanos(nanos.getAsLong() - now));
-            onClaimed(delivery, answer);
+        if (isStopped() || !delivery.isActive()) {
+            retry(delivery, now);
+            return;
+        }
+        Claim claim = claims.of(delivery);
+        limits.claimBegan(claim.request().body().length);
+        unsettled.put(delivery, claim);
+        log.claim(claim, answer -> {
+            limits.claimEnded(claim.request().body().length);
+            onClaimed(delivery, answer, now);
         });
     }
 
-    private void onClaimed(Delivery delivery, Answer answer) {
-        if (answer instanceof MaySend may) {
-            may.body().ifPresent(delivery::useBody);
-            may.unknownSince().ifPresent(delivery::markUnknown);
+    private void onClaimed(Delivery delivery, ClaimAnswer answer, long asked) {
+        Optional<RecordException> fault = claims.check(delivery, unsettled.get(delivery), answer);
+        if (fault.isPresent()) {
+            reject(delivery, fault.get());
+        } else if (answer instanceof ClaimAnswer.Given given) {
+            delivery.claimed(given, asked, nanos.getAsLong());
             if (delivery.isActive()) {
-                claimed.add(new Claimed(delivery, may));
+                claimed.add(new Claimed(delivery, asked + RequestLog.SEND_WITHIN.toNanos()));
                 sendClaimed();
             } else {
-                release(delivery); // immediately, because the partition's new task waits for it
+                release(delivery, asked); // immediately, because the partition's new task waits for it
             }
-            return;
-        }
-        if (answer instanceof AlreadySent) {
+        } else if (answer instanceof ClaimAnswer.Sent) {
+            sender.delivered(delivery);
             finish(delivery, Outcome.DUPLICATE);
-        } else if (answer instanceof InvalidEventId invalid) {
-            reject(delivery, new RecordException("the delivery table can't store its event id: " + invalid.message()));
+        } else if (answer instanceof ClaimAnswer.TooOld) {
+            finish(delivery, Outcome.FILTERED);
         } else {
-            retry(delivery, nanos.getAsLong() + CLAIM_RETRY.toNanos());
+            retry(delivery, nanos.getAsLong() + CLAIM_RETRY);
         }
     }
 
     private void sendClaimed() {
         while (!claimed.isEmpty()) {
-            Delivery delivery = claimed.element().delivery();
-            MaySend may = claimed.element().may();
             long now = nanos.getAsLong();
-            if (!canSend(delivery, may, now)) {
-                claimed.remove();
-                release(delivery);
-            } else if (!limits.canSend()) {
-                return;
+            if (!maySend(claimed.element(), now)) {
+                release(claimed.remove().delivery(), now);
+            } else if (limits.canSend()) {
+                send(claimed.remove().delivery(), now);
             } else {
-                claimed.remove();
-                if (delivery.unknownSince().isPresent() && !policy.isHarmlessToRepeat(delivery, now)) {
-                    decideUnknown(delivery, may);
-                } else if (isGoneWithoutProof(delivery)) {
-                    askForDelete(delivery, may);
-                } else {
-                    send(delivery, may);
-                }
+                return;
             }
+        }
+    }
+
+    private boolean maySend(Claimed request, long now) {
+        return !isStopped()
+                && request.delivery().isActive()
+                && sender.isReady()
+                && health.pauseLeft(now) <= 0
+                && request.sendBefore() - now > 0;
+    }
+
+    private void send(Delivery delivery, long now) {
+        if (policy.isHarmlessToSend(delivery, now)) {
+            sender.send(delivery, beginAttempt(delivery, now));
+        } else {
+            decideUnknown(delivery, now);
         }
     }
 
     /** Decides what to do if an earlier attempt may have been processed, and the receiver wouldn't recognise another one. */
-    private void decideUnknown(Delivery delivery, MaySend may) {
+    private void decideUnknown(Delivery delivery, long now) {
         switch (unknownRequests.choice(delivery)) {
             case RESEND -> {
-                delivery.clearUnknown();
-                send(delivery, may);
+                delivery.clearDoubt();
+                sender.send(delivery, beginAttempt(delivery, now));
             }
-            case SKIP -> settle(delivery, Result.UNKNOWN, () -> finish(delivery, Outcome.FILTERED));
+            case RECONCILE -> sender.reconcile(delivery, beginAttempt(delivery, now));
+            case SKIP -> settleFailure(delivery, RequestStatus.UNKNOWN, () -> finish(delivery, Outcome.FILTERED));
             case FAIL ->
-                settle(delivery, Result.UNKNOWN, () -> {
-                    unsettled.remove(delivery);
-                    results.fail(UnknownRequests.failure(delivery));
-                });
-            case RECONCILE -> reconcile(delivery, may);
+                settleFailure(
+                        delivery, RequestStatus.UNKNOWN, () -> reject(delivery, UnknownRequests.failure(delivery)));
         }
     }
 
-    /** Asks the receiver for the outcome of the earlier attempt. If that fails, it counts as a failed attempt. */
-    private void reconcile(Delivery delivery, MaySend may) {
-        long now = nanos.getAsLong();
-        limits.requestBegan(now);
-        inquiry.askOutcome(
+    /** Counts a request in flight, and returns what handles its result. */
+    private Consumer<AttemptResult> beginAttempt(Delivery delivery, long sent) {
+        limits.requestBegan(sent);
+        return result -> {
+            long now = nanos.getAsLong();
+            limits.requestEnded(result, now - sent);
+            if (result.outcome().isSuccess()) {
+                onSuccess(delivery, result, sent, now);
+            } else {
+                onFailure(delivery, result, sent, now);
+            }
+        };
+    }
+
+    private void onSuccess(Delivery delivery, AttemptResult result, long sent, long now) {
+        boolean applied = result.outcome() == AttemptOutcome.DELIVERED;
+        health.succeeded(result.pause(), sent, now);
+        sender.delivered(delivery);
+        settle(
                 delivery,
-                done -> {
-                    limits.questionEnded();
-                    onReconciled(delivery, may, done);
-                },
-                failure -> {
-                    limits.questionEnded();
-                    onAnswered(delivery, failure, now);
-                });
+                RequestStatus.SENT,
+                applied ? result.excerpt() : Optional.empty(),
+                () -> finish(delivery, applied ? Outcome.APPLIED : Outcome.DUPLICATE));
     }
 
-    private void onReconciled(Delivery delivery, MaySend may, boolean done) {
-        if (done) {
-            settle(delivery, Result.SENT, () -> finish(delivery, Outcome.APPLIED));
-        } else {
-            delivery.clearUnknown();
-            send(delivery, may);
+    private void onFailure(Delivery delivery, AttemptResult result, long sent, long now) {
+        if (result.mayBeDone()) {
+            delivery.addDoubt(sent, now, result.message());
         }
-    }
-
-    /** Whether a DELETE was answered with 404, and nothing has shown since then that the address is right and the receiver is healthy. */
-    private boolean isGoneWithoutProof(Delivery delivery) {
-        return delivery.goneSince().isPresent()
-                && !health.wasHealthyAfter(delivery.goneSince().getAsLong());
-    }
-
-    /** Asks the receiver whether it accepts DELETE at this address, and then sends the request again in any case. */
-    private void askForDelete(Delivery delivery, MaySend may) {
-        long now = nanos.getAsLong();
-        limits.requestBegan(now);
-        inquiry.askForDelete(delivery, accepted -> {
-            limits.questionEnded();
-            if (accepted) {
-                health.markHealthy(now);
-            }
-            send(delivery, may);
-        });
-    }
-
-    /** Sends the request, or releases it if it may no longer be sent. */
-    private void send(Delivery delivery, MaySend may) {
-        long now = nanos.getAsLong();
-        if (canSend(delivery, may, now)) {
-            limits.requestBegan(now);
-            sender.send(delivery, result -> {
-                limits.requestEnded(Duration.ofNanos(nanos.getAsLong() - now));
-                onAnswered(delivery, result, now);
-            });
-        } else {
-            release(delivery);
-        }
-    }
-
-    /** Records that the request wasn't sent after all. */
-    private void release(Delivery delivery) {
-        boolean unknown = delivery.unknownSince().isPresent();
-        settle(delivery, unknown ? Result.UNKNOWN : Result.NOT_DONE, () -> retry(delivery, nanos.getAsLong()));
-    }
-
-    private boolean canSend(Delivery delivery, MaySend may, long now) {
-        return !stopping
-                && !results.stopped()
-                && delivery.isActive()
-                && sender.hasCredentials()
-                && health.pauseLeft(now) <= 0
-                && may.sendBefore() - now > 0;
-    }
-
-    private void onAnswered(Delivery delivery, AttemptResult result, long sent) {
-        long now = nanos.getAsLong();
-        if (result.outcome() == AttemptOutcome.DELIVERED) {
-            health.succeeded(sent);
-            result.pause().ifPresent(pause -> health.pause(result.pause(), sent, now));
-            settle(delivery, Result.SENT, () -> finish(delivery, Outcome.APPLIED));
+        if (result.atOnce()) {
+            release(delivery, now);
             return;
         }
-        if (result.outcome() == AttemptOutcome.GONE) {
-            delivery.markGone(now);
-            if (!isGoneWithoutProof(delivery)) {
-                settle(delivery, Result.SENT, () -> finish(delivery, Outcome.DUPLICATE));
-                return;
-            }
-        }
-        failing.add(delivery);
-        if (result.outcome().mayBeDone()) {
-            delivery.markUnknown(sent);
-        }
-        Optional<RecordException> fault =
-                result.atOnce() ? Optional.empty() : policy.fault(delivery, result, health.successes(), now);
-        boolean unknown = delivery.unknownSince().isPresent();
-        if (fault.isPresent()) {
-            settle(delivery, unknown ? Result.UNKNOWN : Result.REJECTED, () -> reject(delivery, fault.get()));
-            return;
-        }
-        long next = result.atOnce() ? now : afterFailure(delivery, result, sent, now);
-        settle(delivery, unknown ? Result.UNKNOWN : Result.NOT_DONE, () -> retry(delivery, next));
-    }
-
-    /** Counts a failure that needs a pause. Returns when the next attempt is due. */
-    private long afterFailure(Delivery delivery, AttemptResult result, long sent, long now) {
         health.failed(delivery, result, sent, now);
-        results.again(
-                result, policy.advice(delivery, now), health.failingFor(now), Duration.ofNanos(health.pauseLeft(now)));
-        return policy.nextAttempt(delivery, result.pause(), now);
+        Optional<RecordException> fault = policy.fault(delivery, result, health.allFail(), now);
+        if (fault.isPresent()) {
+            settleFailure(delivery, RequestStatus.REJECTED, () -> reject(delivery, fault.get()));
+        } else if (!isStopped() && unknownRequests.endsAttempts() && !policy.isHarmlessToSend(delivery, now)) {
+            decideUnknown(delivery, now);
+        } else {
+            release(delivery, afterFailure(delivery, result, now));
+        }
+    }
+
+    /** Reports a failure, and returns when the next attempt is due. */
+    private long afterFailure(Delivery delivery, AttemptResult result, long now) {
+        try {
+            failing.add(delivery, result, policy.advice(result), now);
+        } catch (ConnectException timeout) {
+            results.fail(timeout); // the thread continues, to record the requests in flight
+        }
+        return policy.nextAttempt(delivery, result, now);
+    }
+
+    /** Gives up the claim until the next attempt. */
+    private void release(Delivery delivery, long due) {
+        settleFailure(delivery, RequestStatus.NOT_DONE, () -> retry(delivery, due));
+    }
+
+    /** What may have been processed is recorded as unknown, whatever else has happened to it. */
+    private void settleFailure(Delivery delivery, RequestStatus status, Runnable then) {
+        settle(delivery, delivery.doubt().isPresent() ? RequestStatus.UNKNOWN : status, Optional.empty(), then);
     }
 
     /** Records the result and runs {@code then}. If another task has claimed the request in the meantime, it is looked up again instead. */
-    private void settle(Delivery delivery, Result result, Runnable then) {
-        log.end(delivery, result, then, () -> retry(delivery, nanos.getAsLong() + CLAIM_RETRY.toNanos()));
+    private void settle(Delivery delivery, RequestStatus status, Optional<String> response, Runnable then) {
+        log.settle(unsettled.get(delivery), status, response, recorded -> {
+            if (recorded) {
+                then.run();
+            } else {
+                retry(delivery, nanos.getAsLong() + CLAIM_RETRY);
+            }
+        });
     }
 
     private void finish(Delivery delivery, Outcome outcome) {
+        results.done(delivery.pending(), outcome);
+        remove(delivery);
+    }
+
+    private void reject(Delivery delivery, RecordException fault) {
+        results.rejected(delivery.pending(), fault);
+        remove(delivery);
+    }
+
+    private void remove(Delivery delivery) {
         unsettled.remove(delivery);
         failing.remove(delivery);
-        results.done(delivery.pending(), outcome);
         queue.finished(delivery);
     }
 
-    /** If the task stops at the record, later ones with the same key must not overtake it. */
-    private void reject(Delivery delivery, RecordException fault) {
-        unsettled.remove(delivery);
-        failing.remove(delivery);
-        if (!results.rejected(delivery.pending(), fault)) {
-            queue.finished(delivery);
-        }
-    }
-
     private void retry(Delivery delivery, long due) {
-        unsettled.remove(delivery);
         if (delivery.isActive()) {
+            unsettled.remove(delivery);
             delivery.retryAt(due);
             queue.again(delivery);
         } else {
-            failing.remove(delivery);
-            queue.finished(delivery);
+            remove(delivery);
         }
     }
 
     /** Drops unsent records of revoked partitions. */
     void dropRevoked() {
         queue.dropRevoked();
-        failing.removeIf(delivery -> !delivery.isActive());
-        claimed.removeIf(each -> {
-            boolean revoked = !each.delivery().isActive();
-            if (revoked) {
-                release(each.delivery());
-            }
-            return revoked;
-        });
+        failing.dropRevoked();
+        List<Claimed> revoked =
+                claimed.stream().filter(each -> !each.delivery().isActive()).toList();
+        claimed.removeAll(revoked);
+        revoked.forEach(each -> release(each.delivery(), nanos.getAsLong()));
     }
 
     /** Stops sending requests. */
@@ -371,7 +339,7 @@ final class Deliveries {
     }
 
     boolean hasUnsettled(Set<PartitionAssignment> assignments) {
-        return unsettled.stream()
+        return unsettled.keySet().stream()
                 .anyMatch(delivery -> assignments.contains(delivery.pending().assignment()));
     }
 
@@ -381,14 +349,6 @@ final class Deliveries {
 
     boolean hasFailing() {
         return !failing.isEmpty();
-    }
-
-    /** When the oldest failing request first failed, in milliseconds since 1970; 0 if none is failing. */
-    long failingSince(long now) {
-        return failing.isEmpty()
-                ? 0
-                : System.currentTimeMillis()
-                        - failing.iterator().next().failingFor(now).toMillis();
     }
 
     /** The records that will be sent again, and those that wait for them. */

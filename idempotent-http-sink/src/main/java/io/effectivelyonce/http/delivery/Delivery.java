@@ -2,37 +2,65 @@ package io.effectivelyonce.http.delivery;
 
 import io.effectivelyonce.core.Backoff;
 import io.effectivelyonce.http.request.DeliveryRequest;
+import io.effectivelyonce.http.table.ClaimAnswer;
+import io.effectivelyonce.sink.Coordinates;
 import io.effectivelyonce.sink.PendingRecord;
 import java.time.Duration;
+import java.util.EnumSet;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
-/** A record whose request is being sent, with the results of its attempts so far. Used only by the delivery thread. */
+/**
+ * A record whose request is being sent, with the results of its attempts so far. Used only by the delivery thread; all times are on the clock of
+ * {@link System#nanoTime()}.
+ */
 final class Delivery {
+    /** What counts only the first time that it happens to a record. */
+    enum Once {
+        FAILURE,
+        TOO_OLD,
+        /** The receiver may have to be asked several times about one unknown outcome. */
+        UNKNOWN,
+        /** If the request also fails with new credentials, expired ones weren't the cause. */
+        NEW_CREDENTIALS,
+        /** If the server had closed an idle connection, the next attempt succeeds. */
+        LOST_CONNECTION
+    }
+
+    /**
+     * Attempts may have been processed.
+     *
+     * @param first when the first of them was sent
+     * @param latest when the last of them ended, or when this task learned of it
+     * @param reason what happened, for messages
+     * @param sentEvent the id of another event, which the receiver has processed
+     */
+    record Doubt(long first, long latest, String reason, Optional<String> sentEvent) {}
+
     private final PendingRecord<DeliveryRequest> pending;
-
-    /** Every attempt sends the body of the first one. If an earlier task created it, it comes from the delivery table. */
+    private final Set<Once> happened = EnumSet.noneOf(Once.class);
+    private final Backoff backoff;
     private DeliveryRequest request;
-
-    private Backoff backoff;
+    private int attempt;
     private long due;
-    private OptionalLong firstFailure = OptionalLong.empty();
-    private OptionalLong unknownSince = OptionalLong.empty();
+    private Optional<Doubt> doubt = Optional.empty();
     private OptionalLong goneSince = OptionalLong.empty();
-    private boolean unknownReported;
-    private int failures;
-    private long successesSeen;
-    private boolean renewedCredentials;
-    private boolean lostConnection;
+    private OptionalLong lastError = OptionalLong.empty();
+    private long errorNanos;
+    private int refusals;
 
-    Delivery(PendingRecord<DeliveryRequest> pending) {
+    Delivery(PendingRecord<DeliveryRequest> pending, Backoff backoff) {
         this.pending = pending;
         this.request = pending.event();
+        this.backoff = backoff;
     }
 
     PendingRecord<DeliveryRequest> pending() {
         return pending;
     }
 
+    /** While an attempt is in doubt, the request has the body of that attempt. */
     DeliveryRequest request() {
         return request;
     }
@@ -41,11 +69,26 @@ final class Delivery {
         return pending.assignment().isActive();
     }
 
-    void useBody(byte[] stored) {
-        request = request.withBody(stored);
+    /** Takes over what the table knows. If the attempt's number hasn't risen, there is no table or it has lost commits, and a doubt stays. */
+    void claimed(ClaimAnswer.Given given, long asked, long now) {
+        if (given.doubt().isPresent()) {
+            ClaimAnswer.Doubt stored = given.doubt().get();
+            Doubt known = doubt.filter(own -> given.attempt() <= attempt + 1)
+                    .orElse(new Doubt(
+                            asked - stored.age().toNanos(),
+                            now,
+                            "an earlier task has left no result",
+                            Optional.empty()));
+            doubt = Optional.of(new Doubt(known.first(), known.latest(), known.reason(), stored.sentEvent()));
+            request = stored.body().map(request::withBody).orElse(request);
+        } else if (given.attempt() > attempt) {
+            clearDoubt();
+            request = pending.event();
+        }
+        attempt = given.attempt();
     }
 
-    /** When the next attempt is due, on the clock of {@link System#nanoTime()}. */
+    /** When the next attempt is due. */
     long due() {
         return due;
     }
@@ -55,85 +98,49 @@ final class Delivery {
     }
 
     /** The pause before the next attempt, longer each time. */
-    Duration nextPause(Duration first, Duration most) {
-        if (backoff == null) {
-            backoff = new Backoff(first, most);
-        }
+    Duration nextPause() {
         return backoff.next();
     }
 
-    /** When the first attempt with an unknown outcome was sent; empty if there is none. */
-    OptionalLong unknownSince() {
-        return unknownSince;
+    Optional<Doubt> doubt() {
+        return doubt;
     }
 
-    void markUnknown(long since) {
-        if (unknownSince.isEmpty()) {
-            unknownSince = OptionalLong.of(since);
-        }
+    void addDoubt(long sent, long now, String reason) {
+        doubt = Optional.of(new Doubt(doubt.map(Doubt::first).orElse(sent), now, reason, Optional.empty()));
     }
 
-    /** Forgets the attempts with an unknown outcome, after the receiver or the configuration has decided about them. */
-    void clearUnknown() {
-        unknownSince = OptionalLong.empty();
-        unknownReported = false;
+    /** Forgets the attempts with an unknown outcome, after the receiver, the operator or the configuration has decided about them. */
+    void clearDoubt() {
+        doubt = Optional.empty();
+        happened.remove(Once.UNKNOWN);
     }
 
-    /** Returns true only once for each unknown outcome, although the receiver may have to be asked for it several times. */
-    boolean reportUnknown() {
-        boolean first = !unknownReported;
-        unknownReported = true;
-        return first;
+    boolean isFirst(Once event) {
+        return happened.add(event);
     }
 
-    /** When the receiver first responded that the resource to delete doesn't exist; empty if it hasn't. */
-    OptionalLong goneSince() {
-        return goneSince;
+    /** To be called when a deletion has found nothing. Returns when that happened for the first time. */
+    long goneSince(long now) {
+        goneSince = OptionalLong.of(goneSince.orElse(now));
+        return goneSince.getAsLong();
     }
 
-    void markGone(long now) {
-        if (goneSince.isEmpty()) {
-            goneSince = OptionalLong.of(now);
-        }
+    /** Counts a refusal, and returns their number. */
+    int refused() {
+        return ++refusals;
     }
 
-    /**
-     * Counts a failure.
-     *
-     * @param successes how many requests the receiver has accepted so far
-     * @return whether another record has succeeded since the previous failure
-     */
-    boolean failed(long successes) {
-        boolean othersSucceeded = failures > 0 && successes > successesSeen;
-        failures += failures == 0 || othersSucceeded ? 1 : 0;
-        successesSeen = successes;
-        return othersSucceeded;
+    /** Returns the sum of the times between consecutive errors, including this failure if it is one. */
+    Duration errorTime(boolean isError, long now) {
+        errorNanos += isError ? now - lastError.orElse(now) : 0;
+        lastError = isError ? OptionalLong.of(now) : OptionalLong.empty();
+        return Duration.ofNanos(errorNanos);
     }
 
-    /** The number of failures. Consecutive failures count once if no other record succeeded between them. */
-    int failures() {
-        return failures;
-    }
-
-    /** The time since the first failure. */
-    Duration failingFor(long now) {
-        if (firstFailure.isEmpty()) {
-            firstFailure = OptionalLong.of(now);
-        }
-        return Duration.ofNanos(now - firstFailure.getAsLong());
-    }
-
-    /** Returns true only the first time: if the request also fails with renewed credentials, expired ones weren't the cause. */
-    boolean mayRenewCredentials() {
-        boolean may = !renewedCredentials;
-        renewedCredentials = true;
-        return may;
-    }
-
-    /** Returns true only the first time: if the server had closed an idle connection, the next attempt succeeds. */
-    boolean mayRetryLostConnection() {
-        boolean may = !lostConnection;
-        lostConnection = true;
-        return may;
+    /** The record's coordinates. */
+    @Override
+    public String toString() {
+        return Coordinates.of(pending.record());
     }
 }

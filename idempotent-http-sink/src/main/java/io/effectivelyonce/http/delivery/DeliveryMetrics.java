@@ -3,8 +3,12 @@ package io.effectivelyonce.http.delivery;
 import io.effectivelyonce.core.metrics.Metric;
 import io.effectivelyonce.core.metrics.TaggedCounter;
 import io.effectivelyonce.core.metrics.TaskMetrics;
+import io.effectivelyonce.core.metrics.WaitingMetrics;
 import io.effectivelyonce.core.metrics.WindowedStat;
 import io.effectivelyonce.http.config.OnUnknown;
+import io.effectivelyonce.sink.replay.ReusedOffsets;
+import io.effectivelyonce.sink.replay.TooOldBehavior;
+import io.effectivelyonce.sink.replay.TooOldRecords;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -28,21 +32,16 @@ public final class DeliveryMetrics {
             "cause",
             "retries-total",
             "Requests that had to be sent again, by the status of the response; none if there was no response, credentials if"
-                    + " there were no credentials.");
+                    + " there were no credentials, reconcile while the receiver is asked about them.");
     private static final Metric UNKNOWN = Metric.by(
             "choice",
             "unknown-total",
             "Requests with an unknown outcome and without a valid idempotency key, by what behavior.on.unknown did with them:"
                     + " resend, skip, fail or reconcile.");
-    private static final Metric WAITING =
-            Metric.of("waiting", "1 while any request is failing and waits to be sent again, else 0.");
-    private static final Metric WAITING_SINCE = Metric.of(
-            "waiting-since-ms",
-            "When the oldest failing request first failed, in milliseconds since 1970; 0 if none is failing.");
 
     /** The metrics that only this sink has. */
-    static final List<Metric> METRICS = List.of(
-            REQUESTS, REQUEST_MS_AVG, REQUEST_MS_MAX, IN_FLIGHT, BYTES, RETRIES, UNKNOWN, WAITING, WAITING_SINCE);
+    static final List<Metric> METRICS =
+            List.of(REQUESTS, REQUEST_MS_AVG, REQUEST_MS_MAX, IN_FLIGHT, BYTES, RETRIES, UNKNOWN);
 
     private final LongAdder requests = new LongAdder();
     private final LongAdder bytes = new LongAdder();
@@ -50,6 +49,9 @@ public final class DeliveryMetrics {
     private final WindowedStat requestMillis = new WindowedStat();
     private final TaggedCounter retries;
     private final TaggedCounter unknown;
+    private final WaitingMetrics waiting;
+    private final TooOldRecords tooOld;
+    private final ReusedOffsets reusedOffsets;
     private volatile long waitingSince;
 
     public DeliveryMetrics(TaskMetrics metrics) {
@@ -60,8 +62,24 @@ public final class DeliveryMetrics {
         metrics.show(REQUEST_MS_MAX, requestMillis::max);
         metrics.show(IN_FLIGHT, inFlight::sum);
         metrics.show(BYTES, bytes::sum);
-        metrics.show(WAITING, () -> waitingSince == 0 ? 0 : 1);
-        metrics.show(WAITING_SINCE, () -> waitingSince);
+        this.tooOld = new TooOldRecords(TooOldBehavior.FAIL, metrics);
+        this.reusedOffsets = new ReusedOffsets(
+                "delete the rows of the old topic's events from the delivery table, set another idempotency.key.prefix if keys are sent",
+                metrics);
+        this.waiting = new WaitingMetrics(metrics);
+        waiting.add(() -> waitingSince);
+    }
+
+    WaitingMetrics waiting() {
+        return waiting;
+    }
+
+    TooOldRecords tooOld() {
+        return tooOld;
+    }
+
+    ReusedOffsets reusedOffsets() {
+        return reusedOffsets;
     }
 
     void sending(int bodyBytes) {

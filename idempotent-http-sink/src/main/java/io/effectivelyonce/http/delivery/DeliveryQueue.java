@@ -10,11 +10,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.PriorityQueue;
 
 /**
- * Decides which record is sent next. Records with the same key are sent delivery after the other, each after the outcome of the previous delivery. So a
+ * Decides which record is sent next. Records with the same key are sent one after the other, each after the outcome of the previous one. So a
  * record that has to be sent again holds up only records with the same key. Used only by the delivery thread.
  */
 final class DeliveryQueue {
@@ -56,11 +55,15 @@ final class DeliveryQueue {
         return retriedBefore ? Optional.of(later.remove()) : Optional.ofNullable(ready.poll());
     }
 
-    /** When the next retry is due; empty if there is none. */
-    OptionalLong nextDue() {
-        return later.isEmpty()
-                ? OptionalLong.empty()
-                : OptionalLong.of(later.element().due());
+    /** The next record for a receiver that refuses all: the newest, which is the least likely to share the fault of those before it. */
+    Optional<Delivery> newest(long now) {
+        return Optional.ofNullable(ready.pollLast()).or(() -> next(now));
+    }
+
+    /** The nanoseconds until the next retry becomes due. One that is due already waits for a response, which wakes the thread. */
+    long untilDue(long now) {
+        long left = later.isEmpty() ? 0 : later.element().due() - now;
+        return left > 0 ? left : Long.MAX_VALUE;
     }
 
     /** The record is sent again when it is due. */
@@ -68,7 +71,7 @@ final class DeliveryQueue {
         later.add(delivery);
     }
 
-    /** The record has its outcome, or needs none: the next delivery with its key may be sent. */
+    /** The record has its outcome, or needs none: the next one with its key may be sent. */
     void finished(Delivery delivery) {
         delivery.request().recordKey().ifPresent(this::startNext);
     }

@@ -1,13 +1,12 @@
 package io.effectivelyonce.http.delivery;
 
+import io.effectivelyonce.core.TaskThread;
 import io.effectivelyonce.http.request.DeliveryRequest;
 import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PendingRecord;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
@@ -15,14 +14,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import org.apache.kafka.connect.errors.ConnectException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.slf4j.MDC;
 
 /** The only thread that uses {@link Deliveries}. Other threads pass new records, responses and database results to it as tasks, so no locks are needed. */
 final class DeliveryThread implements Executor {
-    private static final Logger LOG = LoggerFactory.getLogger(DeliveryThread.class);
 
     /** How long an outcome waits to be passed on with others, because each time wakes the task's thread. */
     private static final long OUTCOME_WAIT = Duration.ofMillis(2).toNanos();
@@ -32,31 +26,20 @@ final class DeliveryThread implements Executor {
 
     private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
     private final List<Waiting> waiting = new ArrayList<>();
-    private final Thread thread;
     private Deliveries deliveries;
     private DeliveryResults results;
-    private DeliveryMetrics metrics;
     private volatile List<PendingRecord<DeliveryRequest>> heldUp = List.of();
     private long passedOnAt = System.nanoTime();
     private long reportedAt = System.nanoTime();
     private boolean reportedFailing;
     private boolean ended;
 
-    /** The connector and task, for the worker's log lines. */
-    private final Optional<Map<String, String>> logContext = Optional.ofNullable(MDC.getCopyOfContextMap());
-
     private record Waiting(BooleanSupplier condition, CountDownLatch latch) {}
 
-    DeliveryThread(String name) {
-        this.thread = new Thread(this::run, name);
-        thread.setDaemon(true);
-    }
-
-    void start(Deliveries ofTask, DeliveryResults toTask, DeliveryMetrics ofDelivery) {
+    void start(String name, Deliveries ofTask, DeliveryResults toTask) {
         this.deliveries = ofTask;
         this.results = toTask;
-        this.metrics = ofDelivery;
-        thread.start();
+        new TaskThread(name, this::run, results::fail).start();
     }
 
     /** Runs this on the thread. */
@@ -65,22 +48,9 @@ final class DeliveryThread implements Executor {
         tasks.add(task);
     }
 
-    private void run() {
-        logContext.ifPresent(MDC::setContextMap);
-        try {
-            while (!ended) {
-                runOnce();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // the task doesn't wait any longer
-        } catch (RuntimeException | Error e) {
-            LOG.error(
-                    "Unexpected error in the delivery thread: {} at {}",
-                    e.getClass().getName(),
-                    (Object) e.getStackTrace());
-            results.fail(new ConnectException(
-                    "unexpected error in the delivery thread (" + e.getClass().getName()
-                            + "; its stack is in the worker's log); restart the task: nothing is lost"));
+    private void run() throws InterruptedException {
+        while (!ended) {
+            runOnce();
         }
     }
 
@@ -124,7 +94,6 @@ final class DeliveryThread implements Executor {
             reportedAt = now;
             reportedFailing = failing;
             heldUp = deliveries.heldUp();
-            metrics.waitingSince(deliveries.failingSince(now));
         }
     }
 

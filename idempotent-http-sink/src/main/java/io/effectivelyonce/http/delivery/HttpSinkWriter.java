@@ -1,12 +1,12 @@
 package io.effectivelyonce.http.delivery;
 
-import io.effectivelyonce.core.Backoff;
+import io.effectivelyonce.core.TaskThread;
 import io.effectivelyonce.http.config.HttpSinkConfig;
-import io.effectivelyonce.http.config.ReceiverConfig;
-import io.effectivelyonce.http.config.RetryConfig;
 import io.effectivelyonce.http.credentials.RequestCredentials;
 import io.effectivelyonce.http.request.DeliveryRequest;
 import io.effectivelyonce.http.table.DeliveryTableThread;
+import io.effectivelyonce.http.table.NoRequestLog;
+import io.effectivelyonce.http.table.RequestLog;
 import io.effectivelyonce.httpcommon.HttpSender;
 import io.effectivelyonce.postgres.RefreshableConnectionConfig;
 import io.effectivelyonce.sink.ErrorTolerance;
@@ -36,7 +36,7 @@ public final class HttpSinkWriter implements SinkWriter<DeliveryRequest> {
     private final DeliveryThread thread;
     private final Deliveries deliveries;
     private final RequestLog log;
-    private final RequestSender sender;
+    private final ReceiverClient client;
     private final ResultQueue<DeliveryRequest> results = new ResultQueue<>();
 
     private HttpSinkWriter(
@@ -46,42 +46,18 @@ public final class HttpSinkWriter implements SinkWriter<DeliveryRequest> {
             Optional<RefreshableConnectionConfig> database,
             ErrorTolerance tolerance,
             DeliveryMetrics metrics) {
-        ReceiverConfig receiver = config.receiver();
-        RetryConfig retries = config.retries();
-        long now = System.nanoTime();
         this.name = config.name();
-        this.requestTimeout = receiver.requestTimeout();
+        this.requestTimeout = config.receiver().requestTimeout();
         this.recorded = database.isPresent();
-        this.thread = new DeliveryThread(name + "-delivery");
-        Connections connections = new Connections(senders);
-        this.sender = new RequestSender(
-                connections,
-                credentials,
-                new AnswerClassifier(config.answers(), config.urlDependsOnRecord()),
-                metrics,
-                thread);
-        DeliveryResults outcomes = new DeliveryResults(results, tolerance, retries.outage(), metrics);
-        this.log = database.<RequestLog>map(connection -> new TableRequestLog(
-                        listener -> DeliveryTableThread.of(
-                                config, connection, TableRequestLog.lease(receiver.requestTimeout()), listener),
-                        thread,
-                        outcomes::fail))
-                .orElseGet(NoRequestLog::new);
+        this.thread = new DeliveryThread();
+        this.client = new ReceiverClient(senders, credentials, thread);
+        DeliveryResults outcomes = new DeliveryResults(results, tolerance);
+        this.log = recorded
+                ? new DeliveryTableThread(config, database.get(), metrics.waiting(), thread, outcomes::fail)
+                : new NoRequestLog(config.ageLimits());
         this.deliveries = new Deliveries(
-                new ReceiverHealth(
-                        receiver.maxInFlight(),
-                        new Backoff(retries.first(), retries.most()),
-                        retries.mostByReceiver(),
-                        now),
-                new RequestRate(receiver.maxRequestsPerSecond(), now),
-                new RetryPolicy(retries, config.idempotency().window(), recorded),
-                log,
-                sender,
-                new ReceiverInquiry(connections, credentials, thread),
-                new UnknownRequests(config.onUnknown(), metrics),
-                outcomes,
-                System::nanoTime);
-        thread.start(deliveries, outcomes, metrics);
+                config, log, new RequestSender(config, client, metrics), outcomes, metrics, System::nanoTime);
+        thread.start(name + "-delivery", deliveries, outcomes);
     }
 
     /**
@@ -149,14 +125,12 @@ public final class HttpSinkWriter implements SinkWriter<DeliveryRequest> {
             end(atMost.dividedBy(4));
             return;
         }
-        Thread ending = new Thread(
-                () -> {
+        TaskThread.factory(name + "-ending")
+                .newThread(() -> {
                     stopSending(requestTimeout);
                     end(requestTimeout);
-                },
-                name + "-ending");
-        ending.setDaemon(true);
-        ending.start();
+                })
+                .start();
     }
 
     private boolean stopSending(Duration atMost) {
@@ -170,14 +144,9 @@ public final class HttpSinkWriter implements SinkWriter<DeliveryRequest> {
 
     /** Cancels the requests in flight, and records them as unknown. */
     private void end(Duration atMost) {
-        sender.close();
+        client.close();
         stopSending(atMost.dividedBy(2));
-        try {
-            log.close(atMost.dividedBy(2));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } finally {
-            thread.end();
-        }
+        log.close(atMost.dividedBy(2));
+        thread.end();
     }
 }

@@ -1,12 +1,15 @@
 package io.effectivelyonce.http.delivery;
 
 import io.effectivelyonce.core.Backoff;
+import io.effectivelyonce.core.RepeatedWarning;
+import io.effectivelyonce.http.config.RequestOptions;
+import io.effectivelyonce.http.config.RetryOptions;
 import java.time.Duration;
-import java.util.HashSet;
+import java.time.InstantSource;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Limits how many requests the receiver gets at once: max.in.flight.requests while it is healthy, and none during a pause. There is a pause if the
@@ -14,25 +17,24 @@ import java.util.concurrent.ThreadLocalRandom;
  * only by the delivery thread; all times are on the clock of {@link System#nanoTime()}.
  */
 final class ReceiverHealth {
-    /** How many different records in a row have to fail before all others wait too. */
-    private static final int OUTAGE = 5;
+    private static final Logger LOG = LoggerFactory.getLogger(ReceiverHealth.class);
 
-    /** A receiver that refuses single requests is still healthy. */
-    private static final Set<AttemptOutcome> REFUSALS =
-            Set.of(AttemptOutcome.REFUSED, AttemptOutcome.NOT_FOUND, AttemptOutcome.GONE);
+    /** How many different records in a row have to fail before all others wait too, and none is rejected. */
+    private static final int OUTAGE = 5;
 
     private final int most;
     private final Backoff pauses;
     private final Duration longestRequested;
-    private final Set<Delivery> failedInRow = new HashSet<>();
-    private OptionalLong failingSince = OptionalLong.empty();
+    private final RepeatedWarning refusalWarning = new RepeatedWarning(InstantSource.system());
+    private final RepeatedWarning limitWarning = new RepeatedWarning(InstantSource.system());
+    private int failedInRow;
+    private boolean lastWasRefused;
     private int allowed;
     private long pauseBegan;
     private long pausedUntil;
-    private long successes;
 
-    /** When the latest request was sent whose response showed that the receiver is healthy. */
-    private long lastHealthy;
+    /** When the latest successful request was sent. */
+    private long lastSuccess;
 
     /**
      * @param most the maximum number of requests at once
@@ -45,7 +47,7 @@ final class ReceiverHealth {
         this.longestRequested = longestRequested;
         this.pauseBegan = now;
         this.pausedUntil = now;
-        this.lastHealthy = now;
+        this.lastSuccess = now;
     }
 
     /** How many requests may be in flight after the pause. */
@@ -58,39 +60,30 @@ final class ReceiverHealth {
         return pausedUntil - now;
     }
 
-    /** How many requests the receiver has accepted. */
-    long successes() {
-        return successes;
+    /** Whether the last different records have all failed, so that the receiver or the configuration is suspected instead of them. */
+    boolean allFail() {
+        return failedInRow >= OUTAGE;
     }
 
-    /** How long attempts have been failing without a success. */
-    Duration failingFor(long now) {
-        return failingSince.isPresent() ? Duration.ofNanos(now - failingSince.getAsLong()) : Duration.ZERO;
-    }
-
-    /** Whether a request that was sent after this time has shown that the receiver is healthy. */
-    boolean wasHealthyAfter(long time) {
-        return lastHealthy - time > 0;
+    boolean refusesAll() {
+        return allFail() && lastWasRefused;
     }
 
     /**
-     * A response has shown that the receiver is healthy. It isn't necessarily the success of a record's request.
+     * An attempt has succeeded.
      *
-     * @param sent when the request was sent
+     * @param requested the time until the receiver's rate limit allows more
      */
-    void markHealthy(long sent) {
-        lastHealthy = sent - lastHealthy > 0 ? sent : lastHealthy;
-    }
-
-    /** @param sent when the request was sent */
-    void succeeded(long sent) {
-        successes++;
-        markHealthy(sent);
-        failedInRow.clear();
-        failingSince = OptionalLong.empty();
-        if (allowed < most) {
-            allowed = Math.min(most, 2 * allowed);
-            pauses.reset();
+    void succeeded(Optional<Duration> requested, long sent, long now) {
+        lastSuccess = sent - lastSuccess > 0 ? sent : lastSuccess;
+        failedInRow = 0;
+        pauses.reset();
+        allowed = Math.min(most, 2 * allowed);
+        if (requested.isPresent()) {
+            pause(requested, sent, now);
+            if (limitWarning.isDue("")) {
+                LOG.info("The receiver's rate limit is used up; all records wait {} ms.", pauseLeft(now) / 1_000_000);
+            }
         }
     }
 
@@ -100,19 +93,30 @@ final class ReceiverHealth {
      * @param sent when it was sent
      */
     void failed(Delivery delivery, AttemptResult result, long sent, long now) {
-        if (failingSince.isEmpty()) {
-            failingSince = OptionalLong.of(now);
+        AttemptOutcome outcome = result.outcome();
+        if (outcome == AttemptOutcome.INVALID
+                || outcome == AttemptOutcome.UNRESOLVED
+                || outcome == AttemptOutcome.DELAYED) {
+            return; // they concern only one record
         }
-        if (result.outcome() == AttemptOutcome.CONFLICT) {
-            return; // which concerns only one record
+        // Retries don't count, or a few invalid records that are left on a quiet topic would look like an outage.
+        if (delivery.isFirst(Delivery.Once.FAILURE) && sent - lastSuccess >= 0) {
+            failedInRow++;
         }
-        if (result.outcome() == AttemptOutcome.OVERLOADED || result.pause().isPresent()) {
+        lastWasRefused = outcome == AttemptOutcome.REFUSED;
+        if (outcome == AttemptOutcome.PAUSED || result.pause().isPresent() || allFail()) {
             pause(result.pause(), sent, now);
-        } else if (!REFUSALS.contains(result.outcome())) {
-            failedInRow.add(delivery);
-            if (failedInRow.size() >= OUTAGE) {
-                pause(Optional.empty(), sent, now);
-            }
+        }
+        if (refusesAll() && refusalWarning.isDue("")) {
+            LOG.warn(
+                    "The last {} different records have all failed ({}: {}), so the configuration is suspected: none is rejected until a"
+                            + " request succeeds. Check {}; if the records are really invalid, add reject:{} to {}.",
+                    failedInRow,
+                    delivery,
+                    result.message(),
+                    RequestOptions.BODY,
+                    result.cause(),
+                    RetryOptions.RULES);
         }
     }
 

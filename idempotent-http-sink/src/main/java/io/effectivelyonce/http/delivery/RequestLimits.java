@@ -1,5 +1,6 @@
 package io.effectivelyonce.http.delivery;
 
+import io.effectivelyonce.http.config.HttpSinkConfig;
 import java.time.Duration;
 
 /** Decides how many requests are recorded and sent at once. Used only by the delivery thread; all times are on the clock of {@link System#nanoTime()}. */
@@ -7,27 +8,51 @@ final class RequestLimits {
     /** The driver copies all bodies of a transaction. Above this size, further requests wait for the next transaction. */
     private static final long MAX_BYTES_BEING_CLAIMED = 4 << 20;
 
+    /** Only a receiver that responds faster than this loses much time while the database commits, so only then are requests recorded ahead. */
+    private static final Duration FAST = Duration.ofMillis(50);
+
+    /** How many requests are recorded ahead, as a multiple of those in flight. A crash leaves them in doubt, which is harmless with keys. */
+    private static final int AHEAD_WITH_KEYS = 8;
+
+    private static final int AHEAD_WITHOUT_KEYS = 2;
+
     private final ReceiverHealth health;
     private final RequestRate rate;
-    private final ClaimAheadLimit claimAhead = new ClaimAheadLimit();
+    private final int aheadFactor;
+    private boolean fast;
     private int inFlight;
     private int beingClaimed;
     private long bytesBeingClaimed;
 
-    RequestLimits(ReceiverHealth health, RequestRate rate) {
+    RequestLimits(HttpSinkConfig config, ReceiverHealth health, long now) {
+        int withTable = config.reliesOnKeys() ? AHEAD_WITH_KEYS : AHEAD_WITHOUT_KEYS;
         this.health = health;
-        this.rate = rate;
+        this.rate = new RequestRate(config.receiver().maxRequestsPerSecond(), now);
+        this.aheadFactor = config.deliveryTable().isPresent() ? withTable : 0;
+    }
+
+    /** How many nanoseconds the next request has to wait; 0 or less if it doesn't. */
+    long pauseLeft(long now) {
+        return Math.max(health.pauseLeft(now), rate.pauseLeft(now));
+    }
+
+    private int ahead() {
+        return fast ? aheadFactor * health.allowed() : 0;
     }
 
     /**
-     * Whether another request may be recorded.
+     * Whether half of the requests that were recorded ahead are sent. Waiting for that makes transactions fewer and larger.
      *
      * @param claimed how many recorded requests wait until fewer are in flight
      */
+    boolean needsClaims(int claimed) {
+        return inFlight + claimed + beingClaimed < health.allowed() + ahead() / 2;
+    }
+
+    /** Whether another request may be recorded. */
     boolean canClaim(int claimed, long now) {
-        return health.pauseLeft(now) <= 0
-                && rate.pauseLeft(now) <= 0
-                && inFlight + claimed + beingClaimed < health.allowed() + claimAhead.requests(health.allowed())
+        return pauseLeft(now) <= 0
+                && inFlight + claimed + beingClaimed < health.allowed() + ahead()
                 && claimed + beingClaimed < rate.together() // otherwise too many would be sent at once after a pause
                 && bytesBeingClaimed < MAX_BYTES_BEING_CLAIMED;
     }
@@ -37,10 +62,9 @@ final class RequestLimits {
         bytesBeingClaimed += bytes;
     }
 
-    void claimEnded(int bytes, Duration took) {
+    void claimEnded(int bytes) {
         beingClaimed--;
         bytesBeingClaimed -= bytes;
-        claimAhead.claimed(took);
     }
 
     /** Whether another request may be in flight. */
@@ -53,13 +77,8 @@ final class RequestLimits {
         rate.began(now);
     }
 
-    void requestEnded(Duration took) {
+    void requestEnded(AttemptResult result, long nanos) {
         inFlight--;
-        claimAhead.answered(took);
-    }
-
-    /** The same for a question to the receiver. Its duration isn't typical of requests. */
-    void questionEnded() {
-        inFlight--;
+        fast = result.outcome().isSuccess() && nanos < FAST.toNanos();
     }
 }

@@ -1,157 +1,135 @@
 package io.effectivelyonce.http.delivery;
 
-import io.effectivelyonce.http.credentials.NoCredentialsException;
-import io.effectivelyonce.http.credentials.RequestCredentials;
+import io.effectivelyonce.http.config.HttpSinkConfig;
 import io.effectivelyonce.http.request.DeliveryRequest;
 import io.effectivelyonce.httpcommon.HttpResult;
 import io.effectivelyonce.httpcommon.HttpResult.Failure;
-import io.effectivelyonce.httpcommon.HttpSender;
 import java.net.URI;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
-/** Sends single requests and classifies the responses. Used only by the delivery thread, on which the callbacks also run. */
-final class RequestSender {
-    /** How much of a response body is read. Rules search it for text, and it is never logged. */
-    static final int MAX_RESPONSE_BYTES = 64 * 1024;
-
+/** Sends single requests, and says what their responses mean. */
+final class RequestSender implements Sender {
     /** Java's HTTP client fails with this message if a response with status 204 has a content length. */
     private static final String HIDDEN_204 = "with 204 response";
 
-    private final Connections connections;
-    private final RequestCredentials credentials;
+    private final ReceiverClient client;
     private final AnswerClassifier classifier;
+    private final ResponseExcerpts excerpts;
+    private final Deletions deletions;
+    private final Reconciliation reconciliation;
     private final DeliveryMetrics metrics;
-    private final Executor thread;
+    private final boolean keyed;
 
-    RequestSender(
-            Connections connections,
-            RequestCredentials credentials,
-            AnswerClassifier classifier,
-            DeliveryMetrics metrics,
-            Executor thread) {
-        this.connections = connections;
-        this.credentials = credentials;
-        this.classifier = classifier;
+    /** Whether an outage is probed with OPTIONS, because each record that probed it would end with an unknown outcome. */
+    private final boolean probes;
+
+    private boolean probeDue;
+
+    RequestSender(HttpSinkConfig config, ReceiverClient client, DeliveryMetrics metrics) {
+        this.client = client;
+        this.classifier = new AnswerClassifier(config.answers(), config.urlDependsOnRecord());
+        this.excerpts = new ResponseExcerpts(config);
+        this.deletions = new Deletions(client);
+        this.reconciliation = new Reconciliation(client, config.settlingTime());
         this.metrics = metrics;
-        this.thread = thread;
+        this.keyed = config.reliesOnKeys();
+        this.probes = !keyed && config.deliveryTable().isPresent();
     }
 
-    /**
-     * Fetches a token if one is needed.
-     *
-     * @param then is called with the failure if there are no credentials at the moment; immediately if nothing has to be fetched
-     */
-    void prepareCredentials(Consumer<Optional<AttemptResult>> then) {
-        credentials.prepare(thread, missing -> then.accept(missing.map(AttemptResult::withoutCredentials)));
+    @Override
+    public void prepare(Delivery delivery, Runnable ready, Consumer<AttemptResult> failed) {
+        client.prepare(probeDue ? () -> probe(delivery.request(), ready, failed) : ready, failed);
     }
 
-    /** Whether {@link #send} is possible without another {@link #prepareCredentials}: the receiver may have refused the token since the last one. */
-    boolean hasCredentials() {
-        return credentials.areReady();
+    private void probe(DeliveryRequest request, Runnable ready, Consumer<AttemptResult> failed) {
+        client.ask(
+                "OPTIONS",
+                request.uri(),
+                request,
+                exchange -> {
+                    int status = exchange.result() instanceof HttpResult.Response response ? response.status() : 0;
+                    probeDue = status == 0 || AnswerClassifier.GATEWAY.contains(status);
+                    if (probeDue) {
+                        failed.accept(AttemptResult.of(
+                                AttemptOutcome.PAUSED,
+                                status == 0 ? "none" : Integer.toString(status),
+                                "the receiver is still unavailable: an OPTIONS request gets "
+                                        + (status == 0 ? "no response" : "status " + status)
+                                        + ". If it never answers such requests, restart the task when it is back"));
+                    } else {
+                        ready.run();
+                    }
+                },
+                failed);
     }
 
-    /** Sends the request of a record once. */
-    void send(Delivery delivery, Consumer<AttemptResult> then) {
-        DeliveryRequest request = delivery.request();
-        List<Map.Entry<String, String>> credentialHeaders;
-        HttpRequest http;
-        HttpSender sender = connections.choose(request.idempotencyKey().isPresent(), System.nanoTime());
-        try {
-            credentialHeaders = credentials.headersFor(request);
-            HttpRequest.Builder builder = sender.newRequest(request.uri());
-            builder.method(
-                    request.method(),
-                    request.body().length == 0 ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(request.body()));
-            request.headers().forEach(header -> builder.header(header.getKey(), header.getValue()));
-            credentialHeaders.forEach(header -> builder.setHeader(header.getKey(), header.getValue()));
-            http = builder.build();
-        } catch (NoCredentialsException e) {
-            later(then, AttemptResult.withoutCredentials(e));
-            return;
-        } catch (IllegalArgumentException e) { // its message quotes the value
-            later(
-                    then,
-                    new AttemptResult(
-                            AttemptOutcome.UNSENDABLE,
-                            "record",
-                            "its address or one of its headers contains characters that HTTP doesn't allow there",
-                            Optional.empty(),
-                            false));
-            return;
-        }
+    @Override
+    public boolean isReady() {
+        return !probeDue && client.isReady();
+    }
+
+    @Override
+    public void send(Delivery delivery, Consumer<AttemptResult> then) {
         long start = System.nanoTime();
-        metrics.sending(request.body().length);
-        onThread(sender.sendForStatus(http, MAX_RESPONSE_BYTES), result -> {
-            long now = System.nanoTime();
-            if (result instanceof HttpResult.Response) {
-                connections.becameIdle(sender, now);
-            }
-            metrics.ended(Duration.ofNanos(now - start));
-            then.accept(classify(delivery, result, credentialHeaders));
-        });
+        metrics.sending(delivery.request().body().length);
+        Consumer<AttemptResult> ended = result -> {
+            metrics.ended(Duration.ofNanos(System.nanoTime() - start));
+            probeDue |= probes && result.mayBeDone() && result.outcome().isOutage();
+            deletions.confirm(delivery, result, start, then);
+        };
+        client.send(delivery.request(), keyed, exchange -> ended.accept(classify(delivery, exchange)), ended);
     }
 
-    /** Runs the callback on the delivery thread, because an exception within a stage of the future would be lost. */
-    private void onThread(CompletableFuture<HttpResult> result, Consumer<HttpResult> then) {
-        CompletableFuture<Void> unused = result.thenAccept(each -> thread.execute(() -> then.accept(each)));
-    }
-
-    private void later(Consumer<AttemptResult> then, AttemptResult result) {
-        thread.execute(() -> then.accept(result));
-    }
-
-    private AttemptResult classify(
-            Delivery delivery, HttpResult result, List<Map.Entry<String, String>> credentialHeaders) {
-        if (result instanceof HttpResult.Response response) {
-            return classify(delivery, response, credentialHeaders);
+    private AttemptResult classify(Delivery delivery, ReceiverClient.Exchange exchange) {
+        if (exchange.result() instanceof HttpResult.Response response) {
+            AttemptResult result = classify(delivery.request(), response);
+            return result.atOnceIf(!result.outcome().isSuccess()
+                    && exchange.renewCredentials().getAsBoolean()
+                    && delivery.isFirst(Delivery.Once.NEW_CREDENTIALS));
         }
-        HttpResult.NoResponse none = (HttpResult.NoResponse) result;
+        HttpResult.NoResponse none = (HttpResult.NoResponse) exchange.result();
         if (none.message().contains(HIDDEN_204)) {
-            AttemptOutcome outcome =
-                    classifier.classify(delivery.request().method(), 204, header -> Optional.empty(), () -> "");
-            return new AttemptResult(outcome, "204", "status 204", Optional.empty(), false);
+            return AttemptResult.of(
+                    classifier
+                            .classify(delivery.request().method(), 204, header -> Optional.empty(), () -> "")
+                            .outcome(),
+                    "204",
+                    "status 204");
         }
         boolean sent = none.failure() == Failure.TOO_LATE || none.failure() == Failure.CUT;
-        boolean idle = none.failure() == Failure.CUT
-                && delivery.request().idempotencyKey().isPresent()
-                && delivery.mayRetryLostConnection();
+        boolean idle = none.failure() == Failure.CUT && keyed && delivery.isFirst(Delivery.Once.LOST_CONNECTION);
         return new AttemptResult(
-                sent ? AttemptOutcome.UNKNOWN : AttemptOutcome.NOT_DONE,
-                "none",
-                none.message(),
-                Optional.empty(),
-                idle);
+                AttemptOutcome.UNAVAILABLE, sent, "none", none.message(), Optional.empty(), Optional.empty(), idle);
     }
 
-    private AttemptResult classify(
-            Delivery delivery, HttpResult.Response response, List<Map.Entry<String, String>> credentialHeaders) {
+    private AttemptResult classify(DeliveryRequest request, HttpResult.Response response) {
         int status = response.status();
-        AttemptOutcome outcome = classifier.classify(
-                delivery.request().method(),
-                status,
-                response.headers()::firstValue,
-                () -> new String(response.body(), StandardCharsets.UTF_8));
-        boolean renewed = outcome != AttemptOutcome.DELIVERED // by the configuration, the status may be a success
-                && credentials.refused(status, credentialHeaders)
-                && delivery.mayRenewCredentials();
+        Function<String, Optional<String>> header = response.headers()::firstValue;
+        AnswerClassifier.Meaning meaning = classifier.classify(
+                request.method(), status, header, () -> new String(response.body(), StandardCharsets.UTF_8));
+        boolean delivered = meaning.outcome() == AttemptOutcome.DELIVERED;
+        String message = switch (meaning.outcome()) {
+            case DELIVERED -> "";
+            case INVALID ->
+                "the receiver refuses the request (status " + status
+                        + "), and by the configured rules the record is invalid; compare it with what the receiver's API expects";
+            default -> "status " + status + explanation(request.uri(), response) + AnswerClassifier.remedy(status);
+        };
         return new AttemptResult(
-                outcome,
+                meaning.outcome(),
+                meaning.mayBeDone(),
                 Integer.toString(status),
-                "status " + status + explanation(delivery.request().uri(), response),
-                outcome == AttemptOutcome.DELIVERED
-                        ? RequestedPause.afterSuccess(response.headers()::firstValue)
-                        : RequestedPause.in(response.headers()::firstValue, Instant.now()),
-                renewed);
+                message,
+                delivered
+                        ? RequestedPause.afterSuccess(header, Instant.now())
+                        : RequestedPause.in(header, Instant.now()),
+                delivered ? excerpts.ofSuccess(header, response.body()) : excerpts.ofFailure(response.body()),
+                false);
     }
 
     /** Redirects aren't followed, but usually show what is wrong with the address. Only the host is logged, because the rest may contain secrets. */
@@ -173,8 +151,13 @@ final class RequestSender {
         }
     }
 
-    /** Cancels the requests in flight. */
-    void close() {
-        connections.close();
+    @Override
+    public void reconcile(Delivery delivery, Consumer<AttemptResult> then) {
+        reconciliation.ask(delivery, then);
+    }
+
+    @Override
+    public void delivered(Delivery delivery) {
+        delivery.request().outcomeQuery().ifPresent(reconciliation::delivered);
     }
 }

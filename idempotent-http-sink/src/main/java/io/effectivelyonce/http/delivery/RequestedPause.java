@@ -14,6 +14,8 @@ import java.util.regex.Pattern;
 final class RequestedPause {
     private static final Pattern SECONDS = Pattern.compile("\\d{1,18}");
 
+    private static final Pattern UNIX_TIME = Pattern.compile("\\d{10}(\\d{3})?");
+
     /** One limit in a {@code RateLimit} header, as in {@code "default";r=0;t=30}: how much is left, and after how many seconds there is more. */
     private static final Pattern SPENT_LIMIT = Pattern.compile(";\\s*r=0\\s*;\\s*t=(\\d{1,18})\\s*(?=[;,]|$)");
 
@@ -31,7 +33,7 @@ final class RequestedPause {
     static Optional<Duration> in(Function<String, Optional<String>> header, Instant now) {
         return header.apply("retry-after")
                 .flatMap(value -> retryAfter(value.trim(), header, now))
-                .or(() -> afterSuccess(header))
+                .or(() -> afterSuccess(header, now))
                 .filter(pause -> !pause.isZero());
     }
 
@@ -39,25 +41,33 @@ final class RequestedPause {
      * The pause that the response to a successful request asks for: the time until an exhausted rate limit is reset. {@code Retry-After} doesn't count
      * here, because services send it with status 202 to say when the work will be done, not when the next request may be sent.
      */
-    static Optional<Duration> afterSuccess(Function<String, Optional<String>> header) {
+    static Optional<Duration> afterSuccess(Function<String, Optional<String>> header, Instant now) {
         return header.apply("ratelimit")
                 .flatMap(RequestedPause::spentLimit)
                 .or(() -> header.apply("ratelimit-remaining")
                         .filter(left -> left.trim().equals("0"))
                         .flatMap(left -> header.apply("ratelimit-reset"))
-                        .flatMap(RequestedPause::seconds))
+                        .flatMap(value -> reset(value.trim(), header, now)))
                 .filter(pause -> !pause.isZero());
     }
 
     private static Optional<Duration> retryAfter(String value, Function<String, Optional<String>> header, Instant now) {
         return seconds(value)
-                .or(() -> HttpDate.parse(value, now).map(until -> {
-                    Instant receiverTime = header.apply("date")
-                            .flatMap(date -> HttpDate.parse(date, now))
-                            .orElse(now);
-                    return seconds(
-                            Math.max(0, Duration.between(receiverTime, until).toSeconds()));
-                }));
+                .or(() -> HttpDate.parse(value, now).map(time -> until(time.getEpochSecond(), header, now)));
+    }
+
+    /** The drafts define seconds from now, but many receivers send a Unix time, in seconds or milliseconds. */
+    private static Optional<Duration> reset(String value, Function<String, Optional<String>> header, Instant now) {
+        if (!UNIX_TIME.matcher(value).matches()) {
+            return seconds(value);
+        }
+        return Optional.of(until(Long.parseLong(value.substring(0, 10)), header, now));
+    }
+
+    private static Duration until(long unixTime, Function<String, Optional<String>> header, Instant now) {
+        Instant receiverTime =
+                header.apply("date").flatMap(date -> HttpDate.parse(date, now)).orElse(now);
+        return seconds(Math.max(0, unixTime - receiverTime.getEpochSecond()));
     }
 
     private static Optional<Duration> spentLimit(String limits) {

@@ -1,115 +1,104 @@
 package io.effectivelyonce.http.delivery;
 
-import io.effectivelyonce.http.config.IdempotencyOptions;
-import io.effectivelyonce.http.config.RetryConfig;
+import io.effectivelyonce.core.Backoff;
+import io.effectivelyonce.core.RetryConfig;
+import io.effectivelyonce.http.config.HttpSinkConfig;
 import io.effectivelyonce.http.config.RetryOptions;
 import io.effectivelyonce.sink.RecordException;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Decides when a record is sent again, and when it counts as invalid. All times are on the clock of {@link System#nanoTime()}. */
+/** Decides whether and when a record is sent again. All times are on the clock of {@link System#nanoTime()}. */
 final class RetryPolicy {
-    private final RetryConfig retries;
+    private static final int REFUSALS = 3;
+
+    /** A server may not know an address yet while a new version is being rolled out. */
+    private static final int REFUSALS_OF_ADDRESS = 8;
+
+    private final RetryConfig retry;
+    private final Optional<Duration> recordTimeout;
+    private final Duration longestRequested;
     private final Duration keyWindow;
+    private final boolean keyed;
+
+    /** Whether there is a delivery table, which is also for receivers where even a second PUT or DELETE has a second effect. */
     private final boolean recorded;
 
-    /**
-     * @param keyWindow how long the receiver remembers a key
-     * @param recorded whether there is a delivery table, which is for receivers where even a second PUT or DELETE has a second effect
-     */
-    RetryPolicy(RetryConfig retries, Duration keyWindow, boolean recorded) {
-        this.retries = retries;
-        this.keyWindow = keyWindow;
-        this.recorded = recorded;
+    RetryPolicy(HttpSinkConfig config) {
+        this.retry = config.retry();
+        this.recordTimeout = config.recordTimeout();
+        this.longestRequested = config.longestRequestedPause();
+        this.keyWindow = config.idempotency().window();
+        this.keyed = config.reliesOnKeys();
+        this.recorded = config.deliveryTable().isPresent();
+    }
+
+    Backoff newBackoff() {
+        return retry.newBackoff();
+    }
+
+    /** When to retry a record that has just failed. */
+    long nextAttempt(Delivery delivery, AttemptResult result, long now) {
+        long requested = Math.min(result.pause().orElse(Duration.ZERO).toNanos(), longestRequested.toNanos());
+        return now + Math.max(delivery.nextPause().toNanos(), requested);
     }
 
     /**
-     * When to retry a record that has just failed.
-     *
-     * @param requested the minimum pause that the receiver has requested
+     * Whether another attempt has no second effect: none is in doubt, the method is idempotent (RFC 9110, 9.2.2), or the receiver still remembers
+     * the key. The last hundredth of the window is left for the request to arrive.
      */
-    long nextAttempt(Delivery delivery, Optional<Duration> requested, long now) {
-        Duration own = delivery.nextPause(retries.first(), retries.most());
-        long least = requested
-                .map(pause -> Math.min(pause.toNanos(), retries.mostByReceiver().toNanos()))
-                .orElse(0L);
-        return now + Math.max(own.toNanos(), least);
+    boolean isHarmlessToSend(Delivery delivery, long now) {
+        return delivery.doubt().isEmpty()
+                || (!recorded && delivery.request().isIdempotent())
+                || (keyed && now - delivery.doubt().get().first() < keyWindow.toNanos() / 100 * 99);
     }
 
-    /** Whether another attempt has no second effect: the receiver still remembers the key, or the method is idempotent (RFC 9110, 9.2.2). */
-    boolean isHarmlessToRepeat(Delivery delivery, long now) {
-        if (!recorded && delivery.request().isIdempotent()) {
-            return true;
-        }
-        return delivery.request().idempotencyKey().isPresent()
-                && delivery.unknownSince().isPresent()
-                && now - delivery.unknownSince().getAsLong() < keyWindow.toNanos();
-    }
-
-    /**
-     * Advice for the log if a record has been failing for long while others succeed; empty if it isn't needed. The committed offset can't pass this
-     * record, so a restart would send the later records again, and by then the receiver may have forgotten their keys.
-     */
-    String advice(Delivery delivery, long now) {
-        boolean needed = !recorded
-                && delivery.request().idempotencyKey().isPresent()
-                && delivery.failures() > 1
-                && delivery.failingFor(now).multipliedBy(2).compareTo(keyWindow) > 0;
-        return needed
-                ? "; set " + RetryOptions.RECORD_TIMEOUT
-                        + ", because a restart sends the records after this one again, and the receiver recognises them only for "
-                        + IdempotencyOptions.WINDOW
+    /** Advice for the log about a record that waits: the committed offset can't pass it. */
+    String advice(AttemptResult result) {
+        return !recorded && recordTimeout.isEmpty() && result.outcome() == AttemptOutcome.FAILED
+                ? ". If this lasts, set " + RetryOptions.RECORD_TIMEOUT
+                        + ", because a restart sends the records after this one again"
                 : "";
     }
 
     /**
-     * Counts a failure. Returns the error if the record is now invalid. Repeated failures make it invalid only if other records succeed.
+     * Counts a failure. Returns the error if the record is now invalid.
      *
-     * @param successes how many requests the receiver has accepted
+     * @param allFail whether the last different records have all failed, so that this one is probably not the cause
      */
-    Optional<RecordException> fault(Delivery delivery, AttemptResult result, long successes, long now) {
-        boolean othersSucceeded = delivery.failed(successes);
-        Duration failing = delivery.failingFor(now);
-        AttemptOutcome outcome = result.outcome();
-        if (outcome == AttemptOutcome.REJECTED) {
-            return fault(
-                    result,
-                    "the receiver refuses the request (" + result.message()
-                            + "), and by the configured rules the record is invalid; compare it with what the receiver's API expects");
+    Optional<RecordException> fault(Delivery delivery, AttemptResult result, boolean allFail, long now) {
+        return whyInvalid(delivery, result, allFail, now)
+                .map(why -> why + (delivery.doubt().isPresent() ? "; the receiver may have processed it anyway" : ""))
+                .map(why -> new RecordException(why)
+                        .withReason(result.cause())
+                        .withDetail(result.excerpt()
+                                .map(text -> ". The response: " + text)
+                                .orElse("")));
+    }
+
+    private Optional<String> whyInvalid(Delivery delivery, AttemptResult result, boolean allFail, long now) {
+        if (result.outcome() == AttemptOutcome.INVALID) {
+            return Optional.of(result.message());
         }
-        if (outcome == AttemptOutcome.UNSENDABLE) {
-            return fault(result, "the request can't be sent: " + result.message());
+        if (!allFail && result.outcome() == AttemptOutcome.REFUSED && delivery.refused() >= maxRefusals(result)) {
+            return Optional.of("the receiver refuses the request repeatedly (" + result.message()
+                    + "); compare the record with what the receiver's API expects");
         }
-        if (outcome.maxRefusals() > 0 && delivery.failures() >= outcome.maxRefusals()) {
-            return fault(
-                    result,
-                    "the receiver refuses the request repeatedly (" + result.message()
-                            + ") while it accepts others; compare the record with what the receiver's API expects"
-                            + butPerhapsDone(delivery));
+        boolean isError =
+                !allFail && result.outcome().isError() && result.pause().isEmpty();
+        Duration failing = delivery.errorTime(isError, now);
+        if (isError && recordTimeout.filter(most -> failing.compareTo(most) > 0).isPresent()) {
+            return Optional.of("the request has failed for " + failing.toMillis() + " ms, which is more than "
+                    + RetryOptions.RECORD_TIMEOUT + " (" + result.message() + ")");
         }
-        if (othersSucceeded
-                && retries.record().filter(most -> failing.compareTo(most) > 0).isPresent()) {
-            return fault(
-                    result,
-                    "the request has failed for " + failing.toMillis()
-                            + " ms while others succeeded, which is more than "
-                            + RetryOptions.RECORD_TIMEOUT + " (" + result.message() + ")"
-                            + butPerhapsDone(delivery));
-        }
-        if (othersSucceeded && outcome == AttemptOutcome.CONFLICT && failing.compareTo(keyWindow) > 0) {
-            return fault(
-                    result,
-                    "the request conflicts with existing data of the receiver (" + result.message()
-                            + "), and no earlier attempt can still be in progress; compare the record with that data");
+        if (isError && result.cause().equals("409") && failing.compareTo(keyWindow) > 0) {
+            return Optional.of("the request conflicts with existing data of the receiver (" + result.message()
+                    + "), and no earlier attempt can still be in progress; compare the record with that data");
         }
         return Optional.empty();
     }
 
-    private static String butPerhapsDone(Delivery delivery) {
-        return delivery.unknownSince().isPresent() ? "; the receiver may have processed it anyway" : "";
-    }
-
-    private static Optional<RecordException> fault(AttemptResult result, String why) {
-        return Optional.of(new RecordException(why).withReason(result.cause()));
+    private static int maxRefusals(AttemptResult refusal) {
+        return AnswerClassifier.NOT_FOUND.contains(Integer.parseInt(refusal.cause())) ? REFUSALS_OF_ADDRESS : REFUSALS;
     }
 }

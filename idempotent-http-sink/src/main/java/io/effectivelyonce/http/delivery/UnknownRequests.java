@@ -3,10 +3,9 @@ package io.effectivelyonce.http.delivery;
 import io.effectivelyonce.core.RepeatedWarning;
 import io.effectivelyonce.http.config.DeliveryOptions;
 import io.effectivelyonce.http.config.OnUnknown;
-import io.effectivelyonce.sink.Coordinates;
+import io.effectivelyonce.sink.RecordException;
 import java.time.InstantSource;
 import java.util.Locale;
-import org.apache.kafka.connect.errors.ConnectException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,15 +22,21 @@ final class UnknownRequests {
         this.metrics = metrics;
     }
 
+    /** Whether nothing more is sent or asked for such a request. */
+    boolean endsAttempts() {
+        return choice == OnUnknown.SKIP || choice == OnUnknown.FAIL;
+    }
+
     OnUnknown choice(Delivery delivery) {
-        if (!delivery.reportUnknown()) {
+        if (!delivery.isFirst(Delivery.Once.UNKNOWN)) {
             return choice;
         }
         metrics.unknown(choice);
         if (warning.isDue("")) {
             LOG.warn(
-                    "{}: it is unknown whether the request was processed, and {} is {}. The metric unknown-total counts all such requests.",
-                    Coordinates.of(delivery.pending().record()),
+                    "{}: it is unknown whether the request was processed ({}), and {} is {}. The metric unknown-total counts all such requests.",
+                    delivery,
+                    delivery.doubt().orElseThrow().reason(),
                     DeliveryOptions.ON_UNKNOWN,
                     choice.name().toLowerCase(Locale.ROOT));
         }
@@ -39,10 +44,12 @@ final class UnknownRequests {
     }
 
     /** The failure with which the task stops at such a request. */
-    static ConnectException failure(Delivery delivery) {
-        return new ConnectException(Coordinates.of(delivery.pending().record())
-                + ": it is unknown whether the request was processed, and " + DeliveryOptions.ON_UNKNOWN
-                + " is fail. Ask the receiver; then set the status of the event in the delivery table to sent or to"
-                + " not_done, and restart the task");
+    static RecordException failure(Delivery delivery) {
+        return new RecordException(
+                RecordException.Reaction.FAIL,
+                "it is unknown whether the request was processed ("
+                        + delivery.doubt().orElseThrow().reason() + "), and " + DeliveryOptions.ON_UNKNOWN
+                        + " is fail. Ask the receiver; then set the status of the event in the delivery table to sent or to"
+                        + " not_done, and restart the task");
     }
 }

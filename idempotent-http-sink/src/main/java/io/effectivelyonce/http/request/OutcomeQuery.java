@@ -1,8 +1,11 @@
 package io.effectivelyonce.http.request;
 
+import io.effectivelyonce.http.template.PercentEncoding;
 import io.effectivelyonce.httpcommon.StatusCodes;
 import java.net.URI;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A GET request that asks the receiver whether it has processed a request.
@@ -18,6 +21,20 @@ public record OutcomeQuery(URI uri, StatusCodes done, String text) {
             return Optional.of(false);
         }
         return done.contains(status) ? Optional.of(body.contains(text)) : Optional.empty();
+    }
+
+    /** The same query for another event; empty unless the address contains the event id. */
+    public Optional<OutcomeQuery> about(String otherId, String ownId) {
+        // only whole values are replaced, and never a part of the host or port
+        String address = uri.toString();
+        int path =
+                address.indexOf(uri.getRawAuthority()) + uri.getRawAuthority().length();
+        String own = "(?<=[/=])" + Pattern.quote(PercentEncoding.ofUrl(ownId)) + "(?=[/?&]|$)";
+        String other = address.substring(0, path)
+                + address.substring(path).replaceAll(own, Matcher.quoteReplacement(PercentEncoding.ofUrl(otherId)));
+        return other.equals(address)
+                ? Optional.empty()
+                : Optional.of(new OutcomeQuery(URI.create(other), done, text.replace(ownId, otherId)));
     }
 
     /** Doesn't show the address, which has values of the record. */

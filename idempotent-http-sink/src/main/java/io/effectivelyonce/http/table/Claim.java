@@ -1,10 +1,40 @@
 package io.effectivelyonce.http.table;
 
+import io.effectivelyonce.http.request.DeliveryRequest;
+import java.time.Instant;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
+import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * The right to send a request once. Only the task that holds it can record the result.
+ * The right to send a request once.
  *
- * @param id a new one for each attempt
+ * @param id a new one for each attempt. It is a UUID of version 7 with the record's timestamp, so that any delivery table can store that
  */
-public record Claim(String eventId, UUID id) {}
+public record Claim(String consumer, DeliveryRequest request, UUID id) {
+    private static final int TIME_SHIFT = 16;
+    private static final long VERSION_7 = 0x7000;
+
+    public static Claim of(String consumer, DeliveryRequest request, SinkRecord record) {
+        long millis = record.timestamp() == null ? 0 : record.timestamp();
+        long time = Long.numberOfLeadingZeros(millis) < TIME_SHIFT ? 0 : millis << TIME_SHIFT;
+        long variantAndRandom = Long.MIN_VALUE | (ThreadLocalRandom.current().nextLong() >>> 2);
+        return new Claim(consumer, request, new UUID(time | VERSION_7, variantAndRandom));
+    }
+
+    String eventId() {
+        return request.eventId();
+    }
+
+    /** The record's timestamp; empty if it has none. */
+    public Optional<Instant> recordTime() {
+        return recordTime(id);
+    }
+
+    /** The same for a stored id. Ids of the table's first format contain none. */
+    static Optional<Instant> recordTime(UUID id) {
+        long millis = id.getMostSignificantBits() >>> TIME_SHIFT;
+        return id.version() == 7 && millis > 0 ? Optional.of(Instant.ofEpochMilli(millis)) : Optional.empty();
+    }
+}

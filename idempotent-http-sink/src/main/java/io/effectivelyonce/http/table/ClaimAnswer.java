@@ -1,24 +1,46 @@
 package io.effectivelyonce.http.table;
 
+import io.effectivelyonce.sink.replay.TooOldBehavior;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 
-/** The result of a claim in the delivery table. */
+/** Whether a request may be sent. */
 public sealed interface ClaimAnswer {
 
     /**
      * The claim is granted.
      *
-     * @param request the body of the first attempt; empty if this is the first one
-     * @param unknownFor the time since the first attempt with an unknown outcome; empty if there is none
+     * @param attempt its number in the table; 0 without a table
+     * @param tooOld present if the record is sent although it is too old
      */
-    record Given(Optional<byte[]> request, Optional<Duration> unknownFor) implements ClaimAnswer {}
+    record Given(int attempt, Optional<Doubt> doubt, Optional<TooOld> tooOld) implements ClaimAnswer {}
 
-    /** The request has already been processed. */
-    record Sent() implements ClaimAnswer {}
+    /**
+     * An earlier attempt may have been processed.
+     *
+     * @param age the time since the first such attempt
+     * @param body the body that it had
+     * @param sentEvent the id of another event, which the receiver has processed
+     */
+    record Doubt(Duration age, Optional<byte[]> body, Optional<String> sentEvent) {}
+
+    /**
+     * A request with this event id has already been processed.
+     *
+     * @param recordTime the timestamp of the record for which it was sent, if that is stored
+     */
+    record Sent(Instant at, Optional<Instant> recordTime) implements ClaimAnswer {}
 
     /** Another task has claimed the request. */
     record Taken() implements ClaimAnswer {}
+
+    /** Nothing is known about the request, and it may have been forgotten. */
+    record TooOld(TooOldBehavior behavior, String finding) implements ClaimAnswer {
+        boolean preventsSending() {
+            return behavior != TooOldBehavior.APPLY;
+        }
+    }
 
     /** The database can't store the event id. The message contains no value. */
     record Unwritable(String message) implements ClaimAnswer {}

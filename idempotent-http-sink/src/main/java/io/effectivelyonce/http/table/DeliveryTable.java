@@ -7,35 +7,30 @@ import io.effectivelyonce.postgres.DatabaseException;
 import io.effectivelyonce.postgres.SqlStateClassifier;
 import io.effectivelyonce.postgres.TableName;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.Optional;
 
-/** Creates, validates and cleans up the delivery table. {@link TableTransaction} writes its rows. */
+/** Creates and validates the delivery table. {@link TableTransaction} writes its rows. */
 public final class DeliveryTable {
     private static final String DEFINITION = """
             CREATE TABLE IF NOT EXISTS %s (
               consumer text NOT NULL, event_id text NOT NULL,
               status text NOT NULL CHECK (status IN ('sending', 'sent', 'not_done', 'unknown', 'rejected')),
               attempt int NOT NULL, claim uuid NOT NULL, lease_until timestamptz NOT NULL,
-              in_doubt_since timestamptz, request bytea, updated_at timestamptz NOT NULL DEFAULT now(),
+              in_doubt_since timestamptz, request bytea, updated_at timestamptz NOT NULL DEFAULT now(), response jsonb,
               PRIMARY KEY (consumer, event_id)) WITH (fillfactor = 70)""";
 
-    /** Requests with an unknown outcome stay until an operator has decided about them. */
-    private static final String FORGET = """
-            DELETE FROM %1$s WHERE ctid = ANY (ARRAY(SELECT ctid FROM %1$s
-              WHERE consumer = ? AND status IN ('sent', 'rejected') AND updated_at < now() - ?::bigint * interval '1 millisecond'
-              LIMIT 10000))""";
+    private static final String HAS_RESPONSE =
+            "SELECT true FROM pg_attribute WHERE attrelid = to_regclass(?) AND attname = 'response'";
+    private static final String IS_OWNER =
+            "SELECT pg_has_role(relowner, 'USAGE') FROM pg_class WHERE oid = to_regclass(?)";
 
     private final DeliveryTableConfig config;
     private final TableName name;
-    private final String forget;
 
     public DeliveryTable(DeliveryTableConfig config) {
         this.config = config;
         this.name = TableName.parse(config.name());
-        this.forget = FORGET.formatted(name.sql());
     }
 
     /** The statement that creates the table. */
@@ -53,6 +48,7 @@ public final class DeliveryTable {
     void prepare(Connection connection, boolean existed) throws DatabaseException {
         try {
             if (Catalog.exists(connection, name)) {
+                prepareResponse(connection);
                 return;
             }
             if (existed) {
@@ -70,6 +66,32 @@ public final class DeliveryTable {
         }
     }
 
+    private void prepareResponse(Connection connection) throws SQLException, DatabaseException {
+        Optional<String> problem = responseProblem(connection);
+        if (problem.isPresent()) {
+            throw DatabaseException.configuration(problem.get());
+        }
+        if (lacksResponse(connection)) {
+            Catalog.create(connection, name, addResponse());
+        }
+    }
+
+    /** Tables of the first format lack the column, which only one option needs. */
+    private boolean lacksResponse(Connection connection) throws SQLException {
+        return !config.responseFields().isEmpty() && !Catalog.isTrue(connection, HAS_RESPONSE, name.sql());
+    }
+
+    private Optional<String> responseProblem(Connection connection) throws SQLException {
+        return lacksResponse(connection) && !(config.create() && Catalog.isTrue(connection, IS_OWNER, name.sql()))
+                ? Optional.of("delivery table " + name + " has no column for " + DeliveryOptions.RESPONSE_FIELDS
+                        + "; add it with: " + addResponse())
+                : Optional.empty();
+    }
+
+    private String addResponse() {
+        return "ALTER TABLE " + name.sql() + " ADD COLUMN IF NOT EXISTS response jsonb";
+    }
+
     private String missing() {
         return "delivery table " + name + " does not exist and " + DeliveryOptions.CREATE
                 + " is false; create it with: " + definition();
@@ -78,29 +100,11 @@ public final class DeliveryTable {
     /** The reason why requests can't be recorded; empty if the table exists or can be created. Changes nothing. */
     public Optional<String> problem(Connection connection) throws SQLException {
         if (Catalog.exists(connection, name)) {
-            return Optional.empty();
+            return responseProblem(connection);
         }
         return config.create()
                 ? Catalog.creationProblem(connection, name, "delivery table", definition())
                 : Optional.of(missing());
-    }
-
-    /** Deletes some of the results whose retention time has passed. Returns whether there may be more. */
-    boolean forget(Connection connection, Duration kept) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(forget)) {
-            statement.setString(1, config.consumer());
-            statement.setLong(2, kept.toMillis());
-            return statement.executeUpdate() > 0;
-        }
-    }
-
-    /**
-     * Writes the rows of this table.
-     *
-     * @param lease how long no other task can claim a request
-     */
-    TableTransaction transaction(Duration lease) {
-        return new TableTransaction(config, lease);
     }
 
     /** The name for messages. */

@@ -1,23 +1,24 @@
 package io.effectivelyonce.http.table;
 
+import io.effectivelyonce.core.TimedWait;
 import java.time.Duration;
-import java.util.HashSet;
-import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.Function;
 
 /** Collects claims and results for the next transaction. Thread-safe. */
 final class TableQueue {
-    private TableWork collected = TableWork.nothing();
+    private final TableWork collected = TableWork.nothing();
     private boolean flushed;
     private boolean closed;
 
-    synchronized void claim(Claim claim, byte[] request) {
-        collected.claims().put(claim, request);
+    synchronized void add(TableWork.Request request) {
+        collected.requests().add(request);
     }
 
-    synchronized void settle(Claim claim, RequestStatus status) {
-        collected.results().put(claim, status);
+    synchronized void add(TableWork.Result result) {
+        collected.results().add(result);
     }
 
     /**
@@ -25,43 +26,38 @@ final class TableQueue {
      * another transaction.
      */
     synchronized void flush() {
-        if (!collected.isEmpty()) {
+        if (collected.size() > 0) {
             flushed = true;
             notifyAll();
         }
     }
 
-    /** Waits for claims and results and takes them all; empty if there are none in time or the queue is closed. */
+    /** Waits for claims and results, and takes all that fit into one transaction; none if there are none in time. */
     synchronized TableWork take(Duration atMost) throws InterruptedException {
-        long until = System.nanoTime() + atMost.toNanos();
-        long left = atMost.toNanos();
-        while (!flushed && !closed && left > 0) {
-            wait(left / 1_000_000 + 1);
-            left = until - System.nanoTime();
+        TimedWait.until(this, () -> flushed || closed, atMost);
+        if (collected.size() == 0) {
+            return TableWork.nothing();
         }
-        TableWork taken = collected;
-        collected = TableWork.nothing();
-        leaveRepeatedEvents(taken);
-        flushed = !collected.isEmpty();
+        String consumer = collected.consumer();
+        TableWork taken = new TableWork(
+                take(collected.results(), TableWork.Result::claim, consumer),
+                take(collected.requests(), TableWork.Request::claim, consumer));
+        flushed = collected.size() > 0;
         return taken;
     }
 
-    /** Leaves a second claim for the same event to the next transaction, because it depends on the result of the first. */
-    private void leaveRepeatedEvents(TableWork taken) {
-        Set<String> events = new HashSet<>();
-        Iterator<Map.Entry<Claim, byte[]>> claims = taken.claims().entrySet().iterator();
-        while (claims.hasNext()) {
-            Map.Entry<Claim, byte[]> claim = claims.next();
-            if (!events.add(claim.getKey().eventId())) {
-                collected.claims().put(claim.getKey(), claim.getValue());
-                claims.remove();
-            }
-        }
+    private static <T> List<T> take(List<T> waiting, Function<T, Claim> claimOf, String consumer) {
+        Map<String, T> byEvent = new LinkedHashMap<>();
+        waiting.removeIf(each -> {
+            Claim claim = claimOf.apply(each);
+            return claim.consumer().equals(consumer) && byEvent.putIfAbsent(claim.eventId(), each) == null;
+        });
+        return List.copyOf(byEvent.values());
     }
 
     /** Whether the queue is closed and empty. */
     synchronized boolean isOver() {
-        return closed && collected.isEmpty();
+        return closed && collected.size() == 0;
     }
 
     synchronized boolean isClosed() {
@@ -70,12 +66,7 @@ final class TableQueue {
 
     /** Waits, unless the queue is closed. */
     synchronized void pause(Duration pause) throws InterruptedException {
-        long until = System.nanoTime() + pause.toNanos();
-        long left = pause.toNanos();
-        while (!closed && left > 0) {
-            wait(left / 1_000_000 + 1);
-            left = until - System.nanoTime();
-        }
+        TimedWait.until(this, () -> closed, pause);
     }
 
     /** Closes the queue. Its remaining content is still written. */

@@ -1,5 +1,7 @@
 package io.effectivelyonce.http.table;
 
+import io.effectivelyonce.http.config.DeliveryTableConfig;
+import io.effectivelyonce.http.config.HttpSinkConfig;
 import io.effectivelyonce.postgres.ConnectionFactory;
 import io.effectivelyonce.postgres.DatabaseException;
 import io.effectivelyonce.postgres.RefreshableConnectionConfig;
@@ -7,20 +9,22 @@ import io.effectivelyonce.postgres.SqlStateClassifier;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The connection to the delivery table, opened when it is needed and again after it was lost. Only {@link #cut} may be called on other threads. */
-public final class TableSession {
+final class TableSession {
     private static final Logger LOG = LoggerFactory.getLogger(TableSession.class);
 
     private static final Duration BETWEEN_CLEANUPS = Duration.ofHours(1);
 
+    /** How long writing a result may take. */
+    private static final Duration RESULT = Duration.ofSeconds(10);
+
     private final DeliveryTable table;
     private final RefreshableConnectionConfig config;
     private final TableTransaction transaction;
-    private final Optional<Duration> retention;
+    private final TableRetention retention;
     private volatile Connection connection;
 
     /** Whether this task has used the table before. */
@@ -28,38 +32,34 @@ public final class TableSession {
 
     private long nextCleanup = System.nanoTime();
 
-    /**
-     * @param lease how long no other task can claim a request
-     * @param retention how long results are kept; empty to keep them forever
-     */
-    public TableSession(
-            DeliveryTable table, RefreshableConnectionConfig config, Duration lease, Optional<Duration> retention) {
-        this.table = table;
+    TableSession(HttpSinkConfig sink, RefreshableConnectionConfig config) {
+        DeliveryTableConfig options = sink.deliveryTable().orElseThrow();
+        this.table = new DeliveryTable(options);
         this.config = config;
-        this.transaction = table.transaction(lease);
-        this.retention = retention;
+        this.transaction = new TableTransaction(options, lease(sink));
+        this.retention = new TableRetention(options, sink.ageLimits());
+    }
+
+    /** Without keys a claim lasts until its request can no longer be in flight. With keys another task may repeat it before. */
+    private static Duration lease(HttpSinkConfig sink) {
+        return sink.reliesOnKeys()
+                ? RequestLog.SEND_WITHIN
+                : RequestLog.SEND_WITHIN.plus(sink.receiver().requestTimeout()).plus(RESULT);
     }
 
     /**
-     * Writes all claims and results in one transaction, and reports to the listener after the commit.
+     * Writes all claims and results in one transaction, and returns what calls their callbacks.
      *
      * @throws DatabaseException if the commit failed or its outcome is unknown; the same content can then be written again
      */
-    void write(TableWork work, TableListener listener) throws DatabaseException {
+    Runnable write(TableWork work) throws DatabaseException {
         Connection open = open();
-        TableTransaction.Committed committed;
         try {
-            committed = transaction.write(open, work);
+            return transaction.write(open, work, retention.ageCheck(open, work.consumer()));
         } catch (SQLException e) {
             DatabaseException failure = SqlStateClassifier.ofStatement("writing delivery table " + table, e);
             rollBack(open, failure);
             throw failure;
-        }
-        if (!work.results().isEmpty()) {
-            listener.settled(work.results().keySet(), committed.lost());
-        }
-        if (!work.claims().isEmpty()) {
-            listener.claimed(committed.answers());
         }
     }
 
@@ -103,16 +103,16 @@ public final class TableSession {
     /** The time until old results have to be deleted. */
     Duration untilCleanup() {
         long left = nextCleanup - System.nanoTime();
-        return retention.isEmpty() || connection == null ? BETWEEN_CLEANUPS : Duration.ofNanos(Math.max(0, left));
+        return retention.keepsAll() || connection == null ? BETWEEN_CLEANUPS : Duration.ofNanos(Math.max(0, left));
     }
 
     /** Deletes old results once an hour. A failure is only logged, because the results are then just kept longer. */
     void forgetIfDue() {
-        if (retention.isEmpty() || connection == null || System.nanoTime() - nextCleanup < 0) {
+        if (retention.keepsAll() || connection == null || System.nanoTime() - nextCleanup < 0) {
             return;
         }
         try {
-            boolean more = table.forget(connection, retention.get());
+            boolean more = retention.forget(connection);
             connection.commit();
             nextCleanup = System.nanoTime() + (more ? 0 : BETWEEN_CLEANUPS.toNanos());
         } catch (SQLException e) {

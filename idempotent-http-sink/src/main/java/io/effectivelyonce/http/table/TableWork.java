@@ -1,30 +1,42 @@
 package io.effectivelyonce.http.table;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
 
-/** The content of one transaction. Results are written first, because a claim may depend on one of them. */
-record TableWork(Map<Claim, RequestStatus> results, Map<Claim, byte[]> claims) {
+/** The content of one transaction: results and claims of one consumer, at most one of each for an event. */
+record TableWork(List<Result> results, List<Request> requests) {
+
+    record Result(Claim claim, RequestStatus status, Optional<String> response, Consumer<Boolean> then) {}
+
+    record Request(Claim claim, Consumer<ClaimAnswer> then) {}
 
     static TableWork nothing() {
-        return new TableWork(new LinkedHashMap<>(), new LinkedHashMap<>());
-    }
-
-    boolean isEmpty() {
-        return results.isEmpty() && claims.isEmpty();
+        return new TableWork(new ArrayList<>(), new ArrayList<>());
     }
 
     int size() {
-        return results.size() + claims.size();
+        return results.size() + requests.size();
     }
 
-    /** The same content, with a separate transaction for each claim and result. */
+    String consumer() {
+        return (results.isEmpty() ? requests.get(0).claim() : results.get(0).claim()).consumer();
+    }
+
+    /** The same content, with a separate transaction for each claim and result. It leaves out responses, which the database may refuse. */
     List<TableWork> oneByOne() {
         List<TableWork> parts = new ArrayList<>();
-        results.forEach((claim, status) -> parts.add(new TableWork(Map.of(claim, status), Map.of())));
-        claims.forEach((claim, request) -> parts.add(new TableWork(Map.of(), Map.of(claim, request))));
+        for (Result result : results) {
+            parts.add(new TableWork(
+                    List.of(new Result(result.claim(), result.status(), Optional.empty(), result.then())), List.of()));
+        }
+        requests.forEach(request -> parts.add(new TableWork(List.of(), List.of(request))));
         return parts;
+    }
+
+    boolean canBeReduced() {
+        return size() > 1
+                || results.stream().anyMatch(result -> result.response().isPresent());
     }
 }

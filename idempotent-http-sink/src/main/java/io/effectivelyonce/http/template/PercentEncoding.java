@@ -6,11 +6,11 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 
 /** Encodes values for a URL or a form, so that none of their characters has a special meaning. */
-final class PercentEncoding {
+public final class PercentEncoding {
     private PercentEncoding() {}
 
     /** For a segment of a path or a value of a query: only letters, digits and {@code -._~} stay unchanged. */
-    static String ofUrl(String value) {
+    public static String ofUrl(String value) {
         return ofForm(value).replace("+", "%20").replace("*", "%2A").replace("%7E", "~");
     }
 

@@ -19,6 +19,11 @@ class AnswerClassifierTest {
 
     private static AttemptOutcome classify(
             String method, int status, Map<String, String> headers, String body, Map<String, String> options) {
+        return meaning(method, status, headers, body, options).outcome();
+    }
+
+    private static AnswerClassifier.Meaning meaning(
+            String method, int status, Map<String, String> headers, String body, Map<String, String> options) {
         Map<String, String> config = new HashMap<>(Map.of("http.api.url", "http://127.0.0.1/mails"));
         config.putAll(options);
         HttpSinkConfig typed = new HttpSinkConfig(config);
@@ -26,68 +31,54 @@ class AnswerClassifierTest {
                 .classify(method, status, name -> Optional.ofNullable(headers.get(name)), () -> body);
     }
 
-    private static AttemptOutcome classify(int status) {
-        return classify(status, Map.of(), "", Map.of());
+    @ParameterizedTest
+    @CsvSource({
+        "200 201 202 204, DELIVERED, false",
+        "301 304 307 308 402 404 405 410 421 423 425 426 501 505, FAILED, false",
+        "302 303 500 507, FAILED, true",
+        "400 413 414 415 422 431 451, REFUSED, false",
+        "401 403 407, UNAVAILABLE, false",
+        "408 502 504 520 524, UNAVAILABLE, true",
+        "409, UNRESOLVED, false",
+        "429, PAUSED, false",
+        "503, PAUSED, true"
+    })
+    void eachStatusHasItsMeaningInHttp(String statuses, AttemptOutcome outcome, boolean mayBeDone) {
+        for (String status : statuses.split(" ", -1)) {
+            assertThat(meaning("POST", Integer.parseInt(status), Map.of(), "", Map.of()))
+                    .as(status)
+                    .isEqualTo(new AnswerClassifier.Meaning(outcome, mayBeDone));
+        }
     }
 
     @ParameterizedTest
     @CsvSource({
-        "200, DELIVERED",
-        "201, DELIVERED",
-        "202, DELIVERED",
-        "204, DELIVERED",
-        "301, MISCONFIGURED",
-        "302, MISCONFIGURED",
-        "304, MISCONFIGURED",
-        "307, MISCONFIGURED",
-        "400, REFUSED",
-        "413, REFUSED",
-        "414, REFUSED",
-        "415, REFUSED",
-        "422, REFUSED",
-        "431, REFUSED",
-        "451, REFUSED",
-        "401, MISCONFIGURED",
-        "402, MISCONFIGURED",
-        "403, MISCONFIGURED",
-        "407, MISCONFIGURED",
-        "404, MISCONFIGURED",
-        "405, MISCONFIGURED",
-        "410, MISCONFIGURED",
-        "426, MISCONFIGURED",
-        "408, UNKNOWN",
-        "409, CONFLICT",
-        "421, NOT_DONE",
-        "423, NOT_DONE",
-        "425, NOT_DONE",
-        "429, OVERLOADED",
-        "503, OVERLOADED",
-        "500, UNKNOWN",
-        "502, UNKNOWN",
-        "504, UNKNOWN",
-        "507, UNKNOWN",
-        "520, UNKNOWN",
-        "524, UNKNOWN",
-        "501, MISCONFIGURED",
-        "505, MISCONFIGURED"
+        "503, retry-after, '', false",
+        "503, date, retry:503, false",
+        "504, retry-after, '', true",
+        "200, date, unknown:200, true",
+        "500, idempotent-replayed, '', true"
     })
-    void eachStatusHasItsMeaningInHttp(int status, AttemptOutcome outcome) {
-        assertThat(classify(status)).isEqualTo(outcome);
+    void onlyARuleOrARequestedPauseShowsThatAServerErrorHadNoEffect(
+            int status, String header, String rule, boolean mayBeDone) {
+        assertThat(meaning("POST", status, Map.of(header, "true"), "", Map.of("response.rules", rule))
+                        .mayBeDone())
+                .isEqualTo(mayBeDone);
     }
 
     @ParameterizedTest
     @CsvSource({"404", "405", "410"})
     void ifTheAddressDependsOnTheRecordAMissingResourceMayBeItsFault(int status) {
         assertThat(classify(status, Map.of(), "", Map.of("http.api.url", "http://127.0.0.1/users/${key}")))
-                .isEqualTo(AttemptOutcome.NOT_FOUND);
+                .isEqualTo(AttemptOutcome.REFUSED);
     }
 
     @ParameterizedTest
     @CsvSource({
-        "${key}, 429, 404, GONE",
-        "${key}, 429, 410, GONE",
-        "${key}, '404,429', 404, NOT_DONE",
-        "all, 429, 404, MISCONFIGURED"
+        "${key}, 429, 404, DUPLICATE",
+        "${key}, 429, 410, DUPLICATE",
+        "${key}, '404,429', 404, FAILED",
+        "all, 429, 404, FAILED"
     })
     void aDeletionThatFindsNothingIsRepeatedIfTheConfigurationSaysSo(
             String place, String retried, int status, AttemptOutcome outcome) {
@@ -99,13 +90,13 @@ class AnswerClassifierTest {
     /** Resend uses 409 with two meanings, Slack reports errors with status 200, and 404 after a deletion is a success. */
     @ParameterizedTest
     @CsvSource({
-        "409, concurrent_idempotent_requests, NOT_DONE",
-        "409, invalid_idempotent_request, REJECTED",
-        "409, something else, CONFLICT",
-        "200, 'ok\":false', UNKNOWN",
+        "409, concurrent_idempotent_requests, UNRESOLVED",
+        "409, invalid_idempotent_request, INVALID",
+        "409, something else, UNRESOLVED",
+        "200, 'ok\":false', FAILED",
         "200, 'ok\":true', DELIVERED",
         "404, '', DELIVERED",
-        "403, '', OVERLOADED"
+        "403, '', PAUSED"
     })
     void aRuleTakesPrecedenceOverTheDefaults(int status, String text, AttemptOutcome outcome) {
         String rules = "retry:409:concurrent_idempotent|reject:409:invalid_idempotent|unknown:200:\"ok\":false"
@@ -116,10 +107,10 @@ class AnswerClassifierTest {
 
     @ParameterizedTest
     @CsvSource({
-        "Idempotent-Replayed, true, 500, PERMANENT_FAILURE",
-        "Stripe-Should-Retry, false, 500, PERMANENT_FAILURE",
-        "X-Should-Retry, FALSE, 502, PERMANENT_FAILURE",
-        "Stripe-Should-Retry, true, 500, UNKNOWN",
+        "Idempotent-Replayed, true, 500, REFUSED",
+        "Stripe-Should-Retry, false, 500, REFUSED",
+        "X-Should-Retry, FALSE, 502, REFUSED",
+        "Stripe-Should-Retry, true, 500, FAILED",
         "Idempotent-Replayed, true, 200, DELIVERED",
         "Idempotent-Replayed, true, 422, REFUSED"
     })
@@ -134,11 +125,11 @@ class AnswerClassifierTest {
         Map<String, String> lists = Map.of("success.status.codes", "200,302", "retry.on.status.codes", "404,409,429");
 
         assertThat(classify(302, Map.of(), "", lists)).isEqualTo(AttemptOutcome.DELIVERED);
-        assertThat(classify(404, Map.of(), "", lists)).isEqualTo(AttemptOutcome.NOT_DONE);
-        assertThat(classify(429, Map.of(), "", lists)).isEqualTo(AttemptOutcome.OVERLOADED);
+        assertThat(classify(404, Map.of(), "", lists)).isEqualTo(AttemptOutcome.FAILED);
+        assertThat(classify(429, Map.of(), "", lists)).isEqualTo(AttemptOutcome.PAUSED);
         assertThat(classify(423, Map.of(), "", lists)).isEqualTo(AttemptOutcome.REFUSED);
         // perhaps processed, and must not be retried forever
-        assertThat(classify(202, Map.of(), "", lists)).isEqualTo(AttemptOutcome.PERMANENT_FAILURE);
-        assertThat(classify(500, Map.of(), "", lists)).isEqualTo(AttemptOutcome.PERMANENT_FAILURE);
+        assertThat(classify(202, Map.of(), "", lists)).isEqualTo(AttemptOutcome.REFUSED);
+        assertThat(classify(500, Map.of(), "", lists)).isEqualTo(AttemptOutcome.REFUSED);
     }
 }

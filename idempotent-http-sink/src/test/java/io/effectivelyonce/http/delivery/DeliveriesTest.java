@@ -2,15 +2,13 @@ package io.effectivelyonce.http.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.effectivelyonce.core.Backoff;
 import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.http.config.HttpSinkConfig;
-import io.effectivelyonce.http.config.OnUnknown;
-import io.effectivelyonce.http.config.RetryConfig;
-import io.effectivelyonce.http.credentials.NoCredentialsException;
-import io.effectivelyonce.http.credentials.RequestCredentials;
 import io.effectivelyonce.http.request.DeliveryRequest;
-import io.effectivelyonce.httpcommon.HttpSender;
+import io.effectivelyonce.http.table.Claim;
+import io.effectivelyonce.http.table.ClaimAnswer;
+import io.effectivelyonce.http.table.RequestLog;
+import io.effectivelyonce.http.table.RequestStatus;
 import io.effectivelyonce.sink.ErrorTolerance;
 import io.effectivelyonce.sink.ResultQueue;
 import io.effectivelyonce.sink.testing.FakeSinkTaskContext;
@@ -21,224 +19,268 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
-import java.util.OptionalLong;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** The steps for a record, with a request log and a receiver that respond when the test says so. */
+/** The steps for a record, with a clock, a request log and a sender that respond when the test says so. */
 class DeliveriesTest {
     private static final TopicPartition PARTITION = new TopicPartition("mails", 0);
     private static final long SECOND = Duration.ofSeconds(1).toNanos();
-
-    /** HTTP headers can't contain it, so no request is sent. Instead, the test runs one of the {@link #answers}. */
+    private static final ClaimAnswer GIVEN = new ClaimAnswer.Given(1, Optional.empty(), Optional.empty());
+    private static final AttemptResult OK = AttemptResult.of(AttemptOutcome.DELIVERED, "200", "");
     private static final DeliveryRequest REQUEST = new DeliveryRequest(
             "POST",
             URI.create("http://127.0.0.1/mails"),
-            List.of(Map.entry("x", "a\nb")),
+            List.of(),
             new byte[1],
             "event",
             Optional.empty(),
             Optional.empty(),
             Optional.empty());
 
-    private final HttpSinkConfig config = new HttpSinkConfig(Map.of("http.api.url", "http://127.0.0.1/mails"));
     private final FakeSinkTaskContext context = new FakeSinkTaskContext(Map.of());
-    private final DeliveryMetrics metrics = new DeliveryMetrics(TaskMetrics.of(context));
     private final PendingRecords<DeliveryRequest> records = new PendingRecords<>(REQUEST);
-    private final Deque<Consumer<RequestLog.Answer>> claims = new ArrayDeque<>();
-    private final List<RequestLog.Result> results = new ArrayList<>();
-    private final Deque<Runnable> answers = new ArrayDeque<>();
-    private LongSupplier clock = () -> 0;
+    private final Deque<Consumer<ClaimAnswer>> claims = new ArrayDeque<>();
+    private final List<RequestStatus> results = new ArrayList<>();
+    private final Deque<Consumer<AttemptResult>> inFlight = new ArrayDeque<>();
+    private final ResultQueue<DeliveryRequest> outcomes = new ResultQueue<>();
+    private final SinkRecords mails = SinkRecords.topic("mails");
+    private Deliveries deliveries;
+    private long now;
     private boolean ready = true;
     private boolean fetchesToken;
-    private Consumer<Optional<NoCredentialsException>> fetched;
-    private int sent;
+    private Runnable fetched;
 
     private final RequestLog log = new RequestLog() {
         @Override
-        public void begin(Delivery delivery, Consumer<Answer> then) {
+        public void claim(Claim claim, Consumer<ClaimAnswer> then) {
             claims.add(then);
         }
 
         @Override
-        public void end(Delivery delivery, Result result, Runnable then, Runnable lost) {
-            results.add(result);
-            then.run();
+        public void settle(Claim claim, RequestStatus status, Optional<String> response, Consumer<Boolean> then) {
+            results.add(status);
+            then.accept(true);
         }
-
-        @Override
-        public void flush() {}
-
-        @Override
-        public void close(Duration atMost) {}
     };
 
-    private final RequestCredentials credentials = new RequestCredentials() {
+    private final Sender sender = new Sender() {
         @Override
-        public void prepare(Executor thread, Consumer<Optional<NoCredentialsException>> then) {
+        public void prepare(Delivery delivery, Runnable prepared, Consumer<AttemptResult> failed) {
             if (fetchesToken) {
-                fetched = then;
+                fetched = prepared;
             } else {
-                then.accept(Optional.empty());
+                prepared.run();
             }
         }
 
         @Override
-        public boolean areReady() {
+        public boolean isReady() {
             return ready;
         }
 
         @Override
-        public List<Map.Entry<String, String>> headersFor(DeliveryRequest request) {
-            sent++;
-            return List.of();
+        public void send(Delivery delivery, Consumer<AttemptResult> then) {
+            inFlight.add(then);
         }
 
         @Override
-        public boolean refused(int status, List<Map.Entry<String, String>> headers) {
-            return false;
+        public void reconcile(Delivery delivery, Consumer<AttemptResult> then) {
+            throw new AssertionError("not configured");
         }
+
+        @Override
+        public void delivered(Delivery delivery) {}
     };
 
-    private Deliveries deliveries(ReceiverHealth health, OptionalDouble perSecond) {
-        Duration second = Duration.ofSeconds(1);
-        Connections connections = new Connections(() -> new HttpSender(config.client(), second, second));
-        return new Deliveries(
-                health,
-                new RequestRate(perSecond, 0),
-                new RetryPolicy(
-                        new RetryConfig(second, second, second, Optional.empty(), Optional.empty()),
-                        Duration.ZERO,
-                        false),
+    private void start(int count, Map<String, String> options) {
+        Map<String, String> config = new HashMap<>(Map.of(
+                "http.api.url",
+                "http://127.0.0.1/mails",
+                "delivery.table",
+                "deliveries",
+                "delivery.connection.url",
+                "jdbc:postgresql://127.0.0.1/unused"));
+        config.putAll(options);
+        deliveries = new Deliveries(
+                new HttpSinkConfig(config),
                 log,
-                new RequestSender(
-                        connections, credentials, new AnswerClassifier(config.answers(), false), metrics, answers::add),
-                new ReceiverInquiry(connections, credentials, answers::add),
-                new UnknownRequests(OnUnknown.SKIP, metrics),
-                new DeliveryResults(
-                        new ResultQueue<>(),
-                        ErrorTolerance.of(Map.of("errors.tolerance", "all"), context),
-                        Optional.empty(),
-                        metrics),
-                () -> clock.getAsLong());
-    }
-
-    private static ReceiverHealth health(int most) {
-        Duration second = Duration.ofSeconds(1);
-        return new ReceiverHealth(most, new Backoff(second, second), second, 0);
-    }
-
-    private void add(Deliveries deliveries, int count) {
+                sender,
+                new DeliveryResults(outcomes, ErrorTolerance.of(Map.of("errors.tolerance", "all"), context)),
+                new DeliveryMetrics(TaskMetrics.of(context)),
+                () -> now);
         records.assign(PARTITION);
-        SinkRecords.topic("mails").mails(count).forEach(mail -> deliveries.add(List.of(records.deliver(mail))));
+        add(count);
     }
 
-    private static RequestLog.MaySend may(OptionalLong unknownSince) {
-        return new RequestLog.MaySend(1_000 * SECOND, unknownSince, Optional.empty());
+    private void add(int count) {
+        deliveries.add(mails.mails(count).stream().map(records::deliver).toList());
+        deliveries.proceed();
+    }
+
+    private void grantClaims() {
+        deliveries.proceed();
+        while (!claims.isEmpty()) {
+            claims.remove().accept(GIVEN);
+        }
+    }
+
+    /** Answers the requests that are due, and lets a minute pass. */
+    private void answerAll(AttemptOutcome outcome, int status) {
+        grantClaims();
+        while (!inFlight.isEmpty()) {
+            inFlight.remove().accept(AttemptResult.of(outcome, Integer.toString(status), "status " + status));
+        }
+        now += 60 * SECOND;
     }
 
     @Test
-    void anUnknownRequestIsNotSentIfThePauseEndsWhileItIsReleased() {
-        ReceiverHealth health = health(1);
-        Deliveries deliveries = deliveries(health, OptionalDouble.empty());
-        add(deliveries, 1);
+    void onlyRefusalsCountTowardsTheThird() {
+        start(1, Map.of());
+        answerAll(AttemptOutcome.FAILED, 500);
+        answerAll(AttemptOutcome.FAILED, 500);
+        answerAll(AttemptOutcome.REFUSED, 400);
+        answerAll(AttemptOutcome.REFUSED, 400);
+        assertThat(results).hasSize(4).containsOnly(RequestStatus.NOT_DONE);
+
+        answerAll(AttemptOutcome.REFUSED, 400);
+        assertThat(results).endsWith(RequestStatus.REJECTED);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"UNAVAILABLE", "PAUSED", "DELAYED"})
+    void theTimeoutOfARecordStandsStillDuringAnOutageOrAPause(AttemptOutcome outage) {
+        start(1, Map.of("record.retry.timeout.ms", "90000"));
+        answerAll(AttemptOutcome.FAILED, 500);
+        answerAll(AttemptOutcome.FAILED, 500);
+        for (int minute = 0; minute < 10; minute++) {
+            answerAll(outage, 503);
+        }
+        answerAll(AttemptOutcome.FAILED, 500);
+        assertThat(results).containsOnly(RequestStatus.NOT_DONE);
+
+        answerAll(AttemptOutcome.FAILED, 500);
+        assertThat(results).endsWith(RequestStatus.REJECTED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4, 4", "5, 0"})
+    void fiveDifferentRecordsInARowAreNotRejected(int count, int rejected) {
+        start(count, Map.of("record.retry.timeout.ms", "1000"));
+        for (int minute = 0; minute < 30; minute++) {
+            answerAll(AttemptOutcome.REFUSED, 422);
+        }
+        assertThat(results).filteredOn(RequestStatus.REJECTED::equals).hasSize(rejected);
+    }
+
+    @Test
+    void theSilenceAfterARejectionIsNoOutage() {
+        start(1, Map.of("retry.timeout.ms", "600000"));
+        for (int minute = 0; minute < 60; minute++) {
+            answerAll(AttemptOutcome.REFUSED, 422);
+        }
+        add(1);
+        answerAll(AttemptOutcome.FAILED, 500);
+
+        assertThat(results).endsWith(RequestStatus.REJECTED, RequestStatus.NOT_DONE);
+        assertThat(outcomes.failure()).isEmpty();
+    }
+
+    @Test
+    void anUnknownRequestThatIsReleasedForAPauseStaysUnknown() {
+        start(2, Map.of());
+        claims.remove().accept(GIVEN);
+        inFlight.remove().accept(AttemptResult.of(AttemptOutcome.PAUSED, "429", "status 429"));
+        claims.remove()
+                .accept(new ClaimAnswer.Given(
+                        2,
+                        Optional.of(new ClaimAnswer.Doubt(Duration.ZERO, Optional.empty(), Optional.empty())),
+                        Optional.empty()));
+
+        assertThat(inFlight).isEmpty();
+        assertThat(results).containsExactly(RequestStatus.NOT_DONE, RequestStatus.UNKNOWN);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', 5, 33", "Idempotency-Key, 5, 129", "'', 200, 1", "Idempotency-Key, 200, 1"})
+    void requestsAreRecordedAheadOnlyForAFastReceiver(String keyHeader, long millis, int recorded) {
+        start(500, Map.of("idempotency.key.header", keyHeader));
+        grantClaims();
+        now += Duration.ofMillis(millis).toNanos();
+        inFlight.remove().accept(OK);
         deliveries.proceed();
-        health.pause(Optional.of(Duration.ofSeconds(1)), 0, 0);
 
-        Deque<Long> times =
-                new ArrayDeque<>(List.of(0L, SECOND / 2)); // when the log responds, and when the request is checked
-        clock = () -> times.isEmpty() ? 10 * SECOND : times.remove();
-        claims.remove().accept(may(OptionalLong.of(0)));
-
-        assertThat(sent).isZero();
-        assertThat(results).containsExactly(RequestLog.Result.UNKNOWN);
+        assertThat(claims).hasSize(recorded);
     }
 
     @Test
     void noMoreRequestsAreRecordedThanMayBeSentTogether() {
-        Deliveries deliveries = deliveries(health(4), OptionalDouble.of(2));
-        add(deliveries, 20);
-        for (int i = 0; i < 20; i++) {
-            long second = i * SECOND;
-            clock = () -> second;
-            deliveries.proceed();
-            clock = () -> second + SECOND / 2; // the log takes as long as the receiver
-            if (!claims.isEmpty()) {
-                claims.remove().accept(may(OptionalLong.empty()));
-            }
-            clock = () -> second + SECOND;
-            if (i < 5 && !answers.isEmpty()) {
-                answers.remove().run();
-            }
+        start(20, Map.of("max.in.flight.requests", "4", "max.requests.per.second", "2"));
+        grantClaims();
+        inFlight.remove().accept(OK);
+        for (int i = 0; i < 9; i++) {
+            now += SECOND;
+            grantClaims();
         }
-        assertThat(answers).as("in flight during the pause").hasSize(4);
-        int before = sent;
-        while (!answers.isEmpty()) {
-            answers.remove().run();
+        assertThat(inFlight).hasSize(4);
+        while (!inFlight.isEmpty()) {
+            inFlight.remove().accept(OK);
         }
-        deliveries.proceed();
-        assertThat(sent - before).as("sent at once after it").isEqualTo(1);
+        grantClaims();
+        assertThat(inFlight).as("sent at once afterwards").hasSize(1);
     }
 
     @Test
     void aRequestOfARevokedPartitionIsReleasedImmediately() {
-        Deliveries deliveries = deliveries(health(1), OptionalDouble.empty());
-        add(deliveries, 1);
-        deliveries.proceed();
+        start(1, Map.of());
         records.revoke(PARTITION);
-        claims.remove().accept(may(OptionalLong.empty()));
+        grantClaims();
 
-        assertThat(sent).isZero();
-        assertThat(results).containsExactly(RequestLog.Result.NOT_DONE);
+        assertThat(inFlight).isEmpty();
+        assertThat(results).containsExactly(RequestStatus.NOT_DONE);
     }
 
     @Test
     void whileATokenIsFetchedAnswersAreHandledAndNothingIsRecorded() {
-        Deliveries deliveries = deliveries(health(4), OptionalDouble.empty());
-        add(deliveries, 1);
-        deliveries.proceed();
-        claims.remove().accept(may(OptionalLong.empty()));
+        start(1, Map.of());
+        grantClaims();
 
         fetchesToken = true;
-        add(deliveries, 2);
-        deliveries.proceed();
-        answers.remove().run();
+        add(2);
+        inFlight.remove().accept(OK);
         assertThat(deliveries.hasUnsettled()).isFalse();
         assertThat(claims).isEmpty();
 
         fetchesToken = false;
-        fetched.accept(Optional.empty());
+        fetched.run();
         deliveries.proceed();
         assertThat(claims).hasSize(2);
     }
 
     @Test
     void aRequestWhoseTokenWasRefusedMeanwhileIsReleased() {
-        Deliveries deliveries = deliveries(health(4), OptionalDouble.empty());
-        add(deliveries, 1);
-        deliveries.proceed();
+        start(1, Map.of());
         ready = false;
-        claims.remove().accept(may(OptionalLong.empty()));
+        grantClaims();
 
-        assertThat(sent).isZero();
-        assertThat(results).containsExactly(RequestLog.Result.NOT_DONE);
+        assertThat(inFlight).isEmpty();
+        assertThat(results).containsExactly(RequestStatus.NOT_DONE);
     }
 
     @Test
     void aRecordWhosePartitionWasRevokedWhileATokenWasFetchedIsNotRecorded() {
-        Deliveries deliveries = deliveries(health(4), OptionalDouble.empty());
         fetchesToken = true;
-        add(deliveries, 1);
-        deliveries.proceed();
+        start(1, Map.of());
         records.revoke(PARTITION);
-        fetched.accept(Optional.empty());
+        fetched.run();
 
         assertThat(claims).isEmpty();
     }

@@ -77,6 +77,14 @@ class RequestedPauseTest {
                 .isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", "000"})
+    void aResetMayBeAUnixTime(String millis) {
+        String reset = Instant.parse("2026-10-21T07:28:00Z").getEpochSecond() + millis;
+        assertThat(pause(Map.of("ratelimit-remaining", "0", "ratelimit-reset", reset, "date", DATE)))
+                .contains(Duration.ofSeconds(30));
+    }
+
     @Test
     void retryAfterTakesPrecedenceOverALimit() {
         assertThat(pause(Map.of("retry-after", "3", "ratelimit", "\"default\";r=0;t=50")))

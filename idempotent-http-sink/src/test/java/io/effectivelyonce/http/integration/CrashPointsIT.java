@@ -85,6 +85,7 @@ class CrashPointsIT {
         Map<String, String> options = TestConfigs.deliveryTable(postgres, choice);
         if (choice.equals("reconcile")) {
             options.put("reconcile.url", receiver.url() + "?text=${value}");
+            options.put("reconcile.settle.ms", "0");
         }
         return TestConfigs.start(receiver.url(), options);
     }
@@ -296,11 +297,12 @@ class CrashPointsIT {
             }
             table.endLeases();
             try (SinkTaskHarness successor = successor(receiver, "reconcile")) {
-                successor.put(records).awaitOutcomes();
+                // a further record shows that the address for questions is right
+                successor.put(records).write(mails.mail("d", "5"));
             }
             assertThat(receiver.done())
                     .as("after a crash at point " + death)
-                    .containsExactlyInAnyOrder("1", "2", "3", "4")
+                    .containsExactlyInAnyOrder("1", "2", "3", "4", "5")
                     .containsSubsequence("1", "2");
         }
         return points;

@@ -99,7 +99,7 @@ class DeletionsTest {
         try (Receiver receiver = receiver();
                 SinkTaskHarness task = TestConfigs.start(receiver.url() + "/${key}", options)) {
             assertThat(task.put(products.mail("a", null)).awaitFailure())
-                    .hasMessageContaining("no request has succeeded")
+                    .hasMessageContaining("Sending requests has failed")
                     .hasMessageContaining("response.rules=success:404,410");
         }
     }

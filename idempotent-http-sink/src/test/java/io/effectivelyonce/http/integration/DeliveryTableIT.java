@@ -153,7 +153,9 @@ class DeliveryTableIT {
     void aRefusedRequestIsSentAgainAndIsNeverUnknown() {
         AtomicInteger arrivals = new AtomicInteger();
         try (Receiver receiver = Receiver.start()
-                        .treating(mail -> arrivals.incrementAndGet() <= 20 ? Reply.refused(503) : Reply.ok());
+                        .treating(mail -> arrivals.incrementAndGet() <= 20
+                                ? Reply.refused(503).with("Retry-After", "0")
+                                : Reply.ok());
                 SinkTaskHarness task = TestConfigs.start(receiver.url(), TestConfigs.deliveryTable(postgres, "fail"))) {
             task.put(mails.mails(50)).awaitOutcomes();
 
@@ -185,7 +187,7 @@ class DeliveryTableIT {
                 SinkTaskHarness task = TestConfigs.start(receiver.url(), TestConfigs.deliveryTable(postgres, "fail"))) {
             task.put(mails.mails(5)).awaitOutcomes();
             postgres.server().stop();
-            task.put(mails.mails(20)).staysPending(Duration.ofSeconds(1));
+            task.put(mails.mails(20)).awaitWaiting().staysPending(Duration.ofSeconds(1));
             assertThat(receiver.done()).hasSize(5);
 
             postgres.server().start();
@@ -197,21 +199,32 @@ class DeliveryTableIT {
     }
 
     @Test
-    void oldResultsAreDeletedAndUnknownOnesKept() {
+    void chosenFieldsOfAResponseAreKeptAlsoInATableThatHadNoColumnForThem() {
         Map<String, String> options = TestConfigs.deliveryTable(postgres, "fail");
-        try (Receiver receiver = Receiver.start()) {
+        String body = "{\"to\": {\"id\": 1}, \"id\": \"pi'\\u00001\", \"parts\": [{\"n\": 1.50}]}";
+        try (Receiver receiver = Receiver.start()
+                .treating(mail -> Reply.ok().with("X-Message-Id", "m-1").saying(body))) {
             try (SinkTaskHarness task = TestConfigs.start(receiver.url(), options)) {
-                task.put(mails.mails(3)).awaitOutcomes();
+                task.write(mails.mails(1));
+                postgres.run("ALTER TABLE deliveries DROP COLUMN response");
+                task.write(mails.mails(1));
             }
-            postgres.run("UPDATE deliveries SET updated_at = now() - interval '3 days'");
-            postgres.run(
-                    "UPDATE deliveries SET status = 'unknown' WHERE event_id = (SELECT min(event_id) FROM deliveries)");
-            options.put("delivery.retention.ms", "86400000");
+            options.putAll(Map.of(
+                    "delivery.response.fields",
+                    "id,parts.0.n,header.X-Message-Id,none",
+                    "delivery.table.create",
+                    "false"));
             try (SinkTaskHarness task = TestConfigs.start(receiver.url(), options)) {
-                task.put(List.of(mails.mail("new", "new"))).awaitOutcomes();
+                assertThat(task.put(mails.mails(1)).awaitFailure()).hasMessageContaining("add it with: ALTER TABLE");
             }
-            assertThat(table.statuses()).containsExactlyInAnyOrder("unknown", "sent");
+            options.remove("delivery.table.create");
+            try (SinkTaskHarness task = TestConfigs.start(receiver.url(), options)) {
+                task.write(mails.mails(1));
+            }
         }
+        assertThat(postgres.rows("SELECT response FROM deliveries WHERE response IS NOT NULL"))
+                .containsExactly(
+                        "{\"id\": \"pi' 1\", \"none\": null, \"parts.0.n\": \"1.50\", \"header.X-Message-Id\": \"m-1\"}");
     }
 
     /** Otherwise a crash of the server could lose a claim whose request was sent. */
@@ -341,7 +354,7 @@ class DeliveryTableIT {
                     switch (request) {
                         case "POST Bearer 1" -> 500;
                         case "GET Bearer 1" -> 401;
-                        case "GET Bearer 2" -> 404;
+
                         default -> 200;
                     },
                     -1);
@@ -359,7 +372,7 @@ class DeliveryTableIT {
         try (SinkTaskHarness task = TestConfigs.start(url + "/mails", options)) {
             task.write(mails.mails(1));
 
-            assertThat(requests).containsExactly("POST Bearer 1", "GET Bearer 1", "GET Bearer 2", "POST Bearer 2");
+            assertThat(requests).containsExactly("POST Bearer 1", "GET Bearer 1", "GET Bearer 2");
         } finally {
             server.stop(0);
         }

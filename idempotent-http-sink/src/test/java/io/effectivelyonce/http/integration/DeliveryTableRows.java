@@ -17,7 +17,8 @@ final class DeliveryTableRows {
 
     /** The status of each recorded event, in the order of the events. */
     List<String> statuses() {
-        return postgres.rows("SELECT status FROM " + TestConfigs.DELIVERY_TABLE + " ORDER BY event_id");
+        return postgres.rows(
+                "SELECT status FROM " + TestConfigs.DELIVERY_TABLE + " WHERE consumer = 'mailer' ORDER BY event_id");
     }
 
     /** Makes all leases expire. */

@@ -18,6 +18,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class KeyOrderTest {
     private final SinkRecords mails = SinkRecords.newTopic();
@@ -97,13 +99,14 @@ class KeyOrderTest {
     }
 
     /** Unlike an overload, which holds up all records. */
-    @Test
-    void aTemporaryConflictHoldsUpOnlyItsOwnKey() {
+    @ParameterizedTest
+    @ValueSource(ints = {409, 429})
+    void aConflictOrADelayHoldsUpOnlyItsOwnKey(int status) {
         try (Receiver receiver = Receiver.start()
                         .treating(mail -> mail.body().equals("busy")
-                                ? Reply.refused(409).with("Retry-After", "300")
+                                ? Reply.refused(status).with("Retry-After", "300")
                                 : Reply.ok());
-                SinkTaskHarness task = TestConfigs.start(receiver.url(), Map.of())) {
+                SinkTaskHarness task = TestConfigs.start(receiver.url(), Map.of("response.rules", "delay:429"))) {
             List<SinkRecord> records = new ArrayList<>(List.of(mails.mail("busy", "busy")));
             records.addAll(mails.mails(50));
             task.put(records);

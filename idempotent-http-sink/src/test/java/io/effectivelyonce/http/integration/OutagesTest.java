@@ -89,7 +89,9 @@ class OutagesTest {
                 SinkTaskHarness task = TestConfigs.start(receiver.url(), Map.of())) {
             task.put(mails.mails(3));
 
-            await().untilAsserted(() -> assertThat(log.text()).containsPattern(line));
+            await().untilAsserted(() -> assertThat(log.text())
+                    .containsPattern(line)
+                    .contains("tried again (topic " + mails.name() + ", partition 0, offset "));
         }
     }
 
@@ -107,9 +109,10 @@ class OutagesTest {
         }
     }
 
-    @Test
-    void duringAnOutageTheReceiverGetsFewRequests() {
-        try (Receiver receiver = Receiver.start().treating(mail -> Reply.refused(500));
+    @ParameterizedTest
+    @ValueSource(ints = {422, 500})
+    void duringAnOutageTheReceiverGetsFewRequests(int status) {
+        try (Receiver receiver = Receiver.start().treating(mail -> Reply.refused(status));
                 SinkTaskHarness task = TestConfigs.start(
                         receiver.url(), Map.of("retry.backoff.ms", "50", "retry.backoff.max.ms", "500"))) {
             long start = System.nanoTime();
@@ -129,7 +132,7 @@ class OutagesTest {
                         Receiver.start().treating(mail -> Reply.refused(500).saying("secret words"));
                 SinkTaskHarness task = TestConfigs.start(receiver.url(), Map.of("retry.timeout.ms", "500"))) {
             assertThat(task.put(mails.mails(3)).awaitFailure())
-                    .hasMessageContaining("no request has succeeded for")
+                    .hasMessageContaining("Sending requests has failed for")
                     .hasMessageContaining("retry.timeout.ms")
                     .hasMessageContaining("status 500")
                     .hasMessageNotContaining("secret");

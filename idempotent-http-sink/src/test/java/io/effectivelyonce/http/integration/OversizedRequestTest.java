@@ -1,6 +1,5 @@
 package io.effectivelyonce.http.integration;
 
-import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.sink.testing.SinkRecords;
@@ -29,14 +28,10 @@ class OversizedRequestTest {
     }
 
     @Test
-    void theRecordIsRejectedAndHoldsUpNoOther() throws IOException {
+    void theRecordIsRejectedWithTheStatus() throws IOException {
         try (RawServer server = new RawServer(OversizedRequestTest::serve);
                 SinkTaskHarness task = TestConfigs.start(server.url(), Map.of())) {
-            task.put(mails.mail("a", "x".repeat(900_000)));
-            await().until(() -> {
-                task.put(mails.mail("b", "short"));
-                return !task.deadLetters().isEmpty();
-            });
+            task.write(mails.mail("a", "x".repeat(900_000)), mails.mail("b", "short"));
 
             assertThat(task.deadLetters().get(0).reason()).contains("status 413");
         }

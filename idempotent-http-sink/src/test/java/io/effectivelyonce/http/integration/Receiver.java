@@ -18,6 +18,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * A simulated mail provider: a real HTTP server that processes requests, remembers idempotency keys, responds with 409 while a request with the
@@ -39,6 +40,7 @@ final class Receiver implements AutoCloseable {
     private final Set<String> underWay = new HashSet<>();
     private volatile Function<Arrival, Reply> habit = arrival -> Reply.ok();
     private volatile String allowed = "";
+    private volatile UnaryOperator<Reply> questions = usual -> usual;
     private int inParallel;
     private int mostInParallel;
 
@@ -73,6 +75,16 @@ final class Receiver implements AutoCloseable {
         return this;
     }
 
+    /** Changes its responses to GET and OPTIONS. */
+    Receiver answeringQuestions(UnaryOperator<Reply> change) {
+        questions = change;
+        return this;
+    }
+
+    synchronized void forgetKeys() {
+        answeredByKey.clear();
+    }
+
     int port() {
         return server.getAddress().getPort();
     }
@@ -83,14 +95,18 @@ final class Receiver implements AutoCloseable {
 
     private void handle(HttpExchange exchange) throws IOException {
         if (exchange.getRequestMethod().equals("GET")) {
-            exchange.sendResponseHeaders(knows(exchange.getRequestURI().getQuery()) ? 200 : 404, -1);
-            exchange.close();
+            answer(
+                    exchange,
+                    questions.apply(
+                            knows(exchange.getRequestURI().getQuery())
+                                    ? Reply.ok().saying("found")
+                                    : Reply.refused(404)));
             return;
         }
         if (exchange.getRequestMethod().equals("OPTIONS")) {
-            exchange.getResponseHeaders().set("Allow", allowed);
-            exchange.sendResponseHeaders(allowed.isEmpty() ? 404 : 200, -1);
-            exchange.close();
+            answer(
+                    exchange,
+                    questions.apply(Reply.refused(allowed.isEmpty() ? 404 : 200).with("Allow", allowed)));
             return;
         }
         String key = String.valueOf(exchange.getRequestHeaders().getFirst(KEY));

@@ -4,9 +4,9 @@ import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.sink.Outcome;
+import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,20 +15,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A record is invalid if only its request fails while others succeed. */
+/** A refusal ends without further records. */
 class RefusedRecordsTest {
     private final SinkRecords mails = SinkRecords.newTopic();
 
     @ParameterizedTest
-    @ValueSource(ints = {400, 403, 404, 413, 422})
-    void aRecordRefusedWhileOthersSucceedIsRejectedWithTheStatusAndWithoutTheBody(int status) {
+    @ValueSource(ints = {400, 404, 413, 422})
+    void aRefusedRecordIsRejectedWithTheStatusAndWithoutTheBody(int status) {
         try (Receiver receiver = Receiver.start()
                         .treating(mail -> mail.body().equals("bad")
                                 ? Reply.refused(status).saying("the mail of Zoe is bad")
                                 : Reply.ok());
-                SinkTaskHarness task = TestConfigs.start(receiver.url(), Map.of())) {
+                SinkTaskHarness task = TestConfigs.start(receiver.url() + "/${key}", Map.of())) {
             task.put(List.of(mails.mail("a", "bad"), mails.mail("a", "after it")));
-            deliverOthersUntilRejected(task);
+            task.awaitOutcomes();
 
             assertThat(task.deadLetters()).singleElement().satisfies(letter -> {
                 assertThat(letter.record().value()).isEqualTo("bad");
@@ -36,19 +36,25 @@ class RefusedRecordsTest {
                         .contains("the receiver refuses the request", "status " + status)
                         .doesNotContain("Zoe");
             });
-            task.awaitOutcomes();
             assertThat(receiver.done()).contains("after it").doesNotContain("bad");
             assertThat(task.count("dead-letters-total", Integer.toString(status)))
                     .isEqualTo(1);
         }
     }
 
-    private void deliverOthersUntilRejected(SinkTaskHarness task) {
-        int[] others = new int[1];
-        await().until(() -> {
-            task.put(List.of(mails.mail("customer", "other " + others[0]++)));
-            return !task.deadLetters().isEmpty();
-        });
+    @Test
+    void aValidRecordGetsPastManyInvalidOnesAndEndsTheirWait() {
+        try (LogCapture log = new LogCapture();
+                Receiver receiver = Receiver.start()
+                        .treating(mail -> mail.body().equals("good") ? Reply.ok() : Reply.refused(422));
+                SinkTaskHarness task = TestConfigs.start(receiver.url(), Map.of())) {
+            task.put(mails.mails(12));
+            await().until(() -> log.text().contains("the configuration is suspected"));
+            task.write(mails.mail("a", "good"));
+
+            assertThat(task.deadLetters()).hasSize(12);
+            assertThat(receiver.done()).containsExactly("good");
+        }
     }
 
     @Test
@@ -65,15 +71,12 @@ class RefusedRecordsTest {
     }
 
     @Test
-    void aRecordIsRetriedForTheConfiguredTimeWhileOthersSucceed() {
+    void aRecordIsRetriedForTheConfiguredTime() {
         try (Receiver receiver =
                         Receiver.start().treating(mail -> mail.body().equals("bad") ? Reply.refused(500) : Reply.ok());
                 SinkTaskHarness task = TestConfigs.start(receiver.url(), Map.of("record.retry.timeout.ms", "400"))) {
             task.put(List.of(mails.mail("a", "bad")));
-            task.staysPending(Duration.ofMillis(800)); // no other request has succeeded, so it isn't rejected
-            assertThat(task.deadLetters()).isEmpty();
-
-            deliverOthersUntilRejected(task);
+            task.awaitOutcomes();
 
             assertThat(task.deadLetters().get(0).reason()).contains("record.retry.timeout.ms", "may have processed it");
         }

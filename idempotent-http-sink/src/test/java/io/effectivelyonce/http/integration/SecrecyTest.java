@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** No value of a record, a header or a response is in a log, a status or a dead letter's headers. */
@@ -33,11 +34,26 @@ class SecrecyTest {
         try (LogCapture log = new LogCapture();
                 Receiver receiver = Receiver.start().treating(mail -> reply);
                 SinkTaskHarness task = TestConfigs.start(
-                        receiver.url() + "?token=" + SECRET, options(Map.of("retry.timeout.ms", "100")))) {
+                        receiver.url() + "?token=" + SECRET,
+                        options(Map.of("retry.timeout.ms", "1", "response.error.max.length", "100")))) {
             assertThat(task.put(List.of(mails.mail(SECRET, SECRET))).awaitFailure())
                     .hasMessageNotContaining(SECRET)
-                    .hasMessageContaining("no request has succeeded");
+                    .hasMessageContaining("Sending requests has failed");
             assertThat(log.text()).contains("A request will be tried again").doesNotContain(SECRET);
+        }
+    }
+
+    /** Connect logs the reason of a dead letter if errors.log.enable is true. */
+    @ParameterizedTest
+    @CsvSource({"false, 'The response: you sent s3cret'", "true, API expects"})
+    void theBeginningOfAResponseIsInTheDeadLetterOnRequestAndNeverInTheLog(String logged, String end) {
+        try (LogCapture log = new LogCapture();
+                Receiver receiver = Receiver.start()
+                        .treating(mail -> Reply.refused(422).saying("you\nsent " + SECRET + " and more"));
+                SinkTaskHarness task = TestConfigs.start(
+                        receiver.url(), Map.of("response.error.max.length", "15", "errors.log.enable", logged))) {
+            assertThat(task.write(mails.mails(1)).deadLetters().get(0).reason()).endsWith(end);
+            assertThat(log.text()).contains("Rejected").doesNotContain(SECRET);
         }
     }
 

@@ -1,0 +1,67 @@
+package io.effectivelyonce.http.delivery;
+
+import io.effectivelyonce.http.config.RequestOptions;
+import io.effectivelyonce.http.config.RetryOptions;
+import io.effectivelyonce.httpcommon.HttpResult;
+import java.util.Arrays;
+import java.util.function.Consumer;
+
+/**
+ * Decides whether a DELETE that has found nothing is done. A wrong address, or a gateway whose server is down, responds in the same way. So the
+ * response counts only when it is repeated after the receiver has shown that it is there.
+ */
+final class Deletions {
+    private final ReceiverClient client;
+
+    /** When the latest request was sent whose response showed that, on the clock of {@link System#nanoTime()}. */
+    private long provedAt = System.nanoTime();
+
+    Deletions(ReceiverClient client) {
+        this.client = client;
+    }
+
+    /** Passes on the result of any request, unless it is a deletion that can't be trusted yet. */
+    void confirm(Delivery delivery, AttemptResult result, long sent, Consumer<AttemptResult> then) {
+        if (result.outcome() == AttemptOutcome.DELIVERED) {
+            proved(sent);
+        }
+        long now = System.nanoTime();
+        if (result.outcome() != AttemptOutcome.DUPLICATE || provedAt - delivery.goneSince(now) >= 0) {
+            then.accept(result);
+            return;
+        }
+        AttemptResult unproved = AttemptResult.of(
+                AttemptOutcome.UNRESOLVED,
+                result.cause(),
+                "status " + result.cause()
+                        + " to a DELETE, which counts as a duplicate once another request succeeds, or once the receiver's header"
+                        + " Allow shows that it accepts DELETE at this address; if neither happens, check "
+                        + RequestOptions.URL + ", and if it is right set " + RetryOptions.RULES
+                        + "=success:404,410 until all deletions are done");
+        client.ask(
+                "OPTIONS",
+                delivery.request().uri(),
+                delivery.request(),
+                exchange -> {
+                    boolean allowed = allowsDelete(exchange.result());
+                    if (allowed) {
+                        proved(now);
+                    }
+                    then.accept(unproved.atOnceIf(allowed));
+                },
+                then);
+    }
+
+    private void proved(long sent) {
+        provedAt = sent - provedAt > 0 ? sent : provedAt;
+    }
+
+    /** Servers that don't support OPTIONS respond with status 405 and also list the methods that they accept. */
+    private static boolean allowsDelete(HttpResult result) {
+        return result instanceof HttpResult.Response response
+                && (response.status() / 100 == 2 || response.status() == 405)
+                && response.headers().allValues("allow").stream()
+                        .flatMap(methods -> Arrays.stream(methods.split(",", -1)))
+                        .anyMatch(method -> method.trim().equals("DELETE"));
+    }
+}

@@ -1,0 +1,93 @@
+package io.effectivelyonce.http.delivery;
+
+import io.effectivelyonce.http.config.DeliveryTableConfig;
+import io.effectivelyonce.http.config.HttpSinkConfig;
+import io.effectivelyonce.http.table.Claim;
+import io.effectivelyonce.http.table.ClaimAnswer;
+import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.replay.ReusedOffsets;
+import io.effectivelyonce.sink.replay.TooOldBehavior;
+import io.effectivelyonce.sink.replay.TooOldRecords;
+import java.time.Instant;
+import java.util.EnumMap;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.connect.header.Header;
+import org.apache.kafka.connect.sink.SinkRecord;
+
+/** Makes the claims for records, and reports the answers that the operator has to know of. Used only by the delivery thread. */
+final class EventClaims {
+    private static final String FAILED_CONNECTOR = "__connect.errors.connector.name";
+
+    private final String consumer;
+    private final boolean redrive;
+    private final boolean consumerIsNamed;
+    private final boolean idsAreOffsets;
+    private final Map<TooOldBehavior, TooOldRecords> tooOld = new EnumMap<>(TooOldBehavior.class);
+    private final DeliveryMetrics metrics;
+
+    EventClaims(HttpSinkConfig config, DeliveryMetrics metrics) {
+        this.consumer =
+                config.deliveryTable().map(DeliveryTableConfig::consumer).orElse("");
+        this.redrive = config.redrives();
+        this.consumerIsNamed = config.namesConsumer();
+        this.idsAreOffsets = config.eventId().isOfCoordinates();
+        this.metrics = metrics;
+    }
+
+    Claim of(Delivery delivery) {
+        SinkRecord record = delivery.pending().record();
+        return Claim.of(
+                redrive && !consumerIsNamed ? firstConnector(record) : consumer,
+                delivery.pending().event(),
+                record);
+    }
+
+    /** A dead letter is recorded for the connector that first rejected it, or a replay of that connector would send it again. */
+    private String firstConnector(SinkRecord record) {
+        Iterator<Header> names = record.headers().allWithName(FAILED_CONNECTOR);
+        return names.hasNext() ? String.valueOf(names.next().value()) : consumer;
+    }
+
+    /** The error with which the record is rejected or stops the task, if the answer calls for one. */
+    Optional<RecordException> check(Delivery delivery, Claim claim, ClaimAnswer answer) {
+        if (answer instanceof ClaimAnswer.Given given) {
+            return given.tooOld().flatMap(found -> tooOld(delivery, found));
+        }
+        if (answer instanceof ClaimAnswer.TooOld found) {
+            return tooOld(delivery, found);
+        }
+        if (answer instanceof ClaimAnswer.Sent sent && idsAreOffsets && !redrive) {
+            return claim.recordTime()
+                    .flatMap(time -> reusedOffset(delivery.pending().record(), time, sent));
+        }
+        return answer instanceof ClaimAnswer.Unwritable refused
+                ? Optional.of(new RecordException("the delivery table can't store its event id: " + refused.message()))
+                : Optional.empty();
+    }
+
+    private Optional<RecordException> tooOld(Delivery delivery, ClaimAnswer.TooOld found) {
+        TooOldRecords records = tooOld.computeIfAbsent(found.behavior(), metrics.tooOld()::with);
+        if (delivery.isFirst(Delivery.Once.TOO_OLD)) {
+            records.report(delivery.pending().record(), found.finding());
+        }
+        return records.error(found.finding());
+    }
+
+    /** Only a later timestamp is proof: the stored one may be that of a dead letter, which the broker has stamped anew. */
+    private Optional<RecordException> reusedOffset(SinkRecord record, Instant time, ClaimAnswer.Sent sent) {
+        ReusedOffsets offsets = metrics.reusedOffsets();
+        if (sent.recordTime().isEmpty()) {
+            offsets.checkMadeBefore(record, sent.at());
+        } else if (!time.equals(sent.recordTime().get())) {
+            String evidence = "the record has the timestamp " + time + ", and the one at this offset had "
+                    + sent.recordTime().get();
+            if (time.isAfter(sent.recordTime().get())) {
+                return Optional.of(offsets.error(evidence));
+            }
+            offsets.suspect(record, evidence);
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,139 @@
+package io.effectivelyonce.http.delivery;
+
+import io.effectivelyonce.http.credentials.NoCredentialsException;
+import io.effectivelyonce.http.credentials.RequestCredentials;
+import io.effectivelyonce.http.request.DeliveryRequest;
+import io.effectivelyonce.httpcommon.HttpResult;
+import io.effectivelyonce.httpcommon.HttpSender;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Makes HTTP requests to the receiver, with the credentials. Used only by the delivery thread, on which the callbacks also run. */
+final class ReceiverClient {
+    /** How much of a response body is read. It is never logged. */
+    static final int MAX_RESPONSE_BYTES = 64 * 1024;
+
+    /**
+     * The result of a request.
+     *
+     * @param renewCredentials to be called after a failure; returns whether the credentials were refused and there are new ones
+     */
+    record Exchange(HttpResult result, BooleanSupplier renewCredentials) {}
+
+    private final Connections connections;
+    private final RequestCredentials credentials;
+    private final Executor thread;
+
+    ReceiverClient(Supplier<HttpSender> senders, RequestCredentials credentials, Executor thread) {
+        this.connections = new Connections(senders);
+        this.credentials = credentials;
+        this.thread = thread;
+    }
+
+    /** Fetches a token if one is needed, and calls one of the callbacks; immediately if nothing has to be fetched. */
+    void prepare(Runnable ready, Consumer<AttemptResult> failed) {
+        credentials.prepare(
+                thread,
+                missing -> missing.map(ReceiverClient::withoutCredentials).ifPresentOrElse(failed, ready));
+    }
+
+    /** Whether there are credentials: the receiver may have refused the token since {@link #prepare}. */
+    boolean isReady() {
+        return credentials.areReady();
+    }
+
+    /** Sends the request of a record once. Only while this client {@linkplain #isReady is ready}. */
+    void send(
+            DeliveryRequest request, boolean repeatable, Consumer<Exchange> answered, Consumer<AttemptResult> notSent) {
+        exchange(
+                request,
+                repeatable,
+                sender -> {
+                    HttpRequest.Builder builder = sender.newRequest(request.uri())
+                            .method(
+                                    request.method(),
+                                    request.body().length == 0
+                                            ? BodyPublishers.noBody()
+                                            : BodyPublishers.ofByteArray(request.body()));
+                    request.headers().forEach(header -> builder.header(header.getKey(), header.getValue()));
+                    return builder;
+                },
+                answered,
+                notSent);
+    }
+
+    /** Sends a request that changes nothing, with the general headers of a record's request. */
+    void ask(
+            String method,
+            URI uri,
+            DeliveryRequest about,
+            Consumer<Exchange> answered,
+            Consumer<AttemptResult> notSent) {
+        Function<HttpSender, HttpRequest.Builder> question = sender -> {
+            HttpRequest.Builder builder = sender.newRequest(uri).method(method, BodyPublishers.noBody());
+            about.headers().stream()
+                    .filter(header -> !header.getKey().equalsIgnoreCase("content-type"))
+                    .filter(header -> about.idempotencyKey()
+                            .filter(header.getValue()::contains)
+                            .isEmpty())
+                    .forEach(header -> builder.header(header.getKey(), header.getValue()));
+            return builder;
+        };
+        if (isReady()) {
+            exchange(about, true, question, answered, notSent);
+        } else {
+            notSent.accept(AttemptResult.of(AttemptOutcome.DELAYED, "credentials", "a new token is needed"));
+        }
+    }
+
+    private void exchange(
+            DeliveryRequest request,
+            boolean repeatable,
+            Function<HttpSender, HttpRequest.Builder> content,
+            Consumer<Exchange> answered,
+            Consumer<AttemptResult> notSent) {
+        HttpSender sender = connections.choose(repeatable, System.nanoTime());
+        try {
+            List<Map.Entry<String, String>> used = credentials.headersFor(request);
+            HttpRequest.Builder builder = content.apply(sender);
+            used.forEach(header -> builder.setHeader(header.getKey(), header.getValue()));
+            CompletableFuture<Void> unused = sender.sendForStatus(builder.build(), MAX_RESPONSE_BYTES)
+                    .thenAccept(result -> thread.execute(() -> {
+                        if (result instanceof HttpResult.Response) {
+                            connections.becameIdle(sender, System.nanoTime());
+                        }
+                        answered.accept(new Exchange(
+                                result,
+                                () -> result instanceof HttpResult.Response response
+                                        && credentials.refused(response.status(), used)));
+                    }));
+        } catch (NoCredentialsException e) {
+            thread.execute(() -> notSent.accept(withoutCredentials(e)));
+        } catch (IllegalArgumentException e) { // its message quotes the value
+            thread.execute(
+                    () -> notSent.accept(
+                            AttemptResult.of(
+                                    AttemptOutcome.INVALID,
+                                    "record",
+                                    "the request can't be sent: its address or one of its headers contains characters that HTTP doesn't allow there")));
+        }
+    }
+
+    private static AttemptResult withoutCredentials(NoCredentialsException why) {
+        return AttemptResult.of(AttemptOutcome.PAUSED, "credentials", why.getMessage());
+    }
+
+    /** Cancels the requests in flight. */
+    void close() {
+        connections.close();
+    }
+}

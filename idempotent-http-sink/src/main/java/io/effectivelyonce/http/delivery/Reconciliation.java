@@ -1,0 +1,118 @@
+package io.effectivelyonce.http.delivery;
+
+import io.effectivelyonce.http.config.DeliveryOptions;
+import io.effectivelyonce.http.request.OutcomeQuery;
+import io.effectivelyonce.httpcommon.HttpResult;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Asks the receiver whether it has processed a request. "Yes" counts at once. "No" counts only after the settling time, from a whole response,
+ * and if the same address then says "yes" about a request that is known to be processed.
+ */
+final class Reconciliation {
+    private static final String CAUSE = "reconcile";
+
+    private final ReceiverClient client;
+    private final Duration settlingTime;
+    private Optional<OutcomeQuery> latest = Optional.empty();
+
+    /** A processed request to ask about. It changes only when the receiver doesn't know it, because the latest may not be visible yet. */
+    private Optional<OutcomeQuery> control = Optional.empty();
+
+    Reconciliation(ReceiverClient client, Duration settlingTime) {
+        this.client = client;
+        this.settlingTime = settlingTime;
+    }
+
+    void delivered(OutcomeQuery query) {
+        latest = Optional.of(query);
+        control = control.or(() -> latest);
+    }
+
+    void ask(Delivery delivery, Consumer<AttemptResult> then) {
+        OutcomeQuery query = delivery.request().outcomeQuery().orElseThrow();
+        boolean settled = System.nanoTime() - delivery.doubt().orElseThrow().latest() >= settlingTime.toNanos();
+        ask(delivery, query, then, done -> {
+            if (done) {
+                then.accept(AttemptResult.of(AttemptOutcome.DELIVERED, CAUSE, ""));
+            } else if (settled) {
+                confirmNo(delivery, query, then);
+            } else {
+                then.accept(AttemptResult.of(
+                        AttemptOutcome.DELAYED,
+                        CAUSE,
+                        DeliveryOptions.RECONCILE_URL
+                                + " doesn't know the request, but the receiver may be working on it until "
+                                + DeliveryOptions.RECONCILE_SETTLE + " is over"));
+            }
+        });
+    }
+
+    private void confirmNo(Delivery delivery, OutcomeQuery query, Consumer<AttemptResult> then) {
+        Consumer<Boolean> onControl = found -> {
+            if (found) {
+                delivery.clearDoubt();
+            } else {
+                control = latest;
+            }
+            then.accept(AttemptResult.of(
+                            AttemptOutcome.UNRESOLVED,
+                            CAUSE,
+                            DeliveryOptions.RECONCILE_URL
+                                    + " doesn't know the request, but it hasn't found any that was delivered either; check this address and "
+                                    + DeliveryOptions.RECONCILE_TEXT
+                                    + ", or set the status of the event in the delivery table to sent or to not_done")
+                    .atOnceIf(found));
+        };
+        control.or(() -> delivery.doubt()
+                        .orElseThrow()
+                        .sentEvent()
+                        .flatMap(other -> query.about(other, delivery.request().eventId())))
+                .ifPresentOrElse(known -> ask(delivery, known, then, onControl), () -> onControl.accept(false));
+    }
+
+    private void ask(
+            Delivery delivery, OutcomeQuery query, Consumer<AttemptResult> failed, Consumer<Boolean> answered) {
+        client.ask(
+                "GET",
+                query.uri(),
+                delivery.request(),
+                exchange -> {
+                    if (exchange.result() instanceof HttpResult.Response response) {
+                        query.wasDone(response.status(), new String(response.body(), StandardCharsets.UTF_8))
+                                .filter(done -> done || response.isComplete())
+                                .ifPresentOrElse(
+                                        answered,
+                                        () -> failed.accept(withoutOutcome(response)
+                                                .atOnceIf(exchange.renewCredentials()
+                                                                .getAsBoolean()
+                                                        && delivery.isFirst(Delivery.Once.NEW_CREDENTIALS))));
+                    } else {
+                        failed.accept(AttemptResult.of(
+                                AttemptOutcome.UNAVAILABLE,
+                                "none",
+                                DeliveryOptions.RECONCILE_URL + " doesn't respond ("
+                                        + ((HttpResult.NoResponse) exchange.result()).message()
+                                        + "); check this address"));
+                    }
+                },
+                failed);
+    }
+
+    private static AttemptResult withoutOutcome(HttpResult.Response response) {
+        int status = response.status();
+        String body = response.isComplete()
+                ? ""
+                : " and a body that breaks off or has more than " + ReceiverClient.MAX_RESPONSE_BYTES + " bytes";
+        return AttemptResult.of(
+                        AnswerClassifier.whenRetried(status),
+                        Integer.toString(status),
+                        DeliveryOptions.RECONCILE_URL + " responds with status " + status + body
+                                + ", which doesn't show whether the request was processed; check this address and the credentials")
+                .withPause(RequestedPause.in(response.headers()::firstValue, Instant.now()));
+    }
+}

@@ -1,0 +1,52 @@
+package io.effectivelyonce.http.table;
+
+import io.effectivelyonce.http.config.AgeLimits;
+import io.effectivelyonce.http.config.DeliveryOptions;
+import io.effectivelyonce.http.config.IdempotencyOptions;
+import io.effectivelyonce.sink.replay.TooOldBehavior;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * Decides by its timestamp whether a record without a row in the delivery table is too old.
+ *
+ * @param began since when the table records the requests of this consumer
+ * @param cutoff the time before which results were deleted
+ */
+record AgeCheck(AgeLimits limits, Instant began, Instant cutoff) {
+
+    Optional<ClaimAnswer.TooOld> check(Claim claim) {
+        return claim.recordTime().flatMap(this::check);
+    }
+
+    private Optional<ClaimAnswer.TooOld> check(Instant time) {
+        if (time.isBefore(cutoff) || isOlder(time, limits.retention())) {
+            return tooOld(
+                    time,
+                    TooOldBehavior.FAIL,
+                    "and results of that time are no longer kept (" + DeliveryOptions.RETENTION + ")");
+        }
+        if (isOlder(time, limits.maxAge())) {
+            return tooOld(time, TooOldBehavior.FAIL, "which is longer ago than " + IdempotencyOptions.MAX_AGE);
+        }
+        if (time.isBefore(began) && isOlder(time, limits.keyWindow())) {
+            // Age alone proves nothing: the record may never have been sent.
+            return tooOld(
+                    time,
+                    TooOldBehavior.APPLY,
+                    "which is longer ago than " + IdempotencyOptions.WINDOW + ", and no " + DeliveryOptions.TABLE
+                            + " reaches back that far");
+        }
+        return Optional.empty();
+    }
+
+    private static boolean isOlder(Instant time, Optional<Duration> limit) {
+        return limit.isPresent() && time.plus(limit.get()).isBefore(Instant.now());
+    }
+
+    private Optional<ClaimAnswer.TooOld> tooOld(Instant time, TooOldBehavior byDefault, String why) {
+        return Optional.of(
+                new ClaimAnswer.TooOld(limits.behavior().orElse(byDefault), "the record is of " + time + ", " + why));
+    }
+}

@@ -1,0 +1,29 @@
+package io.effectivelyonce.http.table;
+
+import io.effectivelyonce.http.config.AgeLimits;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** The log of sinks without a delivery table: requests of other tasks and earlier runs aren't known. */
+public final class NoRequestLog implements RequestLog {
+    private final AgeCheck ages;
+
+    public NoRequestLog(AgeLimits limits) {
+        this.ages = new AgeCheck(limits, Instant.MAX, Instant.MIN);
+    }
+
+    @Override
+    public void claim(Claim claim, Consumer<ClaimAnswer> then) {
+        Optional<ClaimAnswer.TooOld> tooOld = ages.check(claim);
+        then.accept(
+                tooOld.filter(ClaimAnswer.TooOld::preventsSending).isPresent()
+                        ? tooOld.get()
+                        : new ClaimAnswer.Given(0, Optional.empty(), tooOld));
+    }
+
+    @Override
+    public void settle(Claim claim, RequestStatus status, Optional<String> response, Consumer<Boolean> then) {
+        then.accept(true);
+    }
+}

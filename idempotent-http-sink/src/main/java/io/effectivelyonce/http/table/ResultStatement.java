@@ -1,0 +1,81 @@
+package io.effectivelyonce.http.table;
+
+import io.effectivelyonce.core.RepeatedWarning;
+import io.effectivelyonce.postgres.TableName;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Records the results of requests. What was or may have been processed is recorded even if its claim is no longer in the table. */
+final class ResultStatement {
+    private static final Logger LOG = LoggerFactory.getLogger(ResultStatement.class);
+
+    /** A row that had to be inserted has attempt 0. */
+    private static final String SQL = """
+            INSERT INTO %s AS known (consumer, event_id, status, attempt, claim, lease_until, in_doubt_since%s)
+            SELECT ?::text, id, status, 0, claim::uuid, now(), CASE WHEN status = 'unknown' THEN now() END%s
+            FROM unnest(?::text[], ?::text[], ?::text[], ?::text[]) AS results (id, claim, status, response) ORDER BY id
+            ON CONFLICT (consumer, event_id) DO UPDATE SET status = excluded.status, updated_at = now(),
+              in_doubt_since = CASE WHEN excluded.status = 'unknown' THEN coalesce(known.in_doubt_since, known.updated_at) END,
+              request = CASE WHEN excluded.status NOT IN ('sent', 'rejected') THEN known.request END%s
+            WHERE known.claim = excluded.claim AND known.status IN ('sending', excluded.status)
+              OR excluded.status = 'sent' AND known.status <> 'sent'
+              OR excluded.status = 'unknown' AND known.status IN ('not_done', 'rejected')
+            RETURNING event_id, CASE WHEN attempt > 0 THEN claim END""";
+
+    private final String sql;
+    private final RepeatedWarning warning = new RepeatedWarning(InstantSource.system());
+
+    /** @param withResponse whether to write the column response, which tables of the first format lack */
+    ResultStatement(TableName table, boolean withResponse) {
+        this.sql = withResponse
+                ? SQL.formatted(table.sql(), ", response", ", response::jsonb", ", response = excluded.response")
+                : SQL.formatted(table.sql(), "", "", "");
+    }
+
+    String sql() {
+        return sql;
+    }
+
+    /** Returns how many parameters are bound. */
+    int bind(PreparedStatement statement, TableWork work) throws SQLException {
+        statement.setString(1, work.consumer());
+        statement.setObject(2, texts(work, result -> result.claim().eventId()));
+        statement.setObject(3, texts(work, result -> result.claim().id().toString()));
+        statement.setObject(4, texts(work, result -> result.status().word()));
+        statement.setObject(5, texts(work, result -> result.response().orElse(null)));
+        return 5;
+    }
+
+    private static String[] texts(TableWork work, Function<TableWork.Result, String> column) {
+        return work.results().stream().map(column).toArray(String[]::new);
+    }
+
+    /** Returns the events whose results were recorded. */
+    Set<String> read(ResultSet rows, TableWork work) throws SQLException {
+        Map<String, UUID> claims = new HashMap<>();
+        while (rows.next()) {
+            claims.put(rows.getString(1), rows.getObject(2, UUID.class));
+        }
+        for (TableWork.Result result : work.results()) {
+            Claim claim = result.claim();
+            if (!claim.id().equals(claims.getOrDefault(claim.eventId(), claim.id())) && warning.isDue("")) {
+                LOG.warn(
+                        "The delivery table no longer had the claim of event {}; its request is now recorded as {}. Either another task has"
+                                + " taken the request over, or the database has lost commits. In that case a replay may send other requests of this time"
+                                + " again: use synchronous replication.",
+                        claim.eventId(),
+                        result.status().word());
+            }
+        }
+        return claims.keySet();
+    }
+}

@@ -1,0 +1,204 @@
+package io.effectivelyonce.http.integration;
+
+import static io.effectivelyonce.sink.testing.Waiting.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.sink.testing.LogCapture;
+import io.effectivelyonce.sink.testing.SinkRecords;
+import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What may have been processed is recorded as unknown, never as not done. */
+class UnknownOutcomesIT {
+    private static final String KEYS = "idempotency.key.header";
+
+    @RegisterExtension
+    static final PostgresExtension postgres = new PostgresExtension();
+
+    private final SinkRecords mails = SinkRecords.newTopic();
+    private final DeliveryTableRows table = new DeliveryTableRows(postgres);
+    private final Receiver receiver = Receiver.start();
+
+    @AfterEach
+    void stop() {
+        receiver.close();
+    }
+
+    private SinkTaskHarness start(String onUnknown, Map<String, String> changes) {
+        Map<String, String> options = TestConfigs.deliveryTable(postgres, onUnknown);
+        options.putAll(changes);
+        return TestConfigs.start(receiver.url(), options);
+    }
+
+    private SinkTaskHarness reconciling(int settleMillis) {
+        return start(
+                "reconcile",
+                Map.of(
+                        "request.body.format",
+                        "string",
+                        "request.body",
+                        "${header.id}",
+                        "reconcile.url",
+                        receiver.url() + "?id=${header.id}",
+                        "reconcile.delivered.text",
+                        "found",
+                        "reconcile.settle.ms",
+                        Integer.toString(settleMillis)));
+    }
+
+    private void replyOnce(Reply reply) {
+        AtomicBoolean first = new AtomicBoolean(true);
+        receiver.treating(mail -> first.getAndSet(false) ? reply : Reply.ok());
+    }
+
+    private static void awaitRetries(SinkTaskHarness task, String cause) {
+        await().until(() -> task.count("retries-total", cause) >= 3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {302, 303, 502, 503})
+    void aStatusThatMayFollowTheWorkIsUnknownAndIsNamed(int status) {
+        receiver.treating(mail -> Reply.done(status));
+        try (SinkTaskHarness task = start("fail", Map.of())) {
+            assertThat(task.put(mails.mails(1)).awaitFailure())
+                    .hasMessageContainingAll("it is unknown", "status " + status);
+            assertThat(task.count("unknown-total", "fail")).isEqualTo(1);
+        }
+        assertThat(receiver.done()).hasSize(1);
+        assertThat(table.statuses()).containsExactly("unknown");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"skip, 1, 1", "'', 2, 0"})
+    void theUsersChoiceHoldsForASignedWebhook(String choice, int requests, int unknown) {
+        replyOnce(Reply.done(504));
+        try (SinkTaskHarness task =
+                start(choice, Map.of("webhook.secrets", "whsec_AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8="))) {
+            assertThat(task.write(mails.mails(1)).count("unknown-total", "skip"))
+                    .isEqualTo(unknown);
+        }
+        assertThat(receiver.arrivals()).hasSize(requests);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "DELETE FROM deliveries | 200 | sent",
+                "DELETE FROM deliveries | 500 | unknown",
+                "UPDATE deliveries SET status = 'not_done', claim = gen_random_uuid() | 200 | sent",
+                "UPDATE deliveries SET status = 'not_done', claim = gen_random_uuid() | 500 | unknown"
+            })
+    void aResultIsRecordedEvenIfTheDatabaseHasLostItsClaim(String loss, int status, String recorded) {
+        receiver.treating(mail -> {
+            postgres.run(loss);
+            return Reply.done(status);
+        });
+        try (LogCapture log = new LogCapture();
+                SinkTaskHarness task = start("skip", Map.of())) {
+            task.write(mails.mails(1));
+
+            assertThat(log.text()).contains("no longer had the claim");
+        }
+        assertThat(receiver.done()).hasSize(1);
+        assertThat(table.statuses()).containsExactly(recorded);
+    }
+
+    @Test
+    void anOutageIsNotProbedWithRecords() {
+        receiver.treating(mail -> Reply.refused(502)).answeringQuestions(usual -> Reply.refused(502));
+        try (SinkTaskHarness task = start("skip", Map.of("max.in.flight.requests", "2"))) {
+            awaitRetries(task.put(mails.mails(50)), "502");
+            await().until(() -> task.metric("requests-in-flight").intValue() == 0);
+            int lost = receiver.arrivals().size();
+            assertThat(lost).isLessThanOrEqualTo(2);
+
+            receiver.treating(mail -> Reply.ok()).answeringQuestions(usual -> usual);
+            assertThat(task.awaitOutcomes().count("unknown-total", "skip")).isEqualTo(lost);
+            assertThat(receiver.done()).hasSize(50 - lost);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"429, corrected", "504, typo"})
+    void theStoredBodyIsSentOnlyWhileAnAttemptIsInDoubt(int status, String sent) {
+        List<SinkRecord> records = mails.mails(1);
+        receiver.treating(mail -> Reply.refused(status));
+        try (SinkTaskHarness task = start("fail", Map.of(KEYS, "Idempotency-Key", "request.body", "{\"typo\": 1}"))) {
+            task.put(records).awaitWaiting();
+        }
+        receiver.treating(mail -> Reply.ok());
+        try (SinkTaskHarness task =
+                start("fail", Map.of(KEYS, "Idempotency-Key", "request.body", "{\"corrected\": 1}"))) {
+            task.write(records);
+        }
+        assertThat(receiver.done()).singleElement().asString().contains(sent);
+    }
+
+    @Test
+    void workThatEndsAfterItsGatewayTimeoutIsNotRepeated() {
+        try (SinkTaskHarness task = reconciling(60_000)) {
+            task.write(mails.mails(1));
+            replyOnce(Reply.refused(504));
+            awaitRetries(task.put(mails.mails(1)), "reconcile");
+            receiver.answeringQuestions(usual -> Reply.ok().saying("found"));
+            task.awaitOutcomes();
+        }
+        assertThat(receiver.arrivals()).hasSize(2);
+        assertThat(table.statuses()).containsOnly("sent");
+    }
+
+    @Test
+    void aNewTaskProvesTheAddressWithAnEventOfTheTable() {
+        try (SinkTaskHarness task = reconciling(0)) {
+            task.write(mails.mails(1));
+        }
+        replyOnce(Reply.refused(504));
+        try (SinkTaskHarness task = reconciling(100)) {
+            task.write(mails.mails(1));
+        }
+        assertThat(receiver.done()).hasSize(2).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void anAddressThatFindsNothingIsNotBelievedAndTheOperatorCanDecide() throws IOException {
+        receiver.answeringQuestions(usual -> Reply.refused(404));
+        try (SinkTaskHarness task = reconciling(0)) {
+            task.write(mails.mails(1));
+            replyOnce(Reply.refused(504));
+            awaitRetries(task.put(mails.mails(1)), "reconcile");
+            assertThat(receiver.arrivals()).hasSize(2);
+
+            String notDone =
+                    DeliveryTableRows.runbook(2, receiver.arrivals().get(1).body());
+            await().until(() -> {
+                postgres.run(notDone);
+                return receiver.done().size() == 2;
+            });
+        }
+    }
+
+    @Test
+    void aResponseThatIsCutIsNoAnswer() {
+        receiver.answeringQuestions(usual -> usual.works() ? usual : Reply.ok().saying(" ".repeat(70_000) + "found"));
+        try (SinkTaskHarness task = reconciling(0)) {
+            task.write(mails.mails(1));
+            replyOnce(Reply.refused(504));
+            awaitRetries(task.put(mails.mails(1)), "200");
+
+            assertThat(receiver.arrivals()).hasSize(2);
+        }
+    }
+}
