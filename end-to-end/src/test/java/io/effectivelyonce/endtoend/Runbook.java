@@ -84,8 +84,12 @@ abstract class Runbook {
                 Map.of(
                         "CONNECT", pipeline.stack().connect().url(),
                         "KAFKA", pipeline.stack().kafka().bootstrapServers(),
-                        "ELASTICSEARCH", pipeline.stack().elasticsearch().url(),
+                        "ELASTICSEARCH", elasticsearch(),
                         "PATH", CommandLineTools.path(checkout)));
+    }
+
+    String elasticsearch() {
+        return pipeline.stack().elasticsearch().url();
     }
 
     final void placeOrders(int more) throws SQLException {

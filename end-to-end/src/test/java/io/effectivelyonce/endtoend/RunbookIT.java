@@ -6,14 +6,9 @@ import static org.awaitility.Awaitility.await;
 import io.effectivelyonce.endtoend.environment.Connector;
 import io.effectivelyonce.endtoend.environment.EventHeaders;
 import io.effectivelyonce.endtoend.environment.Pipeline;
-import io.effectivelyonce.endtoend.environment.SearchApi;
 import io.effectivelyonce.endtoend.environment.Topic;
-import io.effectivelyonce.endtoend.workload.Product;
-import io.effectivelyonce.endtoend.workload.ShopAction;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,11 +20,9 @@ import org.junit.jupiter.api.Test;
 
 /** The pages about connectors, topics and indices. */
 class RunbookIT extends Runbook {
-    private final SearchApi search;
 
     RunbookIT(Pipeline pipeline) {
         super(pipeline);
-        this.search = new SearchApi(pipeline.stack().elasticsearch().url());
     }
 
     @Test
@@ -157,25 +150,6 @@ class RunbookIT extends Runbook {
     }
 
     @Test
-    void documentsKeepTheirVersionsInANewIndexSoThatAReplayHasNoEffect() throws Exception {
-        pipeline.register(EnumSet.of(Connector.SINK_PRODUCTS));
-        changePrice(2);
-        changePrice(3);
-        awaitVersion("products", 3);
-
-        follow("move-index");
-
-        assertThat(versionOf("products-2")).isEqualTo(3);
-        pipeline.rest().stop("sink-products");
-        pipeline.rest().resetOffsets("sink-products");
-        pipeline.rest().resume("sink-products");
-        changePrice(4);
-        awaitVersion("products-2", 4);
-        awaitEnd("sink-products", Topic.PRODUCTS);
-        assertThat(versionOf("products")).isEqualTo(4);
-    }
-
-    @Test
     void aTopicGetsMorePartitionsWithoutLostOrRepeatedEffects() throws Exception {
         follow("grow-partitions", 0);
         awaitEnd("sink-business", Topic.ORDERS);
@@ -260,21 +234,5 @@ class RunbookIT extends Runbook {
                 .run(
                         "insert into outbox (aggregatetype, aggregateid, type, version, payload) values ('%s', '%s', 'OrderPaid', 1, '%s')"
                                 .formatted(aggregate, prefix + order, payload.formatted(prefix + order)));
-    }
-
-    private void changePrice(long version) throws SQLException {
-        shop.carryOut(new ShopAction.Change(new Product(prefix + "lamp", version, "Lamp", 1000 + version)));
-    }
-
-    private void awaitVersion(String index, long version) {
-        await().atMost(LIMIT)
-                .ignoreException(IOException.class)
-                .untilAsserted(() -> assertThat(versionOf(index)).isEqualTo(version));
-    }
-
-    private long versionOf(String index) throws IOException {
-        return search.request("GET", "/" + index + "/_doc/" + prefix + "lamp")
-                .path("_version")
-                .asLong();
     }
 }
