@@ -2,76 +2,91 @@ package io.effectivelyonce.elasticsearch.client;
 
 import io.effectivelyonce.httpcommon.InvalidOptionException;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.util.HashMap;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Optional;
 import org.apache.kafka.common.config.AbstractConfig;
+import software.amazon.awssdk.auth.credentials.AnonymousCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.AwsCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.ContainerCredentialsProvider;
+import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
+import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.profiles.ProfileFile;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.sts.StsClient;
+import software.amazon.awssdk.services.sts.StsClientBuilder;
+import software.amazon.awssdk.services.sts.auth.StsAssumeRoleCredentialsProvider;
+import software.amazon.awssdk.services.sts.auth.StsWebIdentityTokenFileCredentialsProvider;
+import software.amazon.awssdk.utils.SdkAutoCloseable;
 
-/** Finds the access key for signatures: in the options, the environment or a file. Never requests one over the network. */
+/** The credentials of the provider that the user has chosen; no other is asked. The SDK renews those of a role before they expire. */
 final class AwsCredentialsSource {
-    private final Optional<AwsCredentials> fixed;
-    private final Path file;
-    private final String profile;
-    private AwsCredentials last;
+    private static final Duration STS_TIMEOUT = Duration.ofSeconds(10);
 
-    private AwsCredentialsSource(Optional<AwsCredentials> fixed, Path file, String profile) {
-        this.fixed = fixed;
-        this.file = file;
-        this.profile = profile;
+    private final List<SdkAutoCloseable> resources = new ArrayList<>();
+    private final AwsCredentialsProvider provider;
+
+    /** Sends no request yet. */
+    AwsCredentialsSource(AbstractConfig values) throws InvalidOptionException {
+        AwsCredentialsProvider chosen =
+                switch (values.getString(AwsOptions.PROVIDER).toLowerCase(Locale.ROOT)) {
+                    case AwsOptions.WEB_IDENTITY ->
+                        owned(StsWebIdentityTokenFileCredentialsProvider.builder()
+                                .stsClient(sts(values, AnonymousCredentialsProvider.create()))
+                                .build());
+                    case AwsOptions.CONTAINER ->
+                        owned(ContainerCredentialsProvider.builder().build());
+                    default -> AwsKeys.of(values);
+                };
+        provider = values.getString(AwsOptions.ROLE).isEmpty() ? chosen : assumedRole(values, chosen);
     }
 
-    /**
-     * Finds the key.
-     *
-     * @param environment the environment variables of the worker
-     * @throws InvalidOptionException if there is no key
-     */
-    static AwsCredentialsSource of(AbstractConfig values, Map<String, String> environment)
-            throws InvalidOptionException {
-        Map<String, String> configured = new HashMap<>();
-        configured.put("aws_access_key_id", values.getString(AwsOptions.ACCESS_KEY_ID));
-        configured.put(
-                "aws_secret_access_key",
-                values.getPassword(AwsOptions.SECRET_ACCESS_KEY).value());
-        String configuredFile = values.getString(AwsOptions.CREDENTIALS_FILE);
-        Optional<AwsCredentials> fixed = AwsCredentials.in(configured);
-        if (fixed.isEmpty() && configuredFile.isEmpty()) {
-            Map<String, String> variables = new HashMap<>();
-            environment.forEach((name, value) -> variables.put(name.toLowerCase(Locale.ROOT), value));
-            fixed = AwsCredentials.in(variables);
-        }
-        String defaultFile = environment.getOrDefault(
-                "AWS_SHARED_CREDENTIALS_FILE",
-                Path.of(environment.getOrDefault("HOME", System.getProperty("user.home")), ".aws", "credentials")
-                        .toString());
-        AwsCredentialsSource source = new AwsCredentialsSource(
-                fixed,
-                Path.of(configuredFile.isEmpty() ? defaultFile : configuredFile),
-                environment.getOrDefault("AWS_PROFILE", "default"));
-        if (source.now().isEmpty()) {
-            throw new InvalidOptionException(
-                    configuredFile.isEmpty() ? AwsOptions.ACCESS_KEY_ID : AwsOptions.CREDENTIALS_FILE,
-                    configuredFile.isEmpty()
-                            ? "is required: there is no key in the worker's environment (AWS_ACCESS_KEY_ID) nor in "
-                                    + defaultFile
-                            : "must be a readable file with aws_access_key_id and aws_secret_access_key below ["
-                                    + source.profile + "], on every worker");
-        }
-        return source;
+    private AwsCredentialsProvider assumedRole(AbstractConfig values, AwsCredentialsProvider caller) {
+        String externalId = values.getPassword(AwsOptions.EXTERNAL_ID).value();
+        return owned(StsAssumeRoleCredentialsProvider.builder()
+                .stsClient(sts(values, caller))
+                .refreshRequest(request -> request.roleArn(values.getString(AwsOptions.ROLE))
+                        .roleSessionName(values.getString(AwsOptions.SESSION_NAME))
+                        .externalId(externalId.isEmpty() ? null : externalId))
+                .build());
     }
 
-    /** The current key. While its file is being replaced, the previous one. */
-    synchronized Optional<AwsCredentials> now() {
-        if (fixed.isPresent()) {
-            return fixed;
-        }
+    /** Everything is stated, so that the SDK looks nothing up in profiles or at a metadata service. */
+    private StsClient sts(AbstractConfig values, AwsCredentialsProvider caller) {
+        StsClientBuilder sts = StsClient.builder()
+                .region(Region.of(values.getString(AwsOptions.REGION)))
+                .credentialsProvider(caller)
+                .defaultsMode(DefaultsMode.STANDARD)
+                .overrideConfiguration(client ->
+                        client.defaultProfileFile(ProfileFile.aggregator().build()))
+                .httpClientBuilder(UrlConnectionHttpClient.builder()
+                        .socketTimeout(STS_TIMEOUT)
+                        .proxyConfiguration(proxy -> proxy.useEnvironmentVariablesValues(false)));
+        String endpoint = values.getString(AwsOptions.STS_ENDPOINT);
+        return owned((endpoint.isEmpty() ? sts : sts.endpointOverride(URI.create(endpoint))).build());
+    }
+
+    private <T extends SdkAutoCloseable> T owned(T resource) {
+        resources.add(resource);
+        return resource;
+    }
+
+    /** @throws IOException if the provider has none at the moment */
+    AwsCredentials now() throws IOException {
         try {
-            AwsCredentials.in(file, profile).ifPresent(read -> last = read);
-        } catch (IOException e) {
-            // the file is being replaced; it is read again for the next request
+            return provider.resolveCredentials();
+        } catch (RuntimeException e) { // the SDK has no common type for missing settings, unreadable files and refusals
+            throw new IOException(
+                    "there are no AWS credentials to sign with (" + e.getMessage() + "); check " + AwsOptions.PROVIDER
+                            + " and " + AwsOptions.ROLE,
+                    e);
         }
-        return Optional.ofNullable(last);
+    }
+
+    void close() {
+        resources.forEach(SdkAutoCloseable::close);
     }
 }

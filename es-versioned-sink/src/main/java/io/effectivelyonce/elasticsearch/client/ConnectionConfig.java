@@ -3,7 +3,9 @@ package io.effectivelyonce.elasticsearch.client;
 import io.effectivelyonce.httpcommon.CustomHeaders;
 import io.effectivelyonce.httpcommon.HttpClientConfig;
 import io.effectivelyonce.httpcommon.InvalidOptionException;
+import java.io.IOException;
 import java.net.http.HttpRequest;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -33,7 +35,7 @@ public final class ConnectionConfig {
                             SecurityOptions.settings(props), CustomHeaders.in(props, SecurityOptions.HEADER_PREFIX)),
                     values.getString(AwsOptions.REGION).isEmpty()
                             ? Optional.empty()
-                            : Optional.of(RequestSigner.of(values)));
+                            : Optional.of(new RequestSigner(props)));
         } catch (InvalidOptionException e) {
             throw new ConfigException(e.option() + ": " + e.getMessage());
         }
@@ -45,6 +47,7 @@ public final class ConnectionConfig {
      */
     public void refreshIfRefused(Supplier<Map<String, String>> configuration) {
         http.refreshIfRefused(() -> SecurityOptions.settings(configuration.get()));
+        signer.ifPresent(signing -> signing.refreshIfRefused(configuration));
     }
 
     HttpClientConfig http() {
@@ -52,8 +55,19 @@ public final class ConnectionConfig {
     }
 
     /** Signs a complete request if signatures are configured. */
-    void sign(HttpRequest.Builder request) {
-        signer.ifPresent(signing -> signing.sign(request));
+    void sign(HttpRequest.Builder request, List<byte[]> body) throws IOException {
+        if (signer.isPresent()) {
+            signer.get().sign(request, body);
+        }
+    }
+
+    /** To be called when a signature may be the reason that a request has failed. */
+    void signatureRefused() {
+        signer.ifPresent(RequestSigner::refused);
+    }
+
+    void close() {
+        signer.ifPresent(RequestSigner::close);
     }
 
     /** Whether requests have credentials, whose privileges can be checked. */

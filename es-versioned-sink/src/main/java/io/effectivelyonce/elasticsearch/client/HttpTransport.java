@@ -4,9 +4,11 @@ import io.effectivelyonce.httpcommon.HttpResult;
 import io.effectivelyonce.httpcommon.HttpResult.Failure;
 import io.effectivelyonce.httpcommon.HttpSender;
 import io.effectivelyonce.httpcommon.RequestBody;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
@@ -45,11 +47,14 @@ public final class HttpTransport implements ClusterClient {
         return send(List.of(node), Set.of(), pathAndQuery, posting(ndjson), atMost(ndjson));
     }
 
-    private static Consumer<HttpRequest.Builder> posting(RequestBody ndjson) {
-        return request -> {
+    /** The method, headers and body of a request; the body also as bytes, for the signature. */
+    private record Content(List<byte[]> body, Consumer<HttpRequest.Builder> setter) {}
+
+    private static Content posting(RequestBody ndjson) {
+        return new Content(ndjson.parts(), request -> {
             request.setHeader("Content-Type", "application/x-ndjson").POST(ndjson.publisher());
             ndjson.encoding().ifPresent(encoding -> request.setHeader("Content-Encoding", encoding));
-        };
+        });
     }
 
     /** A response may quote all documents of the request, with every character escaped. */
@@ -64,21 +69,17 @@ public final class HttpTransport implements ClusterClient {
 
     @Override
     public NodeResponse ask(String method, String pathAndQuery, String json) throws InterruptedException {
-        Consumer<HttpRequest.Builder> content = request -> {
+        Content content = new Content(List.of(json.getBytes(StandardCharsets.UTF_8)), request -> {
             request.method(method, json.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(json));
             if (!json.isEmpty()) {
                 request.setHeader("Content-Type", "application/json");
             }
-        };
+        });
         return send(nodes.inOrder(), EnumSet.allOf(Failure.class), pathAndQuery, content, MAX_RESPONSE_BYTES);
     }
 
     private NodeResponse send(
-            List<URI> inOrder,
-            Set<Failure> tryNextAfter,
-            String pathAndQuery,
-            Consumer<HttpRequest.Builder> content,
-            long atMost)
+            List<URI> inOrder, Set<Failure> tryNextAfter, String pathAndQuery, Content content, long atMost)
             throws InterruptedException {
         NodeResponse response = null;
         for (URI node : inOrder) {
@@ -95,13 +96,21 @@ public final class HttpTransport implements ClusterClient {
         return response;
     }
 
-    private NodeResponse exchange(URI node, String pathAndQuery, Consumer<HttpRequest.Builder> content, long atMost)
+    private NodeResponse exchange(URI node, String pathAndQuery, Content content, long atMost)
             throws InterruptedException {
         HttpRequest.Builder request = sender.newRequest(URI.create(node + pathAndQuery));
-        content.accept(request);
-        connection.sign(request);
+        content.setter().accept(request);
+        try {
+            connection.sign(request, content.body());
+        } catch (IOException e) {
+            connection.signatureRefused();
+            return new NodeResponse.NoResponse(node, Failure.NOT_CONNECTED, e.getMessage());
+        }
         HttpResult result = sender.send(request.build(), atMost);
         if (result instanceof HttpResult.Response response) {
+            if (response.status() == 401 || response.status() == 403) {
+                connection.signatureRefused();
+            }
             return new NodeResponse.Response(node, response.status(), response.body());
         }
         HttpResult.NoResponse none = (HttpResult.NoResponse) result;
@@ -111,5 +120,6 @@ public final class HttpTransport implements ClusterClient {
     /** Aborts the requests in flight; their outcome is unknown. */
     public void close() {
         sender.close();
+        connection.close();
     }
 }

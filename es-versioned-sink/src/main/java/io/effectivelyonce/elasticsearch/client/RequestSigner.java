@@ -1,53 +1,90 @@
 package io.effectivelyonce.elasticsearch.client;
 
+import io.effectivelyonce.core.config.ConfigRefresher;
 import io.effectivelyonce.httpcommon.InvalidOptionException;
-import java.net.URI;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.SequenceInputStream;
 import java.net.http.HttpRequest;
-import java.time.Instant;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
 import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.config.ConfigException;
+import software.amazon.awssdk.auth.credentials.AwsCredentials;
+import software.amazon.awssdk.http.SdkHttpMethod;
+import software.amazon.awssdk.http.SdkHttpRequest;
+import software.amazon.awssdk.http.auth.aws.signer.AwsV4HttpSigner;
 
-/** Signs requests. A retry needs a new signature, because the signature contains the time. */
+/** Signs requests with Signature Version 4. A retry needs a new signature, because the signature contains the time. */
 final class RequestSigner {
-    private static final int HTTP = 80;
-    private static final int HTTPS = 443;
-
-    private final AwsSignature signature;
-    private final AwsCredentialsSource credentials;
-
-    private RequestSigner(AwsSignature signature, AwsCredentialsSource credentials) {
-        this.signature = signature;
-        this.credentials = credentials;
-    }
+    private final AwsV4HttpSigner signer = AwsV4HttpSigner.create();
+    private final ConfigRefresher refresher = new ConfigRefresher();
+    private volatile AbstractConfig values;
+    private volatile AwsCredentialsSource credentials;
 
     /** @throws InvalidOptionException if there is no key to sign with */
-    static RequestSigner of(AbstractConfig values) throws InvalidOptionException {
-        return new RequestSigner(
-                new AwsSignature(values.getString(AwsOptions.REGION), values.getString(AwsOptions.SERVICE)),
-                AwsCredentialsSource.of(values, System.getenv()));
+    RequestSigner(Map<String, String> props) throws InvalidOptionException {
+        values = AwsOptions.parse(props);
+        credentials = new AwsCredentialsSource(values);
     }
 
-    /** Adds the signature to a complete request. */
-    void sign(HttpRequest.Builder unsigned) {
+    /**
+     * Adds the signature to a complete request.
+     *
+     * @throws IOException if there are no credentials at the moment
+     */
+    void sign(HttpRequest.Builder unsigned, List<byte[]> body) throws IOException {
         HttpRequest request = unsigned.build();
-        Instant now = Instant.now();
-        AwsCredentials key = credentials.now().orElseThrow();
-        String body = Sha256.hex(request.bodyPublisher());
-        SortedMap<String, String> headers = new TreeMap<>();
-        headers.put("x-amz-content-sha256", body);
-        headers.put("x-amz-date", AwsSignature.TIME.format(now));
-        if (!key.sessionToken().isEmpty()) {
-            headers.put("x-amz-security-token", key.sessionToken());
-        }
-        headers.forEach(unsigned::setHeader);
-        headers.put("host", host(request.uri()));
-        unsigned.setHeader("Authorization", signature.of(request.method(), request.uri(), headers, body, now, key));
+        AwsCredentials key = credentials.now();
+        signer.sign(signing -> signing.identity(key)
+                        .request(SdkHttpRequest.builder()
+                                .method(SdkHttpMethod.fromValue(request.method()))
+                                .uri(request.uri())
+                                .build())
+                        .payload(() -> new SequenceInputStream(Collections.enumeration(
+                                body.stream().map(ByteArrayInputStream::new).toList())))
+                        .putProperty(AwsV4HttpSigner.REGION_NAME, values.getString(AwsOptions.REGION))
+                        .putProperty(AwsV4HttpSigner.SERVICE_SIGNING_NAME, values.getString(AwsOptions.SERVICE)))
+                .request()
+                .forEachHeader((name, value) -> {
+                    if (!name.equalsIgnoreCase("Host")) { // the client sets it
+                        unsigned.setHeader(name, value.get(0));
+                    }
+                });
     }
 
-    /** The header as the HTTP client sends it. */
-    private static String host(URI uri) {
-        int defaultPort = "https".equalsIgnoreCase(uri.getScheme()) ? HTTPS : HTTP;
-        return uri.getPort() < 0 || uri.getPort() == defaultPort ? uri.getHost() : uri.getHost() + ":" + uri.getPort();
+    /** To be called when a signature was refused, or none could be made. */
+    void refused() {
+        refresher.refused();
+    }
+
+    /** Takes the key that a config provider has now. Must be called on the task's thread. */
+    void refreshIfRefused(Supplier<Map<String, String>> configuration) {
+        refresher
+                .readIfRefused(() -> sourceFor(AwsOptions.parse(configuration.get())))
+                .filter(next -> next != credentials)
+                .ifPresent(next -> {
+                    close();
+                    credentials = next;
+                });
+    }
+
+    private AwsCredentialsSource sourceFor(AbstractConfig next) {
+        if (next.values().equals(values.values())) {
+            return credentials;
+        }
+        try {
+            AwsCredentialsSource source = new AwsCredentialsSource(next);
+            values = next;
+            return source;
+        } catch (InvalidOptionException e) {
+            throw new ConfigException(e.option() + ": " + e.getMessage());
+        }
+    }
+
+    void close() {
+        credentials.close();
     }
 }

@@ -53,10 +53,7 @@ final class ConfluentKeys {
             .refused("data.stream.prefix", DATA_STREAMS)
             .refused("data.streams.existing.index.template.name", DATA_STREAMS)
             .refused("connection.ssl.*", "use elastic.https.ssl.* with the same endings")
-            .refused(
-                    "aws.*",
-                    "requests are signed by aws.region, aws.service, and a key in aws.access_key_id and aws.secret_access_key or in"
-                            + " aws.credentials.file, which may be a role's")
+            .refused("aws.*", "use aws.region, aws.credentials.provider and aws.sts.role.arn")
             .refused("kerberos.*", "use basic authentication, an API key or a bearer token");
 
     private ConfluentKeys() {}

@@ -207,7 +207,10 @@ class ConfigValidatorTest {
         assertThat(problems(signed)).isEmpty();
         assertThat(problems(changed(signed, "connection.api.key", "x"))).containsOnlyKeys("aws.region");
         assertThat(problems(changed(signed, "aws.region", ""))).containsOnlyKeys("aws.region");
-        assertThat(problems(changed(signed, "aws.sts.role.arn", "x"))).containsOnlyKeys("aws.sts.role.arn");
+        assertThat(problems(changed(signed, "aws.credentials.provider", "container")))
+                .containsOnlyKeys("aws.credentials.provider");
+        assertThat(problems(changed(signed, "aws.sts.config.endpoint", "no address")))
+                .containsOnlyKeys("aws.sts.config.endpoint");
         Map<String, String> file = with("aws.region", "eu-central-1");
         file.put("aws.credentials.file", "/nowhere");
         assertThat(problems(file)).containsOnlyKeys("aws.credentials.file");

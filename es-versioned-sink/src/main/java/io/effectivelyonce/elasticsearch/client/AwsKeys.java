@@ -1,0 +1,107 @@
+package io.effectivelyonce.elasticsearch.client;
+
+import io.effectivelyonce.httpcommon.InvalidOptionException;
+import io.effectivelyonce.httpcommon.TextFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.apache.kafka.common.config.AbstractConfig;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
+import software.amazon.awssdk.auth.credentials.EnvironmentVariableCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.core.exception.SdkClientException;
+import software.amazon.awssdk.profiles.Profile;
+import software.amazon.awssdk.profiles.ProfileFile;
+import software.amazon.awssdk.profiles.ProfileFileLocation;
+import software.amazon.awssdk.profiles.ProfileFileSystemSetting;
+import software.amazon.awssdk.profiles.ProfileProperty;
+
+/**
+ * The access key in a credentials file, which is read for each request. The SDK's provider for profiles isn't used: it would also run a program
+ * that the file names, and it fails while the file is being replaced.
+ */
+final class AwsKeys implements AwsCredentialsProvider {
+    private final Path file;
+    private final String profile = ProfileFileSystemSetting.AWS_PROFILE.getStringValueOrThrow();
+    private volatile AwsCredentials last;
+
+    private AwsKeys(Path file) {
+        this.file = file;
+    }
+
+    /** The key in the options, in the configured file, in the worker's environment, or in its default file. */
+    static AwsCredentialsProvider of(AbstractConfig values) throws InvalidOptionException {
+        String id = values.getString(AwsOptions.ACCESS_KEY_ID);
+        String secret = values.getPassword(AwsOptions.SECRET_ACCESS_KEY).value();
+        if (!id.isEmpty() && !secret.isEmpty()) {
+            return StaticCredentialsProvider.create(AwsBasicCredentials.create(id, secret));
+        }
+        String file = values.getString(AwsOptions.CREDENTIALS_FILE);
+        if (file.isEmpty()) {
+            return ofWorker();
+        }
+        AwsKeys keys = new AwsKeys(Path.of(file));
+        return keys.required(
+                AwsOptions.CREDENTIALS_FILE,
+                "must be a readable file with aws_access_key_id and aws_secret_access_key below [" + keys.profile
+                        + "], on every worker");
+    }
+
+    private static AwsCredentialsProvider ofWorker() throws InvalidOptionException {
+        try {
+            return StaticCredentialsProvider.create(
+                    EnvironmentVariableCredentialsProvider.create().resolveCredentials());
+        } catch (SdkClientException e) {
+            Path file = ProfileFileLocation.credentialsFilePath();
+            return new AwsKeys(file)
+                    .required(
+                            AwsOptions.ACCESS_KEY_ID,
+                            "is required: there is no key in the worker's environment (AWS_ACCESS_KEY_ID) nor in "
+                                    + file + ". For a role set " + AwsOptions.PROVIDER);
+        }
+    }
+
+    private AwsKeys required(String option, String problem) throws InvalidOptionException {
+        last = read().orElseThrow(() -> new InvalidOptionException(option, problem));
+        return this;
+    }
+
+    /** While the file is being replaced, this is the previous key. */
+    @Override
+    public AwsCredentials resolveCredentials() {
+        read().ifPresent(key -> last = key);
+        return last;
+    }
+
+    private Optional<AwsCredentials> read() {
+        try {
+            // the SDK would take an indented line for the continuation of a value
+            String text = TextFile.read(Files.readAllBytes(file)).replaceAll("(?m)^\\h+", "");
+            return ProfileFile.builder()
+                    .type(ProfileFile.Type.CREDENTIALS)
+                    .content(text)
+                    .build()
+                    .profile(profile)
+                    .flatMap(AwsKeys::key);
+        } catch (IOException | IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<AwsCredentials> key(Profile profile) {
+        String id = profile.property(ProfileProperty.AWS_ACCESS_KEY_ID).orElse("");
+        String secret = profile.property(ProfileProperty.AWS_SECRET_ACCESS_KEY).orElse("");
+        String token = profile.property(ProfileProperty.AWS_SESSION_TOKEN).orElse("");
+        if (id.isEmpty() || secret.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                token.isEmpty()
+                        ? AwsBasicCredentials.create(id, secret)
+                        : AwsSessionCredentials.create(id, secret, token));
+    }
+}
