@@ -5,7 +5,6 @@ import io.effectivelyonce.core.metrics.TaggedCounter;
 import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.core.metrics.WaitingMetrics;
 import io.effectivelyonce.core.metrics.WindowedStat;
-import io.effectivelyonce.sink.replay.ReusedOffsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -110,9 +109,9 @@ public final class BulkMetrics {
         });
     }
 
-    /** Publishes the number of records that seem to be from a recreated topic. */
-    ReusedOffsets showReusedOffsets() {
-        return new ReusedOffsets(RecreatedTopics.REMEDY, metrics);
+    /** The metrics of the task, for parts that publish their own. */
+    TaskMetrics ofTask() {
+        return metrics;
     }
 
     void superseded(int records) {

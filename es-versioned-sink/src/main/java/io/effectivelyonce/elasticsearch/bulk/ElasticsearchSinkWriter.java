@@ -61,8 +61,7 @@ public final class ElasticsearchSinkWriter implements SinkWriter<BulkOperation> 
                 inFlight,
                 metrics);
         ShardClient shards = new ShardClient(transport, config.readTimeout());
-        RecreatedTopics recreatedTopics =
-                new RecreatedTopics(indices.offsets(), metrics.showReusedOffsets(), config.onTooOld());
+        RecreatedTopics recreatedTopics = new RecreatedTopics(indices.offsets(), metrics.ofTask(), config.onTooOld());
         BulkResultHandler resultHandler = new BulkResultHandler(results, queue, tolerance, metrics, recreatedTopics);
         LastProgress progress = new LastProgress();
         RepeatedWarning warning = new RepeatedWarning(InstantSource.system());

@@ -1,5 +1,6 @@
 package io.effectivelyonce.elasticsearch.bulk;
 
+import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.elasticsearch.config.DocumentOptions;
 import io.effectivelyonce.elasticsearch.document.BulkOperation;
 import io.effectivelyonce.elasticsearch.index.OffsetMark;
@@ -9,22 +10,25 @@ import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.RecordException.Reaction;
 import io.effectivelyonce.sink.replay.ReusedOffsets;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
+import io.effectivelyonce.sink.replay.TooOldRecords;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /** Keeps a version conflict from counting as success if the record has the offset of another one, from before its topic was recreated. */
 final class RecreatedTopics {
-    static final String REMEDY = "name a new index in " + DocumentOptions.INDEX;
 
     private final OffsetMarks marks;
     private final ReusedOffsets reused;
     private final TooOldBehavior behavior;
+    private final LongAdder tooOld = new LongAdder();
 
-    RecreatedTopics(OffsetMarks marks, ReusedOffsets reused, TooOldBehavior behavior) {
+    RecreatedTopics(OffsetMarks marks, TaskMetrics metrics, TooOldBehavior behavior) {
         this.marks = marks;
-        this.reused = reused;
+        this.reused = new ReusedOffsets("name a new index in " + DocumentOptions.INDEX, metrics);
         this.behavior = behavior;
+        metrics.show(TooOldRecords.METRIC, tooOld::sum);
     }
 
     /** The error for a record that the index has refused as a duplicate or as stale; empty if that outcome stays. */
@@ -45,6 +49,7 @@ final class RecreatedTopics {
     }
 
     private Optional<RecordException> decide(SinkRecord record, String proof) {
+        tooOld.increment();
         if (behavior == TooOldBehavior.SKIP) {
             reused.suspect(record, proof);
             return Optional.empty();

@@ -60,6 +60,7 @@ class RecreatedTopicIT {
             task.write(records(0, 3, OLD)).write(records(0, 5, NEW));
             assertThat(task.deadLetters()).hasSize(rejected);
             assertThat(task.count("reused-offsets-total", "")).isEqualTo(counted);
+            assertThat(task.count("too-old-total", "")).isEqualTo(3);
         }
         assertThat(server.count(topic)).isEqualTo(5);
     }

@@ -141,6 +141,18 @@ class TableChangesIT {
                 .isEqualTo("long");
     }
 
+    @Test
+    void aLargeValueThatIsRedrivenAfterAnUpdateWithoutItIsNotStale() {
+        try (SinkTaskHarness task = TestConfigs.start(server.url(), CONFIG)) {
+            task.write(
+                    change(0, 1, new Struct(ROW).put("title", "old")),
+                    change(2, 1, new Struct(ROW).put("title", "__debezium_unavailable_value")));
+            task.write(change(1, 1, new Struct(ROW).put("title", "new")));
+        }
+        assertThat(server.document(table.name(), "1").at("/_source/title").asText())
+                .isEqualTo("new");
+    }
+
     private static Map<String, String> types(JsonNode fields) {
         Map<String, String> types = new HashMap<>();
         fields.properties()
