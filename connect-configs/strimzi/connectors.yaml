@@ -307,6 +307,15 @@ spec:
     idempotency.key.header: Idempotency-Key
     key.window.ms: 86400000
     response.rules: 'reject:409:invalid_idempotent_request'
+    record.retry.timeout.ms: 3600000
+    response.error.max.length: 1000
+    delivery.table: deliveries
+    delivery.consumer: sink-emails
+    delivery.connection.url: 'jdbc:postgresql://${env:POSTGRES_HOST}:${env:POSTGRES_PORT}/business'
+    delivery.connection.user: '${env:POSTGRES_USER}'
+    delivery.connection.password: '${env:POSTGRES_PASSWORD}'
+    delivery.response.fields: id
+    behavior.on.too.old: fail
     errors.tolerance: all
     errors.deadletterqueue.topic.name: 'dead-letters.emails'
     errors.deadletterqueue.topic.replication.factor: -1

@@ -88,9 +88,10 @@ public final class EventFlow implements AutoCloseable {
         send(topic, sku, value, Map.of("eventType", "ProductChanged", "version", Long.toString(version)));
     }
 
-    /** The configuration of the e-mail sink, for a provider at this address. */
+    /** The configuration of the e-mail sink without its delivery table, for a provider at this address. */
     public Map<String, String> emails(String url) throws IOException {
         Map<String, String> config = config("sink-emails");
+        config.keySet().removeIf(option -> option.startsWith("delivery."));
         config.put("http.api.url", url);
         config.put("bearer.token", "of-a-test");
         return config;

@@ -201,6 +201,16 @@ class PageConfigsIT {
             PageConfig config = PageConfig.of("effects-outside.md").get(0);
             config.options().replace("http.api.url", provider.url() + "/emails");
             config.options().replace("bearer.token", provider.apiKey());
+            config.options()
+                    .replace("delivery.connection.url", pipeline.business().jdbcUrl());
+            config.options()
+                    .replace(
+                            "delivery.connection.user",
+                            pipeline.stack().postgres().user());
+            config.options()
+                    .replace(
+                            "delivery.connection.password",
+                            pipeline.stack().postgres().password());
             send("emails", "ann", email.formatted("o-1"), id());
 
             String sink = register(config);

@@ -76,6 +76,7 @@ final class FaultRunConnectors {
     private Map<String, String> emails(Map<String, String> shipped) {
         Map<String, String> config = hurried(shipped);
         config.put("http.request.timeout.ms", "4000");
+        config.putAll(UnknownRequests.table(pipeline.businessServer(), pipeline.business()));
         return config;
     }
 

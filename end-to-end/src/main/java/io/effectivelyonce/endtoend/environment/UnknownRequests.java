@@ -3,6 +3,7 @@ package io.effectivelyonce.endtoend.environment;
 import io.effectivelyonce.localstack.Database;
 import io.effectivelyonce.localstack.PostgresServer;
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -17,7 +18,7 @@ final class UnknownRequests {
               return null;
             end $$""", """
             create trigger unknown_request after update on deliveries for each row
-            when (new.status = 'sending' and new.in_doubt_since is not null and new.claim <> old.claim)
+            when (new.consumer = 'emails' and new.status = 'sending' and new.in_doubt_since is not null and new.claim <> old.claim)
             execute function note_unknown_request()"""};
 
     private UnknownRequests() {}
@@ -44,13 +45,24 @@ final class UnknownRequests {
 
     /** The options that make the sink use the delivery table. */
     static Map<String, String> options(PostgresServer server, Database business) {
+        Map<String, String> options = new HashMap<>(table(server, business));
+        options.put("delivery.consumer", "emails");
+        options.put("behavior.on.unknown", "resend");
+        return options;
+    }
+
+    /** Where the table is. The sink with keys shares it, under its own consumer. */
+    static Map<String, String> table(PostgresServer server, Database business) {
         return Map.of(
-                "delivery.table", "deliveries",
-                "delivery.table.create", "false",
-                "delivery.consumer", "emails",
-                "delivery.connection.url", business.jdbcUrl(),
-                "delivery.connection.user", server.user(),
-                "delivery.connection.password", server.password(),
-                "behavior.on.unknown", "resend");
+                "delivery.table",
+                "deliveries",
+                "delivery.table.create",
+                "false",
+                "delivery.connection.url",
+                business.jdbcUrl(),
+                "delivery.connection.user",
+                server.user(),
+                "delivery.connection.password",
+                server.password());
     }
 }

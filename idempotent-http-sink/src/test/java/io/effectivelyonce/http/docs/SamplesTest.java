@@ -9,15 +9,14 @@ import io.effectivelyonce.http.config.HttpSinkConfig;
 import io.effectivelyonce.http.request.DeliveryRequest;
 import io.effectivelyonce.http.request.RequestConverter;
 import io.effectivelyonce.http.testing.Records;
+import io.effectivelyonce.http.testing.Samples;
 import io.effectivelyonce.sink.RecordConverter.Converted;
 import io.effectivelyonce.sink.json.ExactJsonConverter;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import org.apache.kafka.common.config.ConfigValue;
@@ -26,7 +25,6 @@ import org.junit.jupiter.api.Test;
 
 /** The samples in connect-configs send requests that match the published API descriptions of their receivers. */
 class SamplesTest {
-    private static final Path CONFIGS = Path.of(System.getProperty("project.root"), "connect-configs");
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** github.com/resend/resend-openapi, resend.yaml, SendEmailRequest: from, to and subject, and one of html, text and template. */
@@ -103,7 +101,7 @@ class SamplesTest {
     }
 
     private static DeliveryRequest request(String file, String value) throws IOException {
-        Map<String, String> config = config(file);
+        Map<String, String> config = Samples.config(file);
         assertThat(new IdempotentHttpSinkConnector().validate(config).configValues())
                 .flatExtracting(ConfigValue::errorMessages)
                 .isEmpty();
@@ -118,24 +116,5 @@ class SamplesTest {
         return ((Converted<DeliveryRequest>) new RequestConverter(new HttpSinkConfig(config))
                         .convert(SinkRecords.record(Records.OFFSET, headers, read)))
                 .event();
-    }
-
-    /** The configuration as a worker resolves it. */
-    private static Map<String, String> config(String file) throws IOException {
-        JsonNode document = JSON.readTree(CONFIGS.resolve(file).toFile());
-        Map<String, String> config = new HashMap<>();
-        document.path("config")
-                .properties()
-                .forEach(option -> config.put(
-                        option.getKey(),
-                        option.getValue()
-                                .asText()
-                                .replace("${env:MAIL_API_URL}", "https://api.resend.com")
-                                .replace("${env:WEBHOOK_URL}", "https://hooks.example.com/orders")
-                                .replace("${env:WEBHOOK_SECRET}", "whsec_AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=")
-                                .replaceAll("\\$\\{env:[A-Z_]+}", "secret")));
-        config.put("name", document.path("name").asText());
-        config.put("connection.validate", "false");
-        return config;
     }
 }

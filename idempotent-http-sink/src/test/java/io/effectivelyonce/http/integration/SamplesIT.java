@@ -1,0 +1,106 @@
+package io.effectivelyonce.http.integration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.effectivelyonce.http.IdempotentHttpSinkTask;
+import io.effectivelyonce.http.testing.Samples;
+import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.sink.testing.SinkRecords;
+import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The shipped samples on a quiet topic, with a receiver that forgets its keys. Only the addresses are changed. */
+class SamplesIT {
+    private static final String STRIPE = "receivers/stripe.json";
+
+    @RegisterExtension
+    static final PostgresExtension postgres = new PostgresExtension();
+
+    private final SinkRecords topic = SinkRecords.newTopic();
+    private final Receiver receiver = Receiver.start();
+
+    @AfterEach
+    void stop() {
+        receiver.close();
+    }
+
+    private SinkTaskHarness start(String sample, String name) throws IOException {
+        Map<String, String> config = Samples.config(sample);
+        Map<String, String> database = TestConfigs.deliveryTable(postgres, "");
+        config.replaceAll((option, value) -> option.startsWith("delivery.connection.") ? database.get(option) : value);
+        config.put("http.api.url", receiver.url());
+        config.put("name", name);
+        return SinkTaskHarness.start(IdempotentHttpSinkTask::new, config);
+    }
+
+    private SinkRecord order(int number) {
+        return SinkRecords.timestamped(
+                System.currentTimeMillis(),
+                topic.id(UUID.randomUUID())
+                        .header("eventType", "SendInvoice")
+                        .key("order-" + number)
+                        .value(Map.of(
+                                "orderId",
+                                "order-" + number,
+                                "to",
+                                "ann",
+                                "customer",
+                                "cus_1",
+                                "paymentMethod",
+                                "pm_1",
+                                "amountCents",
+                                500)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"sink-emails.json, 11", STRIPE + ", 11", "receivers/webhook.json, 0"})
+    void aRefusalALateReplayAndANewNameDoubleNothing(String sample, int ids) throws IOException {
+        receiver.treating(request -> request.body().contains("order-0")
+                ? Reply.refused(422).saying("no such address")
+                : Reply.ok().saying("{\"id\": \"x1\"}"));
+        List<SinkRecord> orders = IntStream.range(0, 12).mapToObj(this::order).toList();
+        try (SinkTaskHarness task = start(sample, "first")) {
+            assertThat(task.write(orders).deadLetters())
+                    .singleElement()
+                    .satisfies(letter -> assertThat(letter.reason()).contains("status 422", "no such address"));
+        }
+        assertThat(receiver.arrivals()).hasSize(11 + 3);
+        receiver.forgetKeys();
+        try (SinkTaskHarness task = start(sample, "renamed")) {
+            task.write(orders);
+            SinkRecord history = SinkRecords.timestamped(
+                    Instant.now().minus(Duration.ofDays(30)).toEpochMilli(), order(12));
+            assertThat(task.put(history).awaitFailure()).hasMessageContaining("behavior.on.too.old");
+        }
+        assertThat(receiver.done()).hasSize(11).doesNotHaveDuplicates();
+        assertThat(postgres.rows("SELECT 1 FROM deliveries WHERE response ->> 'id' = 'x1'"))
+                .hasSize(ids);
+    }
+
+    @Test
+    void aStoredServerErrorIsNeverRepeatedAfterTheKeyWindow() throws IOException {
+        receiver.treating(request -> Reply.done(500).with("Stripe-Should-Retry", "false"));
+        SinkRecord payment = order(1);
+        try (SinkTaskHarness task = start(STRIPE, "payments")) {
+            assertThat(task.write(payment).deadLetters().get(0).reason()).contains("may have processed it");
+        }
+        receiver.forgetKeys();
+        postgres.run("UPDATE deliveries SET in_doubt_since = in_doubt_since - interval '1 day'");
+        try (SinkTaskHarness replay = start(STRIPE, "payments")) {
+            assertThat(replay.put(payment).awaitFailure()).hasMessageContaining("it is unknown");
+        }
+        assertThat(receiver.done()).hasSize(1);
+    }
+}
