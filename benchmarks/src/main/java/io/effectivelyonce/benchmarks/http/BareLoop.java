@@ -30,7 +30,7 @@ final class BareLoop {
         Semaphore room = new Semaphore(inFlight);
         for (int i = 0; i < requests; i++) {
             room.acquire();
-            HttpRequest request = HttpRequest.newBuilder(URI.create(receiver.url()))
+            HttpRequest request = HttpRequest.newBuilder(URI.create(measurement.url()))
                     .header("Content-Type", "application/json")
                     .POST(BodyPublishers.ofByteArray(Mails.mail(i)))
                     .build();

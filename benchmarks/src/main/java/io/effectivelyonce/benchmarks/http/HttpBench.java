@@ -25,6 +25,7 @@ public final class HttpBench implements Callable<Integer> {
     private static final String BARE = "bare loop, ";
     private static final String OURS = "ours, ";
     private static final String TABLE = "ours with table, ";
+    private static final String KEYS_AND_TABLE = "ours with keys and table, ";
 
     @Mixin
     private BenchmarkOptions rounds;
@@ -84,14 +85,21 @@ public final class HttpBench implements Callable<Integer> {
         for (int round = 0; round <= rounds.number(rounds.quick() ? 2 : 5); round++) {
             for (Receiving kind : kinds()) {
                 note(rates, round, BARE + kind.name(), () -> loop.run(kind.delay(), kind.requests()));
-                note(rates, round, OURS + kind.name(), () -> sink.run(kind.delay(), kind.requests(), false));
-                note(rates, round, TABLE + kind.name(), () -> sink.run(kind.delay(), kind.requests(), true));
+                note(rates, round, OURS + kind.name(), () -> sink.run(kind.delay(), kind.requests(), false, false));
+                note(rates, round, TABLE + kind.name(), () -> sink.run(kind.delay(), kind.requests(), false, true));
+                note(
+                        rates,
+                        round,
+                        KEYS_AND_TABLE + kind.name(),
+                        () -> sink.run(kind.delay(), kind.requests(), true, true));
             }
         }
         Report report = new Report("http", rounds.quick() ? "quick" : "full", rates);
         for (Receiving kind : kinds()) {
             report.ratio("vs_bare_" + kind.millis() + "ms", OURS + kind.name(), BARE + kind.name());
             report.ratio("table_vs_none_" + kind.millis() + "ms", TABLE + kind.name(), OURS + kind.name());
+            report.ratio(
+                    "keys_and_table_vs_none_" + kind.millis() + "ms", KEYS_AND_TABLE + kind.name(), OURS + kind.name());
         }
         return report;
     }

@@ -24,10 +24,11 @@ final class Receiver implements AutoCloseable {
     private final HttpServer server;
     private final ExecutorService threads = Executors.newFixedThreadPool(4);
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
-    private volatile Measurement measurement = new Measurement(Duration.ZERO, Integer.MAX_VALUE);
+    private int measurements;
 
     /** Measures the rate from the first request to the last response. */
     static final class Measurement {
+        private final String url;
         private final Duration delay;
         private final int requests;
         private final AtomicInteger arrived = new AtomicInteger();
@@ -35,9 +36,15 @@ final class Receiver implements AutoCloseable {
         private final CompletableFuture<Double> perSecond = new CompletableFuture<>();
         private volatile long first;
 
-        private Measurement(Duration delay, int requests) {
+        private Measurement(String url, Duration delay, int requests) {
+            this.url = url;
             this.delay = delay;
             this.requests = requests;
+        }
+
+        /** Its own address, because a deleted connector still sends for a while, and must not be counted for the next candidate. */
+        String url() {
+            return url;
         }
 
         private void arrived() {
@@ -61,22 +68,19 @@ final class Receiver implements AutoCloseable {
     Receiver() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setExecutor(threads);
-        server.createContext("/", this::take);
         server.start();
-    }
-
-    String url() {
-        return "http://127.0.0.1:" + server.getAddress().getPort() + "/mails";
     }
 
     /** Starts a measurement, during which each request is answered after {@code delay}. */
     Measurement begin(Duration delay, int requests) {
-        measurement = new Measurement(delay, requests);
+        String path = "/" + ++measurements + "/mails";
+        Measurement measurement =
+                new Measurement("http://127.0.0.1:" + server.getAddress().getPort() + path, delay, requests);
+        server.createContext(path, exchange -> take(exchange, measurement));
         return measurement;
     }
 
-    private void take(HttpExchange exchange) throws IOException {
-        Measurement current = measurement;
+    private void take(HttpExchange exchange, Measurement current) throws IOException {
         current.arrived();
         exchange.getRequestBody().readAllBytes();
         if (current.delay.isZero()) {

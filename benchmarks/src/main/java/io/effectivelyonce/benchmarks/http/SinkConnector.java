@@ -22,17 +22,19 @@ final class SinkConnector {
     /**
      * Sends the requests, and returns the requests per second.
      *
+     * @param keys whether the sink sends idempotency keys
      * @param table whether the sink has a delivery table
      */
-    double run(Duration delay, int requests, boolean table) throws Exception {
+    double run(Duration delay, int requests, boolean keys, boolean table) throws Exception {
         String name = "http-" + ++runs;
+        Receiver.Measurement measurement = receiver.begin(delay, requests);
         Map<String, String> config = new HashMap<>(Map.of(
                 "connector.class", "io.effectivelyonce.http.IdempotentHttpSinkConnector",
                 "topics", topic,
                 "tasks.max", "1",
                 "key.converter", "org.apache.kafka.connect.storage.StringConverter",
                 "value.converter", "org.apache.kafka.connect.storage.StringConverter",
-                "http.api.url", receiver.url()));
+                "http.api.url", measurement.url()));
         if (table) {
             Database database = stack.postgres().database("deliveries");
             config.put("delivery.table", "deliveries");
@@ -40,11 +42,14 @@ final class SinkConnector {
             config.put("delivery.connection.user", stack.postgres().user());
             config.put("delivery.connection.password", stack.postgres().password());
         }
-        Receiver.Measurement measurement = receiver.begin(delay, requests);
+        if (keys) {
+            config.put("idempotency.key.header", "Idempotency-Key");
+        }
         stack.connect().rest().put(name, config);
         try {
             return measurement.await();
         } finally {
+            stack.connect().rest().stop(name); // waits for the task, which would slow down the next candidate
             stack.connect().rest().delete(name);
         }
     }
