@@ -17,6 +17,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
@@ -64,7 +65,11 @@ class SchemaEvolutionIT {
                     .start());
         }
         for (int n = 0; n < 4; n++) {
-            tasks.get(n).put(row(n, n, narrow("a")), row(10 + n, n, wide("b", n)));
+            TopicPartition own = new TopicPartition("orders", n);
+            tasks.get(n)
+                    .put(
+                            SinkRecords.at(own, row(n, n, narrow("a"))),
+                            SinkRecords.at(own, row(10 + n, n, wide("b", n))));
         }
         tasks.forEach(SinkTaskHarness::awaitOutcomes);
         tasks.forEach(task -> assertThat(task.deadLetters()).isEmpty());
