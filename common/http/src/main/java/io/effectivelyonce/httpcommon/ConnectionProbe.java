@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
-import java.net.Proxy;
-import java.net.ProxySelector;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.URI;
@@ -15,7 +13,6 @@ import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
 /** Opens a connection to a server without sending a request. Uses the proxy if there is one, and TLS if the address is https. */
@@ -54,7 +51,7 @@ public final class ConnectionProbe {
     public Optional<Problem> problem(URI address, String option) {
         boolean tls = "https".equalsIgnoreCase(address.getScheme());
         int port = address.getPort() > 0 ? address.getPort() : tls ? 443 : 80;
-        Optional<InetSocketAddress> proxy = proxy(address);
+        Optional<InetSocketAddress> proxy = config.proxy(address);
         try (Socket socket = new Socket()) {
             String where = proxy.isPresent() ? config.proxyOption() : option;
             try {
@@ -81,14 +78,6 @@ public final class ConnectionProbe {
         return e instanceof ConnectException
                 ? "no server listens on this port"
                 : e.getClass().getSimpleName();
-    }
-
-    private Optional<InetSocketAddress> proxy(URI address) {
-        return config.proxy()
-                .or(() -> ProxySelector.getDefault().select(address).stream()
-                        .filter(each -> each.type() == Proxy.Type.HTTP)
-                        .map(each -> (InetSocketAddress) each.address())
-                        .findFirst());
     }
 
     private void connect(Socket socket, InetSocketAddress address) throws IOException {
@@ -122,10 +111,7 @@ public final class ConnectionProbe {
         TlsContext tls = config.tls();
         try (SSLSocket encrypted =
                 (SSLSocket) tls.context().getSocketFactory().createSocket(socket, host, port, true)) {
-            SSLParameters parameters = new SSLParameters(
-                    tls.parameters().getCipherSuites(), tls.parameters().getProtocols());
-            parameters.setEndpointIdentificationAlgorithm("HTTPS");
-            encrypted.setSSLParameters(parameters);
+            encrypted.setSSLParameters(tls.parameters());
             encrypted.startHandshake();
             encrypted.setSoTimeout(REFUSAL_MILLIS);
             encrypted.getInputStream().read();

@@ -13,7 +13,7 @@ public final class HeaderSyntax {
         return NAME.matcher(text).matches();
     }
 
-    /** Whether the value can be sent unchanged. Java's client refuses line breaks, and sends non-ASCII characters as question marks. */
+    /** Whether the value can be sent unchanged: without line breaks and non-ASCII characters. */
     public static boolean isValue(String text) {
         return VALUE.matcher(text).matches();
     }

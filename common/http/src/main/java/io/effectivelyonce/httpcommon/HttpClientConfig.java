@@ -2,8 +2,9 @@ package io.effectivelyonce.httpcommon;
 
 import io.effectivelyonce.core.config.ConfigRefresher;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.ProxySelector;
-import java.net.http.HttpClient;
+import java.net.URI;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -57,7 +58,7 @@ public final class HttpClientConfig {
         settings = newSettings;
         files = watched;
         headers = headers(newSettings);
-        tls = read; // set last, because a new one leads to a new client
+        tls = read; // set last, because a new one leads to new connections
     }
 
     private Map<String, String> headers(HttpSettings newSettings) {
@@ -146,23 +147,16 @@ public final class HttpClientConfig {
                 .ifPresent(newSettings -> refresh(newSettings));
     }
 
-    /** Builds a client with these TLS settings and the proxy. */
-    HttpClient.Builder newClient(TlsContext tls) {
-        HttpClient.Builder client =
-                HttpClient.newBuilder().sslContext(tls.context()).sslParameters(tls.parameters());
-        proxy().ifPresent(proxy -> client.proxy(ProxySelector.of(proxy)));
-        return client;
-    }
-
-    /**
-     * The proxy; if empty, that of the JVM is used, if it has one. Its host name is resolved again for each connection, because its address
-     * may change.
-     */
-    Optional<InetSocketAddress> proxy() {
+    /** The configured proxy, or else that of the JVM for an address. Its host name is not resolved yet, because its address may change. */
+    Optional<InetSocketAddress> proxy(URI address) {
         return settings.isSet(HttpSetting.PROXY_HOST)
                 ? Optional.of(InetSocketAddress.createUnresolved(
                         settings.text(HttpSetting.PROXY_HOST), Integer.parseInt(settings.text(HttpSetting.PROXY_PORT))))
-                : Optional.empty();
+                : Stream.ofNullable(ProxySelector.getDefault())
+                        .flatMap(selector -> selector.select(address).stream())
+                        .filter(each -> each.type() == Proxy.Type.HTTP)
+                        .map(each -> (InetSocketAddress) each.address())
+                        .findFirst();
     }
 
     String proxyOption() {

@@ -1,7 +1,6 @@
 package io.effectivelyonce.httpcommon;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -110,18 +109,7 @@ public final class HttpSettingsValidator {
                     .findFirst()
                     .ifPresent(
                             setting -> report(HttpSetting.PROXY_HOST, "is required with " + settings.option(setting)));
-        } else if (settings.isSet(HttpSetting.PROXY_USERNAME) && https && !tunnelsAllowPasswords()) {
-            report(
-                    HttpSetting.PROXY_USERNAME,
-                    "can't be used for https addresses, because the JVM doesn't send passwords to a proxy for them;"
-                            + " start the workers with -Djdk.http.auth.tunneling.disabledSchemes= (empty), or"
-                            + " configure the proxy to require no password");
         }
-    }
-
-    private static boolean tunnelsAllowPasswords() {
-        String disabled = System.getProperty("jdk.http.auth.tunneling.disabledSchemes");
-        return disabled != null && !disabled.toLowerCase(Locale.ROOT).contains("basic");
     }
 
     private void report(HttpSetting setting, String problem) {

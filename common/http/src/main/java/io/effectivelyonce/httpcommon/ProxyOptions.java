@@ -33,8 +33,7 @@ public final class ProxyOptions {
                         "",
                         null,
                         Importance.LOW,
-                        "The user for the proxy (basic authentication). For https addresses the JVM of the worker must be started"
-                                + " with -Djdk.http.auth.tunneling.disabledSchemes= (empty); otherwise it doesn't send the password.")
+                        "The user for the proxy (basic authentication).")
                 .add(
                         names.get(HttpSetting.PROXY_PASSWORD),
                         ConfigDef.Type.PASSWORD,

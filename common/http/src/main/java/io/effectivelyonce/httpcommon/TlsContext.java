@@ -81,6 +81,7 @@ record TlsContext(SSLContext context, SSLParameters parameters) {
 
     private static SSLParameters parameters(HttpSettings settings, SSLContext context) throws InvalidOptionException {
         SSLParameters parameters = context.getDefaultSSLParameters();
+        parameters.setEndpointIdentificationAlgorithm("HTTPS");
         choice(
                         settings,
                         HttpSetting.PROTOCOLS,

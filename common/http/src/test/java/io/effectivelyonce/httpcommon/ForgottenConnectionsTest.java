@@ -43,7 +43,7 @@ class ForgottenConnectionsTest {
                 assertThat(sender.send(impatient, 100)).isInstanceOf(HttpResult.NoResponse.class);
                 assertThat(request.call()).isInstanceOf(HttpResult.Response.class);
                 assertThat(System.getProperty("jdk.httpclient.keepalive.timeout"))
-                        .isEqualTo("30");
+                        .isNull();
             } finally {
                 threads.shutdownNow();
                 sender.close();

@@ -1,7 +1,6 @@
 package io.effectivelyonce.httpcommon;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -19,11 +18,13 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -136,8 +137,8 @@ class HttpSenderTest {
 
     private static Set<Thread> clientThreads() {
         return Thread.getAllStackTraces().keySet().stream()
-                .filter(thread -> thread.getName().startsWith("HttpClient")
-                        || thread.getName().equals("http-sender"))
+                .filter(thread -> thread.getName().startsWith("requester")
+                        || thread.getName().startsWith("http-sender"))
                 .collect(Collectors.toCollection(HashSet::new));
     }
 
@@ -177,7 +178,8 @@ class HttpSenderTest {
 
         HttpResult givenUp = new HttpResult.NoResponse(Failure.TOO_LATE, "given up");
         assertThat(result.get()).isEqualTo(givenUp);
-        assertThat(sender.send(request, 100)).isEqualTo(givenUp);
+        assertThat(sender.send(request, 100))
+                .isEqualTo(new HttpResult.NoResponse(Failure.NOT_CONNECTED, "given up; nothing was sent"));
         end.countDown();
     }
 
@@ -306,14 +308,51 @@ class HttpSenderTest {
     }
 
     @Test
-    void aRequestThatIsCancelledBeforeItIsWrittenIsNeverWritten() {
-        ObservedBody early = new ObservedBody(BodyPublishers.noBody());
-        assertThat(early.giveUp()).isTrue();
-        assertThatThrownBy(early::contentLength).isInstanceOf(IllegalStateException.class);
+    void aRequestThatIsReportedAsNotSentNeverArrivesAndNoneArrivesTwice() throws Exception {
+        List<String> arrived = new CopyOnWriteArrayList<>();
+        HttpRequest.Builder request = request("/", exchange -> {
+            arrived.add(exchange.getRequestHeaders().getFirst("Number"));
+            respond(exchange, 200);
+        });
+        Map<String, CompletableFuture<HttpResult>> results = new HashMap<>();
+        for (int i = 0; i < 300; i++) { // the timeouts end before, while and after the requests are written
+            request.setHeader("Number", "n" + i).timeout(Duration.ofNanos(1 + i % 100 * 500_000L));
+            results.put("n" + i, sender.sendForStatus(request.build(), 100));
+        }
+        results.values()
+                .removeIf(result -> !(result.join() instanceof HttpResult.NoResponse none
+                        && none.failure() == Failure.NOT_CONNECTED));
+        sender.send(
+                request.setHeader("Number", "last")
+                        .timeout(Duration.ofMinutes(1))
+                        .build(),
+                100);
 
-        ObservedBody late = new ObservedBody(BodyPublishers.noBody());
-        assertThat(late.contentLength()).isZero();
-        assertThat(late.giveUp()).isFalse();
+        assertThat(arrived).contains("last").doesNotHaveDuplicates().doesNotContainAnyElementsOf(results.keySet());
+    }
+
+    @Test
+    void aRequestCountsAsNotSentWhileTheHandshakeIsUnanswered() throws Exception {
+        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            HttpRequest request = sender.newRequest(URI.create("https://127.0.0.1:" + silent.getLocalPort()))
+                    .timeout(Duration.ofMillis(500))
+                    .build();
+
+            assertThat(((HttpResult.NoResponse) sender.send(request, 100)).failure())
+                    .isEqualTo(Failure.NOT_CONNECTED);
+        }
+    }
+
+    @Test
+    void aResponseMayTakeLongerThanAConnection() throws Exception {
+        HttpRequest request =
+                request("/", exchange -> new CountDownLatch(1).await()).build();
+        HttpClientConfig config = new HttpClientConfig(new HttpSettings(Map.of(), Map.of()), Map.of());
+
+        try (HttpSender patient = new HttpSender(config, Duration.ofMillis(500), Duration.ofMillis(2_500))) {
+            assertThat(patient.send(request, 100))
+                    .isEqualTo(new HttpResult.NoResponse(Failure.TOO_LATE, "no response within 2500 ms"));
+        }
     }
 
     @Test

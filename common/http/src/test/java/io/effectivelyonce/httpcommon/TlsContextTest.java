@@ -15,6 +15,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
+import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,12 +25,14 @@ import java.security.KeyStore;
 import java.security.MessageDigest;
 import java.security.cert.Certificate;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Scanner;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -74,7 +77,7 @@ class TlsContextTest {
                         "-keyalg",
                         "EC",
                         "-dname",
-                        "CN=another.host",
+                        "CN=another.invalid",
                         "-keystore",
                         store.toString(),
                         "-storetype",
@@ -230,6 +233,84 @@ class TlsContextTest {
                             .isEqualTo("can't be reached: no server listens on this" + " port"));
         }
         assertThat(requests).hasValue(answered);
+    }
+
+    @Test
+    void requestsShareATunnelAndEachSideGetsOnlyItsOwnCredentials() throws Exception {
+        server.createContext("/echo", exchange -> {
+            try (exchange) {
+                byte[] body = exchange.getRequestBody().readAllBytes();
+                exchange.sendResponseHeaders(
+                        exchange.getRequestHeaders().containsKey("Proxy-Authorization") ? 400 : 200, 0);
+                exchange.getResponseBody().write(body);
+            }
+        });
+        byte[] body = new byte[1_000_000];
+        new Random(1).nextBytes(body);
+        try (TunnelProxy proxy = new TunnelProxy(200, server.getAddress().getPort());
+                HttpSender sender = new HttpSender(
+                        new HttpClientConfig(new HttpSettings(OPTIONS, through(proxy)), Map.of("X-Token", "secret")),
+                        Duration.ofMinutes(1),
+                        Duration.ofMinutes(1))) {
+            // the name in the certificate, which only the proxy sees
+            HttpRequest request = sender.newRequest(URI.create("https://another.invalid/echo"))
+                    .POST(RequestBody.plain(List.of(body)).publisher())
+                    .build();
+            for (int i = 0; i < 2; i++) {
+                assertThat(sender.send(request, body.length))
+                        .isInstanceOfSatisfying(HttpResult.Response.class, response -> {
+                            assertThat(response.status()).isEqualTo(200);
+                            assertThat(Arrays.mismatch(response.body(), body)).isNegative();
+                        });
+            }
+
+            assertThat(proxy.requests())
+                    .singleElement()
+                    .asString()
+                    .contains(
+                            "CONNECT another.invalid:443 ",
+                            "Host: another.invalid:443",
+                            "Proxy-Authorization: Basic cDpx")
+                    .doesNotContain("secret");
+        }
+    }
+
+    @Test
+    void theHostIsCheckedInATunnelToo() throws Exception {
+        try (TunnelProxy proxy = new TunnelProxy(200, server.getAddress().getPort())) {
+            assertThat(((HttpResult.NoResponse) result(through(proxy))).failure())
+                    .isEqualTo(Failure.UNTRUSTED);
+            assertThat(problem(
+                            URI.create(
+                                    "https://127.0.0.1:" + server.getAddress().getPort()),
+                            through(proxy)))
+                    .hasValueSatisfying(problem -> assertThat(problem.option()).isEqualTo("trusted.pem"));
+        }
+    }
+
+    @Test
+    void aRefusedTunnelMeansThatNothingWasSent() throws Exception {
+        try (TunnelProxy failing = new TunnelProxy(502, server.getAddress().getPort());
+                TunnelProxy refusing = new TunnelProxy(407, server.getAddress().getPort())) {
+            assertThat(((HttpResult.NoResponse) result(through(failing))).failure())
+                    .isEqualTo(Failure.NOT_CONNECTED);
+            assertThat(((HttpResult.Response) result(through(refusing))).status())
+                    .isEqualTo(407);
+        }
+    }
+
+    private static Map<String, String> through(TunnelProxy proxy) throws Exception {
+        return Map.of(
+                "proxy.host",
+                "127.0.0.1",
+                "proxy.port",
+                Integer.toString(proxy.port()),
+                "proxy.user",
+                "p",
+                "proxy.password",
+                "q",
+                "trusted.pem",
+                pem());
     }
 
     @Test

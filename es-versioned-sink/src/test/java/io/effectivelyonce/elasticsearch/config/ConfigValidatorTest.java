@@ -412,10 +412,7 @@ class ConfigValidatorTest {
         assertThat(problems(tokens)).containsOnlyKeys("connection.bearer.token");
         Map<String, String> proxy = with("connection.url", "https://127.0.0.1:1");
         proxy.putAll(Map.of("proxy.host", "proxy", "proxy.username", "p", "proxy.password", "q"));
-        assertThat(problems(proxy).get("proxy.username"))
-                .singleElement()
-                .asString()
-                .contains("jdk.http.auth.tunneling.disabledSchemes");
+        assertThat(problems(proxy)).isEmpty();
         assertThat(problems(with("proxy.username", "p"))).containsOnlyKeys("proxy.host", "proxy.password");
     }
 

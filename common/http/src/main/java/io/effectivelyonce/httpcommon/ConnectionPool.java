@@ -1,0 +1,163 @@
+package io.effectivelyonce.httpcommon;
+
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.hc.core5.concurrent.FutureCallback;
+import org.apache.hc.core5.http.HttpConnection;
+import org.apache.hc.core5.http.HttpResponse;
+import org.apache.hc.core5.http.Method;
+import org.apache.hc.core5.http.config.Http1Config;
+import org.apache.hc.core5.http.impl.DefaultConnectionReuseStrategy;
+import org.apache.hc.core5.http.impl.Http1StreamListener;
+import org.apache.hc.core5.http.impl.bootstrap.AsyncRequesterBootstrap;
+import org.apache.hc.core5.http.impl.bootstrap.HttpAsyncRequester;
+import org.apache.hc.core5.http.nio.ssl.BasicClientTlsStrategy;
+import org.apache.hc.core5.http.protocol.DefaultHttpProcessor;
+import org.apache.hc.core5.http.protocol.RequestContent;
+import org.apache.hc.core5.http.protocol.RequestTargetHost;
+import org.apache.hc.core5.http.protocol.RequestUserAgent;
+import org.apache.hc.core5.io.CloseMode;
+import org.apache.hc.core5.net.NamedEndpoint;
+import org.apache.hc.core5.reactor.IOReactorConfig;
+import org.apache.hc.core5.reactor.IOReactorShutdownException;
+import org.apache.hc.core5.reactor.ssl.TransportSecurityLayer;
+import org.apache.hc.core5.util.TimeValue;
+import org.apache.hc.core5.util.Timeout;
+
+/**
+ * The connections of a sender. They are made by HttpCore, the transport of Apache HttpClient 5, which neither retries nor follows redirects.
+ * HttpClient itself isn't used, because it writes addresses and headers with their secrets to the log of a worker at level DEBUG.
+ */
+final class ConnectionPool {
+    private static final Timeout MAX_IDLE = Timeout.ofSeconds(30);
+    private static final Http1Config LIMITS = Http1Config.custom()
+            .setMaxLineLength(64 * 1024)
+            .setMaxHeaderCount(500)
+            .build();
+
+    private final HttpClientConfig config;
+    private final Timeout connectTimeout;
+    private final AtomicReference<TlsContext> tls;
+    private final AtomicInteger generation = new AtomicInteger();
+    private HttpAsyncRequester requester;
+    private boolean closed;
+
+    ConnectionPool(HttpClientConfig config, Duration connectTimeout) {
+        this.config = config;
+        this.connectTimeout = Timeout.of(connectTimeout);
+        this.tls = new AtomicReference<>(config.tls());
+        this.requester = start();
+    }
+
+    private HttpAsyncRequester start() {
+        HttpAsyncRequester started = AsyncRequesterBootstrap.bootstrap()
+                .setIOReactorConfig(IOReactorConfig.custom().setIoThreadCount(1).build())
+                .setHttp1Config(LIMITS)
+                .setHttpProcessor(new DefaultHttpProcessor(
+                        new RequestTargetHost(), new RequestContent(), new RequestUserAgent("effectively-once")))
+                // a tunnel stays open even if the proxy answers with HTTP/1.0
+                .setConnectionReuseStrategy((request, response, context) -> Method.CONNECT.isSame(request.getMethod())
+                        || DefaultConnectionReuseStrategy.INSTANCE.keepAlive(request, response, context))
+                .setTlsStrategy(new CurrentTls())
+                .setTlsHandshakeTimeout(connectTimeout)
+                .setStreamListener(new IdleTimeout())
+                .setDefaultMaxPerRoute(Integer.MAX_VALUE) // the sinks limit their requests in flight
+                .setMaxTotal(Integer.MAX_VALUE)
+                .create();
+        started.start();
+        return started;
+    }
+
+    private synchronized HttpAsyncRequester requester() {
+        return requester;
+    }
+
+    /** Gives an exchange a connection. Blocks while a host name is resolved. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the exchange gets the result
+    void connect(Route route, Exchange exchange) {
+        HttpAsyncRequester used = requester();
+        try {
+            used.connect(route.firstHop(), connectTimeout, null, exchange.then(exchange::connected));
+        } catch (IOReactorShutdownException e) {
+            restart(used);
+            exchange.failed(e);
+        } catch (UnknownHostException | RuntimeException e) {
+            exchange.failed(e);
+        }
+    }
+
+    /** The library's thread ends at an error such as a lack of memory, which another plugin may have caused. */
+    private synchronized void restart(HttpAsyncRequester ended) {
+        if (!closed && requester.equals(ended)) {
+            requester = start();
+        }
+    }
+
+    /** A connection may be used again if this number hasn't changed since its request began. New certificates and keys change it. */
+    int generation() {
+        TlsContext current = config.tls();
+        if (!tls.getAndSet(current).equals(current)) {
+            discardAll();
+        }
+        return generation.get();
+    }
+
+    /** Ensures that no existing connection gets another request. */
+    void discardAll() {
+        generation.incrementAndGet();
+        closeIdle(Duration.ZERO);
+    }
+
+    void closeIdle(Duration longerThan) {
+        requester().closeIdle(TimeValue.of(longerThan));
+    }
+
+    void close() {
+        synchronized (this) {
+            closed = true;
+        }
+        requester().close(CloseMode.IMMEDIATE);
+    }
+
+    private final class CurrentTls extends BasicClientTlsStrategy {
+        CurrentTls() {
+            super(tls.get().context());
+        }
+
+        @Override
+        public void upgrade(
+                TransportSecurityLayer session,
+                NamedEndpoint server,
+                Object attachment,
+                Timeout timeout,
+                FutureCallback<TransportSecurityLayer> callback) {
+            TlsContext current = tls.get();
+            session.startTls(
+                    current.context(),
+                    server,
+                    null,
+                    (same, engine) -> engine.setSSLParameters(current.parameters()),
+                    null,
+                    timeout,
+                    callback);
+        }
+    }
+
+    /** A connection has a timeout only between requests, because each request has its own. */
+    private static final class IdleTimeout implements Http1StreamListener {
+        @Override
+        public void onRequestHead(HttpConnection connection, org.apache.hc.core5.http.HttpRequest request) {
+            connection.setSocketTimeout(Timeout.DISABLED);
+        }
+
+        @Override
+        public void onResponseHead(HttpConnection connection, HttpResponse response) {}
+
+        @Override
+        public void onExchangeComplete(HttpConnection connection, boolean keepAlive) {
+            connection.setSocketTimeout(MAX_IDLE);
+        }
+    }
+}

@@ -1,0 +1,190 @@
+package io.effectivelyonce.httpcommon;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.http.HttpHeaders;
+import java.net.http.HttpRequest;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.apache.hc.core5.concurrent.FutureCallback;
+import org.apache.hc.core5.http.ConnectionClosedException;
+import org.apache.hc.core5.http.EntityDetails;
+import org.apache.hc.core5.http.Header;
+import org.apache.hc.core5.http.HttpException;
+import org.apache.hc.core5.http.HttpResponse;
+import org.apache.hc.core5.http.HttpStatus;
+import org.apache.hc.core5.http.impl.BasicEntityDetails;
+import org.apache.hc.core5.http.nio.AsyncClientEndpoint;
+import org.apache.hc.core5.http.nio.AsyncClientExchangeHandler;
+import org.apache.hc.core5.http.nio.CapacityChannel;
+import org.apache.hc.core5.http.nio.DataStreamChannel;
+import org.apache.hc.core5.http.nio.RequestChannel;
+import org.apache.hc.core5.http.nio.ssl.TlsUpgradeCapable;
+import org.apache.hc.core5.http.protocol.HttpContext;
+import org.apache.hc.core5.http.protocol.HttpCoreContext;
+
+/** One request and its response. Once it has ended it is never begun, so {@link #wasSent} is certain from then on. */
+final class Exchange implements AsyncClientExchangeHandler {
+    private final HttpRequest request;
+    private final Route route;
+    private final long maxBytes;
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private final BodyWriter requestBody = new BodyWriter();
+    private final ByteArrayOutputStream responseBody = new ByteArrayOutputStream(0);
+    private volatile AsyncClientEndpoint connection;
+    private volatile HttpResponse head;
+    private boolean sent;
+
+    Exchange(HttpRequest request, Route route, long maxBytes) {
+        this.request = request;
+        this.route = route;
+        this.maxBytes = maxBytes;
+    }
+
+    /** Completes with the last byte of the response, or with the failure. */
+    CompletableFuture<Void> ended() {
+        return ended;
+    }
+
+    /** Whether any of the request may have been written. */
+    synchronized boolean wasSent() {
+        return sent;
+    }
+
+    private synchronized boolean begin() {
+        sent = !ended.isDone();
+        return sent;
+    }
+
+    /** What was received of the response; empty before its status. */
+    Optional<HttpResult.Response> response() {
+        if (head == null) {
+            return Optional.empty();
+        }
+        Map<String, List<String>> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        for (Header header : head.getHeaders()) {
+            headers.computeIfAbsent(header.getName(), name -> new ArrayList<>()).add(header.getValue());
+        }
+        return Optional.of(new HttpResult.Response(
+                head.getCode(),
+                HttpHeaders.of(headers, (name, value) -> true),
+                responseBody.toByteArray(),
+                !ended.isCompletedExceptionally()));
+    }
+
+    /** A callback that continues with a step, or ends this exchange. */
+    <T> FutureCallback<T> then(Consumer<T> step) {
+        return new FutureCallback<>() {
+            @Override
+            public void completed(T result) {
+                step.accept(result);
+            }
+
+            @Override
+            public void failed(Exception cause) {
+                Exchange.this.failed(cause);
+            }
+
+            @Override
+            public void cancelled() {
+                cancel();
+            }
+        };
+    }
+
+    void connected(AsyncClientEndpoint endpoint) {
+        connection = endpoint;
+        if (ended.isDone()) {
+            endpoint.releaseAndDiscard();
+        } else {
+            endpoint.execute(this, HttpCoreContext.create());
+        }
+    }
+
+    /** Returns the connection to the pool, or closes it. */
+    void release(boolean reusable) {
+        if (reusable && wasSent() && requestBody.remaining() == 0 && connection.isConnected()) {
+            connection.releaseAndReuse();
+        } else if (connection != null) {
+            connection.releaseAndDiscard();
+        }
+    }
+
+    @Override
+    public void produceRequest(RequestChannel channel, HttpContext context) throws HttpException, IOException {
+        if (route.isTunnel() && HttpCoreContext.cast(context).getSSLSession() == null) {
+            channel.sendRequest(route.connect(request), null, context);
+        } else if (begin()) {
+            request.bodyPublisher().ifPresent(requestBody::begin);
+            long length = requestBody.remaining();
+            channel.sendRequest(
+                    route.head(request), length == 0 ? null : new BasicEntityDetails(length, null), context);
+        }
+    }
+
+    @Override
+    public int available() {
+        return Math.toIntExact(requestBody.remaining());
+    }
+
+    @Override
+    public void produce(DataStreamChannel channel) throws IOException {
+        requestBody.writeTo(channel);
+    }
+
+    @Override
+    public void consumeResponse(HttpResponse response, EntityDetails body, HttpContext context) throws IOException {
+        if (wasSent() || response.getCode() == HttpStatus.SC_PROXY_AUTHENTICATION_REQUIRED) {
+            head = response;
+            if (body == null || !wasSent()) {
+                ended.complete(null);
+            }
+        } else if (response.getCode() == HttpStatus.SC_OK) {
+            ((TlsUpgradeCapable) connection).tlsUpgrade(route.server(), then(session -> connected(connection)));
+        } else {
+            throw new IOException("the proxy refuses the connection with status " + response.getCode());
+        }
+    }
+
+    @Override
+    public void consume(ByteBuffer data) throws IOException {
+        byte[] taken = new byte[(int) Math.min(data.remaining(), maxBytes - responseBody.size())];
+        data.get(taken);
+        responseBody.writeBytes(taken);
+        if (data.hasRemaining()) {
+            throw new IOException("the response is longer than " + maxBytes + " bytes");
+        }
+    }
+
+    @Override
+    public void updateCapacity(CapacityChannel channel) throws IOException {
+        channel.update(Integer.MAX_VALUE);
+    }
+
+    @Override
+    public void streamEnd(List<? extends Header> trailers) {
+        ended.complete(null);
+    }
+
+    @Override
+    public void failed(Exception cause) {
+        ended.completeExceptionally(cause);
+    }
+
+    @Override
+    public void cancel() {
+        failed(new ConnectionClosedException());
+    }
+
+    @Override
+    public void consumeInformation(HttpResponse response, HttpContext context) {}
+
+    @Override
+    public void releaseResources() {}
+}
