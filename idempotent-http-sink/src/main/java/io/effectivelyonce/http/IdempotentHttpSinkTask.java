@@ -47,7 +47,7 @@ public final class IdempotentHttpSinkTask extends AbstractSinkTask<DeliveryReque
         credentials = ConfiguredCredentials.of(config.credentials(), tokens);
         HttpSinkWriter writer = HttpSinkWriter.start(
                 config,
-                () -> new HttpSender(client, receiver.connectTimeout(), receiver.requestTimeout()),
+                new HttpSender(client, receiver.connectTimeout(), receiver.requestTimeout()),
                 credentials,
                 database,
                 tolerance,

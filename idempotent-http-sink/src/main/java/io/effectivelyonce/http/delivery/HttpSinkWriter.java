@@ -19,7 +19,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /**
@@ -41,7 +40,7 @@ public final class HttpSinkWriter implements SinkWriter<DeliveryRequest> {
 
     private HttpSinkWriter(
             HttpSinkConfig config,
-            Supplier<HttpSender> senders,
+            HttpSender http,
             RequestCredentials credentials,
             Optional<RefreshableConnectionConfig> database,
             ErrorTolerance tolerance,
@@ -50,7 +49,7 @@ public final class HttpSinkWriter implements SinkWriter<DeliveryRequest> {
         this.requestTimeout = config.receiver().requestTimeout();
         this.recorded = database.isPresent();
         this.thread = new DeliveryThread();
-        this.client = new ReceiverClient(senders, credentials, thread);
+        this.client = new ReceiverClient(http, credentials, thread);
         DeliveryResults outcomes = new DeliveryResults(results, tolerance);
         this.log = recorded
                 ? new DeliveryTableThread(config, database.get(), metrics.waiting(), thread, outcomes::fail)
@@ -63,17 +62,17 @@ public final class HttpSinkWriter implements SinkWriter<DeliveryRequest> {
     /**
      * Starts the threads, without contacting the receiver or the database.
      *
-     * @param senders creates HTTP clients for the receiver
+     * @param http sends to the receiver; closed with the writer
      * @param database the connection to the delivery table, if there is one
      */
     public static HttpSinkWriter start(
             HttpSinkConfig config,
-            Supplier<HttpSender> senders,
+            HttpSender http,
             RequestCredentials credentials,
             Optional<RefreshableConnectionConfig> database,
             ErrorTolerance tolerance,
             DeliveryMetrics metrics) {
-        return new HttpSinkWriter(config, senders, credentials, database, tolerance, metrics);
+        return new HttpSinkWriter(config, http, credentials, database, tolerance, metrics);
     }
 
     @Override

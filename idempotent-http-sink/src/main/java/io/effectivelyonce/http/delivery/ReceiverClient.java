@@ -8,13 +8,13 @@ import io.effectivelyonce.httpcommon.HttpSender;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Makes HTTP requests to the receiver, with the credentials. Used only by the delivery thread, on which the callbacks also run. */
@@ -23,18 +23,24 @@ final class ReceiverClient {
     static final int MAX_RESPONSE_BYTES = 64 * 1024;
 
     /**
+     * If a receiver closes an idle connection just when a request is sent, the outcome is unknown. So a request that can't be repeated uses
+     * no connection that was idle for longer than this. Receivers wait longer; Gunicorn, for instance, for two seconds.
+     */
+    private static final Duration FRESH = Duration.ofSeconds(1);
+
+    /**
      * The result of a request.
      *
      * @param renewCredentials to be called after a failure; returns whether the credentials were refused and there are new ones
      */
     record Exchange(HttpResult result, BooleanSupplier renewCredentials) {}
 
-    private final Connections connections;
+    private final HttpSender sender;
     private final RequestCredentials credentials;
     private final Executor thread;
 
-    ReceiverClient(Supplier<HttpSender> senders, RequestCredentials credentials, Executor thread) {
-        this.connections = new Connections(senders);
+    ReceiverClient(HttpSender sender, RequestCredentials credentials, Executor thread) {
+        this.sender = sender;
         this.credentials = credentials;
         this.thread = thread;
     }
@@ -57,7 +63,7 @@ final class ReceiverClient {
         exchange(
                 request,
                 repeatable,
-                sender -> {
+                () -> {
                     HttpRequest.Builder builder = sender.newRequest(request.uri())
                             .method(
                                     request.method(),
@@ -78,7 +84,7 @@ final class ReceiverClient {
             DeliveryRequest about,
             Consumer<Exchange> answered,
             Consumer<AttemptResult> notSent) {
-        Function<HttpSender, HttpRequest.Builder> question = sender -> {
+        Supplier<HttpRequest.Builder> question = () -> {
             HttpRequest.Builder builder = sender.newRequest(uri).method(method, BodyPublishers.noBody());
             about.headers().stream()
                     .filter(header -> !header.getKey().equalsIgnoreCase("content-type"))
@@ -98,19 +104,18 @@ final class ReceiverClient {
     private void exchange(
             DeliveryRequest request,
             boolean repeatable,
-            Function<HttpSender, HttpRequest.Builder> content,
+            Supplier<HttpRequest.Builder> content,
             Consumer<Exchange> answered,
             Consumer<AttemptResult> notSent) {
-        HttpSender sender = connections.choose(repeatable, System.nanoTime());
+        if (!repeatable) {
+            sender.closeIdle(FRESH);
+        }
         try {
             List<Map.Entry<String, String>> used = credentials.headersFor(request);
-            HttpRequest.Builder builder = content.apply(sender);
+            HttpRequest.Builder builder = content.get();
             used.forEach(header -> builder.setHeader(header.getKey(), header.getValue()));
             CompletableFuture<Void> unused = sender.sendForStatus(builder.build(), MAX_RESPONSE_BYTES)
                     .thenAccept(result -> thread.execute(() -> {
-                        if (result instanceof HttpResult.Response) {
-                            connections.becameIdle(sender, System.nanoTime());
-                        }
                         answered.accept(new Exchange(
                                 result,
                                 () -> result instanceof HttpResult.Response response
@@ -134,6 +139,6 @@ final class ReceiverClient {
 
     /** Cancels the requests in flight. */
     void close() {
-        connections.close();
+        sender.close();
     }
 }

@@ -14,8 +14,6 @@ import java.util.function.Function;
 
 /** Sends single requests, and says what their responses mean. */
 final class RequestSender implements Sender {
-    /** Java's HTTP client fails with this message if a response with status 204 has a content length. */
-    private static final String HIDDEN_204 = "with 204 response";
 
     private final ReceiverClient client;
     private final AnswerClassifier classifier;
@@ -93,14 +91,7 @@ final class RequestSender implements Sender {
                     && delivery.isFirst(Delivery.Once.NEW_CREDENTIALS));
         }
         HttpResult.NoResponse none = (HttpResult.NoResponse) exchange.result();
-        if (none.message().contains(HIDDEN_204)) {
-            return AttemptResult.of(
-                    classifier
-                            .classify(delivery.request().method(), 204, header -> Optional.empty(), () -> "")
-                            .outcome(),
-                    "204",
-                    "status 204");
-        }
+
         boolean sent = none.failure() == Failure.TOO_LATE || none.failure() == Failure.CUT;
         boolean idle = none.failure() == Failure.CUT && keyed && delivery.isFirst(Delivery.Once.LOST_CONNECTION);
         return new AttemptResult(
