@@ -4,6 +4,7 @@ import io.effectivelyonce.http.config.HttpSinkConfig;
 import io.effectivelyonce.http.config.IdempotencyConfig;
 import io.effectivelyonce.http.config.IdempotencyOptions;
 import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.event.EventIdExtractor;
 import java.util.Optional;
 import org.apache.kafka.connect.sink.SinkRecord;
 
@@ -12,9 +13,11 @@ final class RequestIdentity {
     private final HttpSinkConfig config;
     private final IdempotencyConfig idempotency;
     private final boolean signed;
+    private final EventIdExtractor ids;
 
     RequestIdentity(HttpSinkConfig config) {
         this.config = config;
+        this.ids = config.eventId();
         this.idempotency = config.idempotency();
         this.signed = config.credentials().webhookPrefix().isPresent();
     }
@@ -32,12 +35,11 @@ final class RequestIdentity {
     }
 
     String requiredEventId(SinkRecord record) {
-        return config.eventId()
-                .read(record)
+        return ids.read(record)
                 .orElseThrow(() -> new RecordException(
                         config.onMissingId(),
-                        "the record has no event id at " + config.eventId().places() + "; set "
-                                + IdempotencyOptions.ID_FROM + " to where it is in the records"))
+                        "the record has no event id at " + ids.places() + "; set " + IdempotencyOptions.ID_FROM
+                                + " to where it is in the records"))
                 .text();
     }
 

@@ -11,6 +11,7 @@ import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.RecordException.Reaction;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
+import java.net.URL;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -276,5 +277,16 @@ class RequestConverterTest {
         });
 
         assertThat(log).containsOnlyOnce("behavior.on.null.values");
+    }
+
+    @Test
+    void idsThatTwoPartitionsWouldShareAreRefused() {
+        RequestConverter converter = new RequestConverter(new HttpSinkConfig(Map.of(
+                "http.api.url", URL, "idempotency.key.header", "Idempotency-Key", "event.id.from", "topic,offset")));
+        converter.convert(new SinkRecord("orders", 0, null, null, null, "{}", 0));
+
+        assertThatThrownBy(() -> converter.convert(new SinkRecord("orders", 1, null, null, null, "{}", 0)))
+                .isInstanceOf(RecordException.class)
+                .hasMessageContaining("topic,partition,offset");
     }
 }
