@@ -9,7 +9,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The time from a failed attempt to the next progress: how long to pause, when to warn, and when to give up. The caller decides what
- * progress is. One thread uses it, and any may read {@link #since}.
+ * progress is. One thread at a time uses it, and any may read {@link #since}.
  */
 public final class Outage {
     private static final Logger LOG = LoggerFactory.getLogger(Outage.class);
@@ -84,9 +84,9 @@ public final class Outage {
         backoff.reset();
     }
 
-    /** To be called when the server has shown that it works, although the caller still waits. */
-    public void restartTimeout() {
-        timeoutStart = clock.millis();
+    /** To be called when the server has shown this long ago that it works, although the caller still waits. */
+    public void restartTimeout(Duration ago) {
+        timeoutStart = Math.max(timeoutStart, clock.millis() - ago.toMillis());
     }
 
     /** When the outage began, in milliseconds since 1970; 0 if there is none. */

@@ -38,7 +38,7 @@ class OutageTest {
         long began = now.toEpochMilli();
         failAfter(0);
         failAfter(99);
-        outage.restartTimeout();
+        outage.restartTimeout(Duration.ZERO);
         failAfter(99);
         assertThat(outage.since()).isEqualTo(began);
     }

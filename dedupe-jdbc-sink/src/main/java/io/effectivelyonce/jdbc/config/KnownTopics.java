@@ -1,14 +1,13 @@
 package io.effectivelyonce.jdbc.config;
 
+import io.effectivelyonce.core.config.OptionText;
 import io.effectivelyonce.sink.config.RedriveOptions;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Finds the topic names with which records reach the sink, if the configuration determines them. */
 final class KnownTopics {
@@ -26,8 +25,8 @@ final class KnownTopics {
             return List.of();
         }
         try {
-            List<String> topics = words(config, "topics").toList();
-            for (String transform : words(config, "transforms").toList()) {
+            List<String> topics = OptionText.list(config, "topics");
+            for (String transform : OptionText.list(config, "transforms")) {
                 Optional<UnaryOperator<String>> renaming = renaming(config, "transforms." + transform + ".");
                 if (renaming.isEmpty()) {
                     return List.of();
@@ -63,11 +62,5 @@ final class KnownTopics {
             Matcher matcher = pattern.matcher(topic);
             return matcher.matches() ? matcher.replaceFirst(replacement) : topic;
         };
-    }
-
-    private static Stream<String> words(Map<String, String> config, String key) {
-        return Arrays.stream(config.getOrDefault(key, "").split(","))
-                .map(String::trim)
-                .filter(word -> !word.isEmpty());
     }
 }

@@ -4,11 +4,11 @@ import static org.apache.kafka.common.config.ConfigDef.NO_DEFAULT_VALUE;
 
 import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.core.config.OptionGroup;
+import io.effectivelyonce.core.config.OptionText;
 import io.effectivelyonce.jdbc.sql.ParsedSql;
 import io.effectivelyonce.jdbc.sql.SqlSyntaxException;
 import io.effectivelyonce.sink.config.SelectorValidator;
 import io.effectivelyonce.sink.selector.SelectorRoot;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigDef;
@@ -132,8 +132,7 @@ public final class StatementOptions {
 
     /** The names under {@code statements} that can be part of a key. */
     static List<String> names(Map<String, String> config) {
-        return Arrays.stream(config.getOrDefault(STATEMENTS, "").split(","))
-                .map(String::trim)
+        return OptionText.list(config, STATEMENTS).stream()
                 .filter(name -> name.matches("[\\w-]+"))
                 .distinct()
                 .toList();

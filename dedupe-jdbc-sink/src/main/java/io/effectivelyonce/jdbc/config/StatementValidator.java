@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.config;
 
+import io.effectivelyonce.core.config.OptionText;
 import io.effectivelyonce.jdbc.sql.NamedParameter;
 import io.effectivelyonce.jdbc.sql.ParsedSql;
 import io.effectivelyonce.jdbc.sql.SqlSyntaxException;
@@ -7,7 +8,6 @@ import io.effectivelyonce.sink.selector.SelectorRoot;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** Finds options of a statement that are wrong in combination. Needs no database. */
 final class StatementValidator {
@@ -39,10 +39,6 @@ final class StatementValidator {
         return config.getOrDefault(key, "");
     }
 
-    private Stream<String> words(String key) {
-        return Stream.of(text(key).split(",")).map(String::trim).filter(word -> !word.isEmpty());
-    }
-
     private void refuse(String key, String reason) {
         problems.put(key, key + reason);
     }
@@ -66,7 +62,8 @@ final class StatementValidator {
 
     private void orderBy() {
         String key = StatementOptions.orderByOf(name);
-        boolean byItem = words(key).anyMatch(one -> one.equals("item") || one.startsWith("item."));
+        boolean byItem =
+                OptionText.list(config, key).stream().anyMatch(one -> one.equals("item") || one.startsWith("item."));
         if (byItem && !forEach) {
             refuse(key, " starts at item, which exists only with " + StatementOptions.forEachOf(name));
         }
@@ -86,7 +83,7 @@ final class StatementValidator {
 
     private void sql(ParsedSql sql) {
         String mayBeMissing = StatementOptions.mayBeMissingOf(name);
-        List<String> missing = words(mayBeMissing).toList();
+        List<String> missing = OptionText.list(config, mayBeMissing);
         try {
             sql.named(missing);
         } catch (IllegalArgumentException e) {

@@ -1,6 +1,6 @@
 package io.effectivelyonce.jdbc.config;
 
-import java.util.Arrays;
+import io.effectivelyonce.core.config.OptionText;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -148,9 +148,6 @@ final class TableModeValidator {
     }
 
     private List<String> list(String key) {
-        return Arrays.stream(value(key, "").split(","))
-                .map(String::trim)
-                .filter(word -> !word.isEmpty())
-                .toList();
+        return OptionText.list(config, key);
     }
 }

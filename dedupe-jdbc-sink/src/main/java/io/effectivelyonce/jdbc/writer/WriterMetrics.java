@@ -1,5 +1,7 @@
 package io.effectivelyonce.jdbc.writer;
 
+import static io.effectivelyonce.sink.BatchMetrics.RECENTLY;
+
 import io.effectivelyonce.core.metrics.Metric;
 import io.effectivelyonce.core.metrics.TaggedCounter;
 import io.effectivelyonce.core.metrics.TaskMetrics;
@@ -7,6 +9,7 @@ import io.effectivelyonce.core.metrics.WaitingMetrics;
 import io.effectivelyonce.core.metrics.WindowedStat;
 import io.effectivelyonce.postgres.DatabaseException;
 import io.effectivelyonce.postgres.FailureCause;
+import io.effectivelyonce.sink.BatchMetrics;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.WriteResult;
@@ -21,16 +24,6 @@ import java.util.function.Supplier;
 
 /** The metrics of a task's writers. */
 public final class WriterMetrics {
-    private static final String RECENTLY = " of the last half minute to minute.";
-
-    private static final Metric BATCHES =
-            Metric.of("batches-total", "Transactions with events that were committed since the task started.");
-    private static final Metric BATCH_MS_AVG =
-            Metric.of("batch-ms-avg", "Average milliseconds of a committed transaction, COMMIT included," + RECENTLY);
-    private static final Metric BATCH_MS_MAX =
-            Metric.of("batch-ms-max", "Longest milliseconds of a committed transaction, COMMIT included," + RECENTLY);
-    private static final Metric BATCH_RECORDS_AVG =
-            Metric.of("batch-records-avg", "Average records of a committed transaction" + RECENTLY);
     private static final Metric RETRIES = Metric.by(
             "cause",
             "retries-total",
@@ -60,24 +53,12 @@ public final class WriterMetrics {
                     + " partitions.");
 
     /** The metrics of this sink, in addition to those of all sinks. */
-    static final List<Metric> METRICS = List.of(
-            BATCHES,
-            BATCH_MS_AVG,
-            BATCH_MS_MAX,
-            BATCH_RECORDS_AVG,
-            RETRIES,
-            DEADLOCKS,
-            TIES,
-            EVENT_TO_COMMIT_AVG,
-            EVENT_TO_COMMIT_MAX,
-            HORIZON,
-            OLDEST_DAY);
+    static final List<Metric> METRICS =
+            BatchMetrics.and(RETRIES, DEADLOCKS, TIES, EVENT_TO_COMMIT_AVG, EVENT_TO_COMMIT_MAX, HORIZON, OLDEST_DAY);
 
-    private final LongAdder batches = new LongAdder();
+    private final BatchMetrics batches;
     private final LongAdder deadlocks = new LongAdder();
     private final LongAdder ties = new LongAdder();
-    private final WindowedStat batchMillis = new WindowedStat();
-    private final WindowedStat batchRecords = new WindowedStat();
     private final WindowedStat eventToCommit = new WindowedStat();
     private final TaggedCounter retries;
     private final TaskMetrics metrics;
@@ -86,10 +67,7 @@ public final class WriterMetrics {
     public WriterMetrics(TaskMetrics metrics) {
         this.metrics = metrics;
         this.retries = new TaggedCounter(RETRIES, metrics);
-        metrics.show(BATCHES, batches::sum);
-        metrics.show(BATCH_MS_AVG, batchMillis::average);
-        metrics.show(BATCH_MS_MAX, batchMillis::max);
-        metrics.show(BATCH_RECORDS_AVG, batchRecords::average);
+        this.batches = new BatchMetrics(metrics);
         metrics.show(DEADLOCKS, deadlocks::sum);
         metrics.show(TIES, ties::sum);
         this.waiting = new WaitingMetrics(metrics);
@@ -124,9 +102,7 @@ public final class WriterMetrics {
             // a transaction with only offsets would make batches look smaller and faster than they are
             return;
         }
-        batches.increment();
-        batchMillis.add(took.toNanos() / 1e6);
-        batchRecords.add(outcomes.size());
+        batches.confirmed(outcomes.size(), took);
         long now = System.currentTimeMillis();
         for (WriteResult<JdbcEvent> settled : outcomes) {
             if (settled instanceof WriteResult.Done<JdbcEvent> done && done.outcome() == Outcome.APPLIED) {

@@ -243,7 +243,7 @@ final class BulkAttempt {
             stop(part, failed.reason());
             return;
         }
-        outage.restartTimeout();
+        outage.restartTimeout(Duration.ZERO);
         if (!split(part) && !poisonPills.checkSingle(part.get(0), failed)) {
             toRetry.add(part.get(0));
             retryReason = failed.reason();

@@ -1,10 +1,13 @@
 package io.effectivelyonce.elasticsearch.bulk;
 
+import static io.effectivelyonce.sink.BatchMetrics.RECENTLY;
+
 import io.effectivelyonce.core.metrics.Metric;
 import io.effectivelyonce.core.metrics.TaggedCounter;
 import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.core.metrics.WaitingMetrics;
 import io.effectivelyonce.core.metrics.WindowedStat;
+import io.effectivelyonce.sink.BatchMetrics;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -13,20 +16,6 @@ import java.util.function.IntSupplier;
 
 /** The metrics of bulk requests. */
 public final class BulkMetrics {
-    private static final String RECENTLY = " of the last half minute to minute.";
-
-    private static final Metric BATCHES =
-            Metric.of("batches-total", "Bulk requests that the server accepted since the task started.");
-    private static final Metric BATCH_MS_AVG = Metric.of(
-            "batch-ms-avg",
-            "Average milliseconds from sending a bulk request to the end of its answer, if the server accepted it,"
-                    + RECENTLY);
-    private static final Metric BATCH_MS_MAX = Metric.of(
-            "batch-ms-max",
-            "Longest milliseconds from sending a bulk request to the end of its answer, if the server accepted it,"
-                    + RECENTLY);
-    private static final Metric BATCH_RECORDS_AVG =
-            Metric.of("batch-records-avg", "Average operations of a bulk request that the server accepted," + RECENTLY);
     private static final Metric BATCH_BYTES_AVG = Metric.of(
             "batch-bytes-avg", "Average bytes of a bulk request that the server accepted, as sent," + RECENTLY);
     private static final Metric BYTES = Metric.of(
@@ -44,22 +33,11 @@ public final class BulkMetrics {
             "Operations that had to be retried, by the status of the operation or its request; none if there was no answer.");
 
     /** The metrics that only this sink has. */
-    static final List<Metric> METRICS = List.of(
-            BATCHES,
-            BATCH_MS_AVG,
-            BATCH_MS_MAX,
-            BATCH_RECORDS_AVG,
-            BATCH_BYTES_AVG,
-            BYTES,
-            IN_FLIGHT,
-            SUPERSEDED,
-            RETRIES);
+    static final List<Metric> METRICS = BatchMetrics.and(BATCH_BYTES_AVG, BYTES, IN_FLIGHT, SUPERSEDED, RETRIES);
 
-    private final LongAdder batches = new LongAdder();
+    private final BatchMetrics batches;
     private final LongAdder bytes = new LongAdder();
     private final LongAdder superseded = new LongAdder();
-    private final WindowedStat batchMillis = new WindowedStat();
-    private final WindowedStat batchRecords = new WindowedStat();
     private final WindowedStat batchBytes = new WindowedStat();
     private final TaggedCounter retries;
     private final TaskMetrics metrics;
@@ -68,10 +46,7 @@ public final class BulkMetrics {
     public BulkMetrics(TaskMetrics metrics) {
         this.metrics = metrics;
         this.retries = new TaggedCounter(RETRIES, metrics);
-        metrics.show(BATCHES, batches::sum);
-        metrics.show(BATCH_MS_AVG, batchMillis::average);
-        metrics.show(BATCH_MS_MAX, batchMillis::max);
-        metrics.show(BATCH_RECORDS_AVG, batchRecords::average);
+        this.batches = new BatchMetrics(metrics);
         metrics.show(BATCH_BYTES_AVG, batchBytes::average);
         metrics.show(BYTES, bytes::sum);
         metrics.show(SUPERSEDED, superseded::sum);
@@ -94,9 +69,7 @@ public final class BulkMetrics {
 
     /** The server accepted a request. */
     void accepted(int operations, int sentBytes, Duration took) {
-        batches.increment();
-        batchMillis.add(took.toNanos() / 1e6);
-        batchRecords.add(operations);
+        batches.confirmed(operations, took);
         batchBytes.add(sentBytes);
     }
 

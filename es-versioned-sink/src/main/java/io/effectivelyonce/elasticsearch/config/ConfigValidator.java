@@ -1,10 +1,12 @@
 package io.effectivelyonce.elasticsearch.config;
 
+import static io.effectivelyonce.core.config.OptionText.text;
+
+import io.effectivelyonce.core.config.OptionText;
 import io.effectivelyonce.elasticsearch.client.AwsOptions;
 import io.effectivelyonce.elasticsearch.client.SecurityValidator;
 import io.effectivelyonce.elasticsearch.index.IndexOptions;
 import io.effectivelyonce.sink.config.RedriveOptions;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,10 +42,7 @@ public final class ConfigValidator {
         if (RedriveOptions.isEnabled(props)) {
             return List.of();
         }
-        return Arrays.stream(text(props, "topics").split(",", -1))
-                .map(String::trim)
-                .filter(topic -> !topic.isEmpty())
-                .toList();
+        return OptionText.list(props, "topics");
     }
 
     private static void versionSource(Map<String, String> props, Map<String, String> problems) {
@@ -148,10 +147,5 @@ public final class ConfigValidator {
                     .ifPresent(why -> problems.putIfAbsent(
                             DocumentOptions.INDEX, "the index name that it gives for topic '" + topic + "' " + why));
         }
-    }
-
-    static String text(Map<String, String> props, String key) {
-        String value = props.get(key);
-        return value == null ? "" : value.trim();
     }
 }

@@ -1,5 +1,7 @@
 package io.effectivelyonce.elasticsearch.config;
 
+import static io.effectivelyonce.core.config.OptionText.text;
+
 import io.effectivelyonce.core.RetryConfig;
 import io.effectivelyonce.core.config.ForeignOptions;
 import io.effectivelyonce.sink.ErrorTolerance;
@@ -61,9 +63,8 @@ final class ConfluentKeys {
     /** For options that let the task continue after an invalid record, unless they have this value. */
     private static ForeignOptions.Check needsDeadLetterQueue(String stopping) {
         return (key, props) -> {
-            String value = ConfigValidator.text(props, key);
-            boolean kept = ConfigValidator.text(props, "errors.tolerance").equalsIgnoreCase("all")
-                    && ErrorTolerance.namesQueue(props);
+            String value = text(props, key);
+            boolean kept = text(props, "errors.tolerance").equalsIgnoreCase("all") && ErrorTolerance.namesQueue(props);
             return kept || value.isEmpty() || value.equalsIgnoreCase(stopping)
                     ? Optional.empty()
                     : Optional.of(

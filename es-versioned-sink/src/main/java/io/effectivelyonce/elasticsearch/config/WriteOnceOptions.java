@@ -1,5 +1,7 @@
 package io.effectivelyonce.elasticsearch.config;
 
+import static io.effectivelyonce.core.config.OptionText.text;
+
 import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.elasticsearch.index.IndexOptions;
@@ -131,9 +133,5 @@ final class WriteOnceOptions {
             keys.add(DocumentOptions.ON_NULL);
         }
         return keys;
-    }
-
-    private static String text(Map<String, String> props, String key) {
-        return ConfigValidator.text(props, key);
     }
 }

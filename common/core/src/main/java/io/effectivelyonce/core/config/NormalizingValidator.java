@@ -1,7 +1,5 @@
 package io.effectivelyonce.core.config;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.ConfigKey;
 
@@ -17,10 +15,7 @@ public interface NormalizingValidator extends ConfigDef.Validator {
     /** The value of any option without spaces around it, without empty elements if it is a list, and in its usual spelling. */
     static String normalize(ConfigKey option, String value) {
         if (option.type == ConfigDef.Type.LIST) {
-            return Stream.of(value.split(","))
-                    .map(String::trim)
-                    .filter(element -> !element.isEmpty())
-                    .collect(Collectors.joining(","));
+            return String.join(",", OptionText.split(value));
         }
         return option.validator instanceof NormalizingValidator spelling
                 ? spelling.normalize(value.trim())

@@ -1,0 +1,27 @@
+package io.effectivelyonce.core.config;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Reads options that may be invalid, for the checks that run before a configuration is parsed. */
+public final class OptionText {
+    private OptionText() {}
+
+    /** The value without spaces around it; empty if the option isn't set. */
+    public static String text(Map<String, String> props, String key) {
+        return props.getOrDefault(key, "").trim();
+    }
+
+    /** The elements of a list that aren't empty. */
+    public static List<String> list(Map<String, String> props, String key) {
+        return split(text(props, key));
+    }
+
+    static List<String> split(String list) {
+        return Stream.of(list.split(","))
+                .map(String::trim)
+                .filter(element -> !element.isEmpty())
+                .toList();
+    }
+}

@@ -1,0 +1,47 @@
+package io.effectivelyonce.sink;
+
+import io.effectivelyonce.core.metrics.Metric;
+import io.effectivelyonce.core.metrics.TaskMetrics;
+import io.effectivelyonce.core.metrics.WindowedStat;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
+
+/** The metrics of a sink that writes in batches: transactions or bulk requests. Thread-safe. */
+public final class BatchMetrics {
+    /** The end of the description of a {@link WindowedStat}. */
+    public static final String RECENTLY = " of the last half minute to minute.";
+
+    private static final Metric TOTAL =
+            Metric.of("batches-total", "Batches of records that the server has confirmed since the task started.");
+    private static final Metric MS_AVG =
+            Metric.of("batch-ms-avg", "Average milliseconds from sending a batch to its confirmation," + RECENTLY);
+    private static final Metric MS_MAX =
+            Metric.of("batch-ms-max", "Longest milliseconds from sending a batch to its confirmation," + RECENTLY);
+    private static final Metric RECORDS_AVG =
+            Metric.of("batch-records-avg", "Average records of a confirmed batch," + RECENTLY);
+
+    private final LongAdder total = new LongAdder();
+    private final WindowedStat millis = new WindowedStat();
+    private final WindowedStat sizes = new WindowedStat();
+
+    public BatchMetrics(TaskMetrics metrics) {
+        metrics.show(TOTAL, total::sum);
+        metrics.show(MS_AVG, millis::average);
+        metrics.show(MS_MAX, millis::max);
+        metrics.show(RECORDS_AVG, sizes::average);
+    }
+
+    /** These metrics, followed by a sink's own. */
+    public static List<Metric> and(Metric... own) {
+        return Stream.concat(Stream.of(TOTAL, MS_AVG, MS_MAX, RECORDS_AVG), Stream.of(own))
+                .toList();
+    }
+
+    public void confirmed(int records, Duration took) {
+        total.increment();
+        millis.add(took.toNanos() / 1e6);
+        sizes.add(records);
+    }
+}
