@@ -37,7 +37,7 @@ public final class ConfigValidator {
     /** Not called without {@code statements}: errors on each key of a statement would hide that this option is missing. */
     private void unknownKeysOfStatements() {
         List<String> names = StatementOptions.names(config);
-        Set<String> ours = JdbcSinkOptions.of(config).names();
+        Set<String> ours = JdbcSinkOptions.INSTANCE.definitions(config).names();
         Map<String, String> misspelt = new Misspellings(ours, key -> false).in(config);
         for (String key : new TreeSet<>(config.keySet())) {
             if (key.startsWith(StatementOptions.STATEMENTS + ".") && !ours.contains(key)) {

@@ -28,7 +28,7 @@ final class DriverPropertyValidator {
         Map<String, String> properties = new LinkedHashMap<>();
         config.forEach((key, value) -> {
             if (key.startsWith(ConnectionOptions.PREFIX)
-                    && !JdbcSinkOptions.fixed().names().contains(key)
+                    && !JdbcSinkOptions.INSTANCE.keys().contains(key)
                     && !OtherSinkKeys.TABLE.knows(key)
                     && value != null) {
                 properties.put(key.substring(ConnectionOptions.PREFIX.length()), value);

@@ -12,11 +12,14 @@ import org.apache.kafka.common.config.ConfigDef;
 public final class JdbcSinkOptions extends SinkOptions {
     public static final JdbcSinkOptions INSTANCE = new JdbcSinkOptions();
 
-    private JdbcSinkOptions() {}
+    private JdbcSinkOptions() {
+        super(JdbcSinkOptions::define);
+    }
 
     /** The options of a configuration, including the repeated {@code statements.NAME.*} and {@code connection.*}. */
-    public static ConfigDef of(Map<String, String> config) {
-        ConfigDef options = fixed();
+    @Override
+    public ConfigDef definitions(Map<String, String> config) {
+        ConfigDef options = super.definitions(config);
         StatementOptions.names(config).forEach(name -> StatementOptions.define(options, name));
         config.keySet().stream()
                 .filter(key -> key.startsWith(ConnectionOptions.PREFIX)
@@ -25,9 +28,7 @@ public final class JdbcSinkOptions extends SinkOptions {
         return options;
     }
 
-    /** The options that are in every configuration. */
-    public static ConfigDef fixed() {
-        ConfigDef options = new ConfigDef();
+    private static void define(ConfigDef options) {
         ConnectionOptions.define(new OptionGroup(options, "Database"));
         DedupeOptions.define(new OptionGroup(options, "Deduplication"));
         RetentionOptions.define(new OptionGroup(options, "Retention"));
@@ -35,13 +36,6 @@ public final class JdbcSinkOptions extends SinkOptions {
         StatementOptions.define(new OptionGroup(options, "Statements"));
         TableModeOptions.define(new OptionGroup(options, "Table mode"));
         BatchOptions.define(new OptionGroup(options, "Batches"));
-        defineShared(options);
-        return options;
-    }
-
-    @Override
-    public ConfigDef definitions(Map<String, String> props) {
-        return of(props);
     }
 
     @Override

@@ -18,8 +18,7 @@ final class OtherSinkKeys {
     private static final String RETRIES = "writes are retried until " + RetryConfig.TIMEOUT + " has passed";
     private static final String QUOTING = "use " + TableModeOptions.QUOTE + "=always or never";
 
-    static final ForeignOptions TABLE = new ForeignOptions(
-                    JdbcSinkOptions.fixed().names())
+    static final ForeignOptions TABLE = new ForeignOptions(JdbcSinkOptions.INSTANCE.keys())
             .checked("connection.username", sameAs(ConnectionOptions.USER, ""))
             .refused("connection.provider", "the sink always uses the PostgreSQL driver")
             .checked("primary.key.mode", sameAs(TableModeOptions.PK_MODE, ""))

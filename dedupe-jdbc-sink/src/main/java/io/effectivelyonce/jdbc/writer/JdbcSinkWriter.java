@@ -14,8 +14,8 @@ import io.effectivelyonce.sink.OffsetStore;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PendingRecord;
+import io.effectivelyonce.sink.QueuedSinkWriter;
 import io.effectivelyonce.sink.ResultQueue;
-import io.effectivelyonce.sink.SinkWriter;
 import io.effectivelyonce.sink.WriteResult;
 import io.effectivelyonce.sink.replay.TooOldRecords;
 import java.time.Duration;
@@ -27,18 +27,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.apache.kafka.connect.errors.ConnectException;
 
 /**
  * Passes records to the threads that write them. Each thread has its own queue and connection and writes one transaction at a time,
  * while the task's thread converts the records of the next. A record's key determines its thread, so events with the same key keep
  * their order.
  */
-public final class JdbcSinkWriter implements SinkWriter<JdbcEvent> {
+public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
     private final boolean claimsEvents;
     private final RowPreEncoder preEncoder;
     private final Optional<JdbcOffsetStore<JdbcEvent>> offsets;
-    private final ResultQueue<JdbcEvent> results;
     private final Optional<ClaimsCleanerThread> cleaner;
     private final List<SlowTransactionMonitor> monitors = new ArrayList<>();
 
@@ -51,12 +49,10 @@ public final class JdbcSinkWriter implements SinkWriter<JdbcEvent> {
             boolean claimsEvents,
             RowPreEncoder preEncoder,
             Optional<JdbcOffsetStore<JdbcEvent>> offsets,
-            ResultQueue<JdbcEvent> results,
             Optional<ClaimsCleanerThread> cleaner) {
         this.claimsEvents = claimsEvents;
         this.preEncoder = preEncoder;
         this.offsets = offsets;
-        this.results = results;
         this.cleaner = cleaner;
     }
 
@@ -72,7 +68,6 @@ public final class JdbcSinkWriter implements SinkWriter<JdbcEvent> {
             String task,
             WriterMetrics metrics,
             RowPreEncoder preEncoder) {
-        ResultQueue<JdbcEvent> results = new ResultQueue<>();
         BatchQueue first = new BatchQueue(config.batchSize(), config.linger());
         Optional<JdbcOffsetStore<JdbcEvent>> offsets =
                 config.offsets().map(table -> new JdbcOffsetStore<>(table, first::wakeUp));
@@ -82,7 +77,8 @@ public final class JdbcSinkWriter implements SinkWriter<JdbcEvent> {
                 () -> cleaner.flatMap(ClaimsCleanerThread::cutoff),
                 () -> cleaner.flatMap(ClaimsCleanerThread::oldestDay));
 
-        JdbcSinkWriter writer = new JdbcSinkWriter(config.claims().isPresent(), preEncoder, offsets, results, cleaner);
+        JdbcSinkWriter writer = new JdbcSinkWriter(config.claims().isPresent(), preEncoder, offsets, cleaner);
+        ResultQueue<JdbcEvent> results = writer.results;
         ExplanationLog explanations = new ExplanationLog();
         AtomicBoolean connectedBefore = new AtomicBoolean();
         TooOldRecords tooOld = new TooOldRecords(config.tooOld(), metrics.ofTask());
@@ -160,16 +156,6 @@ public final class JdbcSinkWriter implements SinkWriter<JdbcEvent> {
             }
         }
         return applied;
-    }
-
-    @Override
-    public boolean awaitResults(Duration atMost) throws InterruptedException {
-        return results.awaitResults(atMost);
-    }
-
-    @Override
-    public Optional<ConnectException> failure() {
-        return results.failure();
     }
 
     /**

@@ -246,7 +246,7 @@ class ConfigValidatorTest {
 
     @Test
     void everyOptionIsDocumentedIncludingRepeatedOnes() {
-        ConfigDef options = JdbcSinkOptions.of(right());
+        ConfigDef options = JdbcSinkOptions.INSTANCE.definitions(right());
         assertThat(options.names()).contains("statements.one.sql", "statements.one.for.each");
         assertThat(options.configKeys().values()).allMatch(key -> !key.documentation.isBlank() && key.group != null);
     }

@@ -103,7 +103,7 @@ class OtherSinksPageTest {
 
     @Test
     void thePageListsNoUnknownOptions() throws IOException {
-        Set<String> ours = new TreeSet<>(JdbcSinkOptions.fixed().names());
+        Set<String> ours = new TreeSet<>(JdbcSinkOptions.INSTANCE.keys());
         assertThat(listedKeys())
                 .allMatch(key -> ours.contains(key)
                         || THEIRS.contains(key)
@@ -122,7 +122,7 @@ class OtherSinksPageTest {
                 "connection.url", "jdbc:postgresql://localhost/shop",
                 "connection.validate", "false",
                 "insert.mode", "insert"));
-        boolean ours = JdbcSinkOptions.fixed().names().contains(key);
+        boolean ours = JdbcSinkOptions.INSTANCE.keys().contains(key);
         String row = row(key);
         if (!ours) {
             config.put(key, "x");

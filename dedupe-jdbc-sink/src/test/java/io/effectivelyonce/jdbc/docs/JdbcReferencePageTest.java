@@ -23,7 +23,7 @@ class JdbcReferencePageTest {
             configurations. `connection.NAME` hands any other option of the PostgreSQL driver to it as its property NAME.
             """.replace("CLASS", DedupeJdbcSinkConnector.class.getName());
 
-    private final ConfigDef options = JdbcSinkOptions.of(Map.of("statements", "NAME"));
+    private final ConfigDef options = JdbcSinkOptions.INSTANCE.definitions(Map.of("statements", "NAME"));
 
     @Test
     void thePageMatchesTheDefinitions() throws IOException {

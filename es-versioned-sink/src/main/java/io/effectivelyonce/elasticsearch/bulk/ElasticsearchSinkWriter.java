@@ -13,13 +13,11 @@ import io.effectivelyonce.elasticsearch.queue.VersionPrecedence;
 import io.effectivelyonce.sink.ErrorTolerance;
 import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PendingRecord;
-import io.effectivelyonce.sink.ResultQueue;
-import io.effectivelyonce.sink.SinkWriter;
+import io.effectivelyonce.sink.QueuedSinkWriter;
 import io.effectivelyonce.sink.WriteResult;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -31,11 +29,10 @@ import org.apache.kafka.connect.errors.ConnectException;
  * <p>When the task stops at an invalid record, later records may already have been sent, but no more are sent. That is harmless: after a
  * restart they are sent again, and the server refuses them as duplicates because of their versions.
  */
-public final class ElasticsearchSinkWriter implements SinkWriter<BulkOperation> {
+public final class ElasticsearchSinkWriter extends QueuedSinkWriter<BulkOperation> {
     private final HttpTransport transport;
     private final BulkMetrics metrics;
     private final OperationQueue queue;
-    private final ResultQueue<BulkOperation> results = new ResultQueue<>();
     private final InFlightRequests inFlight = new InFlightRequests();
     private final List<TaskThread> threads;
 
@@ -111,23 +108,8 @@ public final class ElasticsearchSinkWriter implements SinkWriter<BulkOperation> 
     }
 
     @Override
-    public List<WriteResult<BulkOperation>> takeResults() {
-        return results.takeResults();
-    }
-
-    @Override
-    public boolean awaitResults(Duration atMost) throws InterruptedException {
-        return results.awaitResults(atMost);
-    }
-
-    @Override
     public List<PendingRecord<BulkOperation>> heldUp() {
         return queue.pausedRecords();
-    }
-
-    @Override
-    public Optional<ConnectException> failure() {
-        return results.failure();
     }
 
     /**

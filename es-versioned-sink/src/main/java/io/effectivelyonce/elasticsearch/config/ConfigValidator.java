@@ -128,8 +128,10 @@ public final class ConfigValidator {
     private static long number(Map<String, String> props, String key) {
         String configured = text(props, key);
         return configured.isEmpty()
-                ? (Integer)
-                        ElasticsearchSinkOptions.definitions().defaultValues().get(key)
+                ? (Integer) ElasticsearchSinkOptions.INSTANCE
+                        .definitions(Map.of())
+                        .defaultValues()
+                        .get(key)
                 : Long.parseLong(configured);
     }
 

@@ -16,7 +16,7 @@ final class ConfluentKeys {
     private static final String DATA_STREAMS = "set write.method=create, and name the data stream in index.name.format";
     private static final String JVM = "the JVM's own is used";
 
-    static final ForeignOptions TABLE = new ForeignOptions(ElasticsearchSinkOptions.keys())
+    static final ForeignOptions TABLE = new ForeignOptions(ElasticsearchSinkOptions.INSTANCE.keys())
             .ignored("writes are retried until " + RetryConfig.TIMEOUT + " has passed", "max.retries")
             .ignored("nothing here blocks on a flush", "flush.timeout.ms")
             .ignored("nothing here blocks on a flush", "flush.synchronously")

@@ -89,7 +89,8 @@ class ConfluentPageTest {
 
     @Test
     void eachOptionOfOtherSinksIsSupportedOrKnown() {
-        assertThat(THEIRS).allMatch(key -> ElasticsearchSinkOptions.keys().contains(key) || FOREIGN.knows(key));
+        assertThat(THEIRS)
+                .allMatch(key -> ElasticsearchSinkOptions.INSTANCE.keys().contains(key) || FOREIGN.knows(key));
     }
 
     @Test
@@ -108,7 +109,7 @@ class ConfluentPageTest {
     @Test
     void thePageNamesOnlyOptionsThatExistSomewhere() throws IOException {
         assertThat(told())
-                .allMatch(name -> ElasticsearchSinkOptions.keys().contains(name)
+                .allMatch(name -> ElasticsearchSinkOptions.INSTANCE.keys().contains(name)
                         || FOREIGN.knows(name)
                         || name.startsWith("errors.")
                         || name.equals("header.converter")

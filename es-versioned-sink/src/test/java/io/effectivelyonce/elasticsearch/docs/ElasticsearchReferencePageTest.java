@@ -7,6 +7,7 @@ import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkOptions;
 import io.effectivelyonce.sink.config.OptionData;
 import io.effectivelyonce.sink.config.OptionPage;
 import java.io.IOException;
+import java.util.Map;
 import org.apache.kafka.common.config.ConfigDef;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +23,7 @@ class ElasticsearchReferencePageTest {
             [another page](../from-confluent-elasticsearch.md) lists the options of Confluent's sink.
             """.replace("CLASS", VersionedElasticsearchSinkConnector.class.getName());
 
-    private final ConfigDef options = ElasticsearchSinkOptions.definitions();
+    private final ConfigDef options = ElasticsearchSinkOptions.INSTANCE.definitions(Map.of());
 
     @Test
     void thePageSaysWhatTheDefinitionsSay() throws IOException {

@@ -6,40 +6,25 @@ import io.effectivelyonce.http.auth.CredentialOptions;
 import io.effectivelyonce.sink.task.SinkOptions;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.apache.kafka.common.config.ConfigDef;
 
 /** All options with their defaults, validators and documentation. */
 public final class HttpSinkOptions extends SinkOptions {
     public static final HttpSinkOptions INSTANCE = new HttpSinkOptions();
 
-    private static final ConfigDef DEFINITIONS = new ConfigDef();
-
-    static {
-        RequestOptions.define(new OptionGroup(DEFINITIONS, "Requests"));
-        TemplateOptions.define(new OptionGroup(DEFINITIONS, "Templates"));
-        IdempotencyOptions.define(new OptionGroup(DEFINITIONS, "Idempotency keys"));
-        DeliveryOptions.define(new OptionGroup(DEFINITIONS, "Delivery table"));
-        RetryOptions.define(new OptionGroup(DEFINITIONS, "Answers and retries"));
-        CredentialOptions.define(DEFINITIONS);
-        ClientOptions.define(DEFINITIONS);
-        ReceiverOptions.define(new OptionGroup(DEFINITIONS, "Connection"));
-        defineShared(DEFINITIONS);
+    private HttpSinkOptions() {
+        super(HttpSinkOptions::define);
     }
 
-    private HttpSinkOptions() {}
-
-    public static ConfigDef definitions() {
-        return new ConfigDef(DEFINITIONS);
-    }
-
-    public static Set<String> keys() {
-        return DEFINITIONS.names();
-    }
-
-    @Override
-    public ConfigDef definitions(Map<String, String> props) {
-        return definitions();
+    private static void define(ConfigDef options) {
+        RequestOptions.define(new OptionGroup(options, "Requests"));
+        TemplateOptions.define(new OptionGroup(options, "Templates"));
+        IdempotencyOptions.define(new OptionGroup(options, "Idempotency keys"));
+        DeliveryOptions.define(new OptionGroup(options, "Delivery table"));
+        RetryOptions.define(new OptionGroup(options, "Answers and retries"));
+        CredentialOptions.define(options);
+        ClientOptions.define(options);
+        ReceiverOptions.define(new OptionGroup(options, "Connection"));
     }
 
     @Override

@@ -30,7 +30,7 @@ final class OtherSinkKeys {
     private static final String STANDARD_FIELDS = "the fields have their standard names";
     private static final String ONE_RECEIVER = "use a separate connector for each receiver, with ";
 
-    static final ForeignOptions TABLE = new ForeignOptions(HttpSinkOptions.keys())
+    static final ForeignOptions TABLE = new ForeignOptions(HttpSinkOptions.INSTANCE.keys())
             .alias("http.url", RequestOptions.URL)
             // In Aiven's sink, static means a header, which is read with the other headers.
             .alias(AUTHORIZATION_TYPE, CredentialOptions.TYPE, type -> type.equalsIgnoreCase("static") ? "NONE" : type)

@@ -12,20 +12,17 @@ import io.effectivelyonce.postgres.RefreshableConnectionConfig;
 import io.effectivelyonce.sink.ErrorTolerance;
 import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PendingRecord;
-import io.effectivelyonce.sink.ResultQueue;
-import io.effectivelyonce.sink.SinkWriter;
-import io.effectivelyonce.sink.WriteResult;
+import io.effectivelyonce.sink.QueuedSinkWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.apache.kafka.connect.errors.ConnectException;
 
 /**
  * Sends the records of a task. {@link Deliveries} has the steps for each record. It runs on one thread, while the HTTP client has many requests in
  * flight.
  */
-public final class HttpSinkWriter implements SinkWriter<DeliveryRequest> {
+public final class HttpSinkWriter extends QueuedSinkWriter<DeliveryRequest> {
     private final String name;
     private final Duration requestTimeout;
 
@@ -36,7 +33,6 @@ public final class HttpSinkWriter implements SinkWriter<DeliveryRequest> {
     private final Deliveries deliveries;
     private final RequestLog log;
     private final ReceiverClient client;
-    private final ResultQueue<DeliveryRequest> results = new ResultQueue<>();
 
     private HttpSinkWriter(
             HttpSinkConfig config,
@@ -78,21 +74,6 @@ public final class HttpSinkWriter implements SinkWriter<DeliveryRequest> {
     @Override
     public void write(List<PendingRecord<DeliveryRequest>> entries) {
         thread.execute(() -> deliveries.add(entries));
-    }
-
-    @Override
-    public List<WriteResult<DeliveryRequest>> takeResults() {
-        return results.takeResults();
-    }
-
-    @Override
-    public boolean awaitResults(Duration atMost) throws InterruptedException {
-        return results.awaitResults(atMost);
-    }
-
-    @Override
-    public Optional<ConnectException> failure() {
-        return results.failure();
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.effectivelyonce.http.config.HttpSinkOptions;
 import io.effectivelyonce.sink.config.OptionData;
 import io.effectivelyonce.sink.config.OptionPage;
 import java.io.IOException;
+import java.util.Map;
 import org.apache.kafka.common.config.ConfigDef;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +23,7 @@ class HttpReferencePageTest {
             [another page](../from-http-sinks.md) lists the options of other HTTP sinks.
             """.replace("CLASS", IdempotentHttpSinkConnector.class.getName());
 
-    private final ConfigDef options = HttpSinkOptions.definitions();
+    private final ConfigDef options = HttpSinkOptions.INSTANCE.definitions(Map.of());
 
     @Test
     void thePageSaysWhatTheDefinitionsSay() throws IOException {

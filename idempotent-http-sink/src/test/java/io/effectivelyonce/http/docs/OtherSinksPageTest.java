@@ -145,7 +145,7 @@ class OtherSinksPageTest {
     }
 
     private static boolean isKnown(String key) {
-        return HttpSinkOptions.keys().contains(key)
+        return HttpSinkOptions.INSTANCE.keys().contains(key)
                 || HttpSinkOptions.INSTANCE.reads(key)
                 || HttpSinkOptions.INSTANCE.foreign().knows(key);
     }

@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
@@ -21,11 +23,24 @@ public abstract class SinkOptions extends ConnectorOptions {
 
     private static final Pattern NOT_A_LIST = Pattern.compile("[|;*\"\\[]");
 
-    /** Adds the options of every sink. */
-    protected static void defineShared(ConfigDef definitions) {
+    private final ConfigDef definitions = new ConfigDef();
+
+    /** Defines the sink's own options, and then those of every sink. */
+    protected SinkOptions(Consumer<ConfigDef> own) {
+        own.accept(definitions);
         EventFilter.define(new OptionGroup(definitions, "Choosing events"));
         RetryConfig.define(new OptionGroup(definitions, "Retries"));
         RedriveOptions.define(new OptionGroup(definitions, "Dead letters"));
+    }
+
+    /** The names of the options that are in every configuration. */
+    public final Set<String> keys() {
+        return definitions.names();
+    }
+
+    @Override
+    public ConfigDef definitions(Map<String, String> props) {
+        return new ConfigDef(definitions);
     }
 
     /** The problems in the combination of the sink's own options. */
