@@ -30,7 +30,7 @@ final class LensesKeys {
             Map.entry(
                     "connection.timeout.ms",
                     ReceiverOptions.CONNECT_TIMEOUT + " and " + ReceiverOptions.REQUEST_TIMEOUT),
-            Map.entry("retries.max.timeout.ms", RetryOptions.RETRY_TIMEOUT),
+            Map.entry("retries.max.timeout.ms", RetryConfig.TIMEOUT),
             Map.entry("retries.on.status.codes", RetryOptions.RETRY),
             Map.entry("retry.fixed.interval.ms", RetryConfig.BACKOFF),
             Map.entry("null.payload.handler", RequestOptions.ON_NULL));

@@ -1,5 +1,6 @@
 package io.effectivelyonce.http.config;
 
+import io.effectivelyonce.core.RetryConfig;
 import io.effectivelyonce.core.config.ForeignOptions;
 import io.effectivelyonce.http.auth.CredentialOptions;
 import java.util.Map;
@@ -41,7 +42,7 @@ final class OtherSinkKeys {
             .alias("oauth2.response.token.property", CredentialOptions.TOKEN_PROPERTY)
             .alias("decimal.format", RequestOptions.DECIMALS)
             .ignored("requests with the same key are always sent in order", "deletes.send.in.order")
-            .ignored("requests are retried until " + RetryOptions.RETRY_TIMEOUT + " has passed", "max.retries")
+            .ignored("requests are retried until " + RetryConfig.TIMEOUT + " has passed", "max.retries")
             .ignored("pauses double, with jitter", "retry.backoff.policy")
             .ignored("the sink itself decides how long to pause", "kafka.retry.backoff.ms")
             .ignored("each record is a request", "batch.separator")

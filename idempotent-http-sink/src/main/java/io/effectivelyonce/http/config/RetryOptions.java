@@ -12,7 +12,6 @@ public final class RetryOptions {
     public static final String RETRY = "retry.on.status.codes";
     public static final String RULES = "response.rules";
     static final String RETRY_AFTER_MAX = "retry.after.max.ms";
-    public static final String RETRY_TIMEOUT = "retry.timeout.ms";
     public static final String RECORD_TIMEOUT = "record.retry.timeout.ms";
 
     static final String ERROR_LENGTH = "response.error.max.length";

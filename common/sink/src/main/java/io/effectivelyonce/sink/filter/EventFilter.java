@@ -1,12 +1,16 @@
 package io.effectivelyonce.sink.filter;
 
 import io.effectivelyonce.core.config.OptionGroup;
+import io.effectivelyonce.core.config.OptionText;
 import io.effectivelyonce.sink.RecordConverter;
 import io.effectivelyonce.sink.config.SelectorValidator;
 import io.effectivelyonce.sink.selector.Selector;
 import io.effectivelyonce.sink.selector.SelectorRoot;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
@@ -15,8 +19,9 @@ import org.apache.kafka.connect.sink.SinkRecord;
 /** Passes only the records that {@code when.in} chooses to a sink's converter. */
 public final class EventFilter<E> implements RecordConverter<E> {
     private static final String FROM = "when.from";
-    private static final String IN = "when.in";
+    public static final String IN = "when.in";
     private static final String DEFAULT_FROM = "header.eventType";
+    private static final Pattern NOT_A_LIST = Pattern.compile("[|;*\"\\[]");
 
     private final TypeCondition condition;
     private final RecordConverter<E> converter;
@@ -44,6 +49,21 @@ public final class EventFilter<E> implements RecordConverter<E> {
                                 SelectorRoot.KEY, SelectorRoot.VALUE, SelectorRoot.HEADER, SelectorRoot.TOPIC),
                         Importance.LOW,
                         "Selector of the value that is compared with when.in.");
+    }
+
+    /** The likely mistakes in these options, and in the lists of types for statements and deletions. */
+    public static List<String> warnings(Map<String, String> props) {
+        List<String> warnings = new ArrayList<>();
+        if (props.containsKey(FROM) && OptionText.text(props, IN).isEmpty()) {
+            warnings.add(FROM + " has no effect without " + IN + ": every record is handled");
+        }
+        props.forEach((key, value) -> {
+            if (key.endsWith(IN) && NOT_A_LIST.matcher(value).find()) {
+                warnings.add(key + " is compared letter by letter, without patterns or quotes;"
+                        + " separate several values with commas");
+            }
+        });
+        return warnings;
     }
 
     /** The converter behind the filter that a task's configuration asks for, if it does. */

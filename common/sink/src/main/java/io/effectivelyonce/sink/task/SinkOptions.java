@@ -12,16 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 
 /** The options of a sink: those that every sink has, with their problems and warnings, and its own. */
 public abstract class SinkOptions extends ConnectorOptions {
-    /** The end of each option that lists kinds of record. */
-    private static final String KINDS = "when.in";
-
-    private static final Pattern NOT_A_LIST = Pattern.compile("[|;*\"\\[]");
 
     private final ConfigDef definitions = new ConfigDef();
 
@@ -53,7 +48,7 @@ public abstract class SinkOptions extends ConnectorOptions {
 
     @Override
     protected final boolean isLiteral(String key) {
-        return key.endsWith(KINDS) || key.endsWith(".separator");
+        return key.endsWith(EventFilter.IN) || key.endsWith(".separator");
     }
 
     @Override
@@ -69,13 +64,7 @@ public abstract class SinkOptions extends ConnectorOptions {
         List<String> warnings = new ArrayList<>(ownWarnings(props));
         ErrorTolerance.warning(props).ifPresent(warnings::add);
         RetryConfig.of(values).warning().ifPresent(warnings::add);
-        props.forEach((key, value) -> {
-            if (key.endsWith(KINDS) && NOT_A_LIST.matcher(value).find()) {
-                warnings.add(
-                        key
-                                + " is compared letter by letter, without patterns or quotes; separate several values with commas");
-            }
-        });
+        warnings.addAll(EventFilter.warnings(props));
         return warnings;
     }
 }

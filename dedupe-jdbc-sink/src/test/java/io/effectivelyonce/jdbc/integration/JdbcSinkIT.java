@@ -1,0 +1,58 @@
+package io.effectivelyonce.jdbc.integration;
+
+import io.effectivelyonce.jdbc.DedupeJdbcSinkConnector;
+import io.effectivelyonce.jdbc.DedupeJdbcSinkTask;
+import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.localstack.TcpProxy;
+import io.effectivelyonce.sink.testing.AbstractSinkIT;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+class JdbcSinkIT extends AbstractSinkIT {
+    @RegisterExtension
+    static final PostgresExtension postgres = new PostgresExtension();
+
+    @AutoClose
+    private final TcpProxy proxy = new TcpProxy(postgres.server().port());
+
+    JdbcSinkIT() {
+        super(new DedupeJdbcSinkConnector(), DedupeJdbcSinkTask::new, "connection.url", "event.id.from");
+    }
+
+    @Override
+    protected Map<String, String> writingTo(String template) {
+        return Map.of(
+                "connection.url",
+                "postgres://127.0.0.1:" + proxy.port() + "/" + postgres.name(),
+                "connection.user",
+                postgres.server().user(),
+                "connection.password",
+                postgres.server().password(),
+                "event.id.from",
+                "header.id",
+                "event.id.type",
+                "text",
+                "insert.mode",
+                "insert",
+                "auto.create",
+                "true",
+                "table.name.format",
+                template);
+    }
+
+    @Override
+    protected long effectsIn(String target) {
+        return postgres.count(target);
+    }
+
+    @Override
+    protected void disconnect() {
+        proxy.disconnect();
+    }
+
+    @Override
+    protected void reconnect() {
+        proxy.restore();
+    }
+}
