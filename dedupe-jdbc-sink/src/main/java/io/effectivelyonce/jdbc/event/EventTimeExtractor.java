@@ -34,7 +34,7 @@ public final class EventTimeExtractor {
 
     /** Accepts what {@link #parse(String)} does, and also null and an empty string. */
     public static final ConfigDef.Validator VALIDATOR = (key, value) -> {
-        if (IN_ID.equals(value)) {
+        if (isInId(String.valueOf(value))) {
             return;
         }
         if ("timestamp".equals(value)) {
@@ -71,12 +71,12 @@ public final class EventTimeExtractor {
     }
 
     static EventTimeExtractor parse(String text, Clock clock) {
-        return new EventTimeExtractor(text.equals(IN_ID) ? Optional.empty() : Optional.of(Selector.parse(text)), clock);
+        return new EventTimeExtractor(isInId(text) ? Optional.empty() : Optional.of(Selector.parse(text)), clock);
     }
 
     /** Whether the option names the time inside the event id. */
     public static boolean isInId(String text) {
-        return text.equals(IN_ID);
+        return text.equalsIgnoreCase(IN_ID);
     }
 
     /**

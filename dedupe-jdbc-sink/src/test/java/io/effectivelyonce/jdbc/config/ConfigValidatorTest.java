@@ -287,6 +287,7 @@ class ConfigValidatorTest {
             value = {
                 "statements|one,",
                 "event.id.type|UUID",
+                "event.time.from|UUIDv7",
                 "statements.one.rows|ANY",
                 "connection.url|' postgresql://localhost/shop '"
             })
