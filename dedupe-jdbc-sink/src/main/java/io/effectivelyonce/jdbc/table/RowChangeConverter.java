@@ -6,6 +6,7 @@ import io.effectivelyonce.postgres.SqlIdentifier;
 import io.effectivelyonce.postgres.TableName;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.RecordException.Reaction;
+import io.effectivelyonce.sink.event.VersionExtractor;
 import io.effectivelyonce.sink.json.UnavailableValue;
 import io.effectivelyonce.sink.selector.IdText;
 import io.effectivelyonce.sink.selector.SelectedValue;
@@ -30,6 +31,7 @@ public final class RowChangeConverter {
 
     private final TableConfig config;
     private final RowKeyExtractor keyExtractor;
+    private final Optional<VersionExtractor> versions;
     private final UnavailableValue unavailable;
     private final SourceWarnings sourceWarnings = new SourceWarnings();
     private boolean warned;
@@ -37,6 +39,7 @@ public final class RowChangeConverter {
     public RowChangeConverter(TableConfig config) {
         this.config = config;
         this.keyExtractor = new RowKeyExtractor(config);
+        this.versions = config.guard().map(guard -> new VersionExtractor(guard.from(), Reaction.REJECT));
         this.unavailable = new UnavailableValue(config.unavailable(), TableModeOptions.UNAVAILABLE);
     }
 
@@ -56,9 +59,8 @@ public final class RowChangeConverter {
         }
         List<ColumnValue> key = keyExtractor.of(record);
         checkKey(key);
-        OptionalLong version = config.guard().isPresent()
-                ? OptionalLong.of(RowVersionExtractor.of(config.guard().get().from(), record))
-                : OptionalLong.empty();
+        OptionalLong version =
+                versions.isPresent() ? OptionalLong.of(versions.get().of(record)) : OptionalLong.empty();
         List<ColumnValue> others = deletion ? List.of() : others(record, key);
         if (key.isEmpty() && others.isEmpty()) {
             throw new RecordException(

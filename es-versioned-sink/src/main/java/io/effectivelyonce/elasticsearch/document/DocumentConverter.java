@@ -9,6 +9,7 @@ import io.effectivelyonce.elasticsearch.index.OffsetMarks;
 import io.effectivelyonce.sink.RecordConverter;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.RecordException.Reaction;
+import io.effectivelyonce.sink.event.VersionExtractor;
 import io.effectivelyonce.sink.selector.IdText;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import io.effectivelyonce.sink.selector.Selector;
@@ -48,7 +49,7 @@ public final class DocumentConverter implements RecordConverter<BulkOperation> {
         this.id = config.ignoresKey() ? DocumentIdExtractor.ofPosition() : DocumentIdExtractor.from(config.idFrom());
         this.version = config.target().writesOnce()
                 ? record -> VERSION_OF_CREATED
-                : new DocumentVersionExtractor(config.versionFrom(), config.onMissingVersion())::of;
+                : new VersionExtractor(config.versionFrom(), config.onMissingVersion())::of;
         this.onNull = config.onNull();
         this.deleteWhen = config.deleteWhenFrom()
                 .map(from -> new DeleteCondition(from, config.deleteWhenIn()))

@@ -1,6 +1,5 @@
-package io.effectivelyonce.elasticsearch.document;
+package io.effectivelyonce.sink.event;
 
-import io.effectivelyonce.elasticsearch.config.DocumentOptions;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.RecordException.Reaction;
 import io.effectivelyonce.sink.selector.SelectedValue;
@@ -11,10 +10,10 @@ import java.util.Date;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Extracts the version of a record: a whole number from 0 to 2^63-2. Servers also accept 2^63-1, but then no later version could replace the
+ * Extracts the version of a record: a whole number from 0 to 2^63-2. Search servers also accept 2^63-1, but then no later version could replace the
  * document. They silently truncate 1.5 to 1, and refuse a whole request because of one negative version.
  */
-final class DocumentVersionExtractor {
+public final class VersionExtractor {
     private static final BigInteger TOO_HIGH = BigInteger.valueOf(Long.MAX_VALUE);
 
     /** Numbers of this length always fit into a long. */
@@ -31,18 +30,21 @@ final class DocumentVersionExtractor {
     private final Selector from;
     private final Reaction reaction;
 
-    DocumentVersionExtractor(Selector from, Reaction reaction) {
+    public VersionExtractor(Selector from, Reaction reaction) {
         this.from = from;
         this.reaction = reaction;
     }
 
-    long of(SinkRecord record) {
+    public long of(SinkRecord record) {
         SelectedValue found = from.select(record);
         if (!found.hasValue()) {
             throw invalid("is missing or null");
         }
         if (found.value() instanceof String text && text.length() <= DIGITS_OF_A_LONG && isWhole(text)) {
             return nonNegative(Long.parseLong(text)); // the usual case: a header is text
+        }
+        if (found.value() instanceof Long number && number < Long.MAX_VALUE) {
+            return nonNegative(number);
         }
         BigInteger version = whole(found.value());
         if (version.signum() < 0) {
@@ -121,8 +123,7 @@ final class DocumentVersionExtractor {
         return new RecordException(
                 reaction,
                 "the version at " + from + " " + problem
-                        + "; a version is a whole number from 0 to 9223372036854775806. Set "
-                        + DocumentOptions.VERSION_FROM
+                        + "; a version is a whole number from 0 to 9223372036854775806, also in a tombstone. Set version.from"
                         + " to where it is, or let the producer send it");
     }
 }

@@ -1,4 +1,4 @@
-package io.effectivelyonce.elasticsearch.document;
+package io.effectivelyonce.sink.event;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-class DocumentVersionExtractorTest {
+class VersionExtractorTest {
     private static final long HIGHEST = Long.MAX_VALUE - 1;
 
     static Stream<Arguments> versions() {
@@ -84,8 +84,7 @@ class DocumentVersionExtractorTest {
     @Test
     void aMissingVersionIsNeverReplacedByAnotherSource() {
         SinkRecord record = new SinkRecord("t", 0, null, "k", null, Map.of("other", 1), 4711);
-        assertThatThrownBy(
-                        () -> new DocumentVersionExtractor(Selector.parse("value.version"), Reaction.FAIL).of(record))
+        assertThatThrownBy(() -> new VersionExtractor(Selector.parse("value.version"), Reaction.FAIL).of(record))
                 .isInstanceOfSatisfying(
                         RecordException.class,
                         error -> assertThat(error.reaction()).isEqualTo(Reaction.FAIL))
@@ -96,14 +95,14 @@ class DocumentVersionExtractorTest {
     void offsetAndTimestampAreSourcesToo() {
         SinkRecord record = new SinkRecord(
                 "t", 0, null, "k", null, Map.of(), 4711, 99L, org.apache.kafka.common.record.TimestampType.CREATE_TIME);
-        assertThat(new DocumentVersionExtractor(Selector.parse("offset"), Reaction.REJECT).of(record))
+        assertThat(new VersionExtractor(Selector.parse("offset"), Reaction.REJECT).of(record))
                 .isEqualTo(4711);
-        assertThat(new DocumentVersionExtractor(Selector.parse("timestamp"), Reaction.REJECT).of(record))
+        assertThat(new VersionExtractor(Selector.parse("timestamp"), Reaction.REJECT).of(record))
                 .isEqualTo(99);
     }
 
     private static long read(Object found, Reaction reaction) {
         SinkRecord record = new SinkRecord("t", 0, null, "k", null, Map.of("version", found), 0);
-        return new DocumentVersionExtractor(Selector.parse("value.version"), reaction).of(record);
+        return new VersionExtractor(Selector.parse("value.version"), reaction).of(record);
     }
 }
