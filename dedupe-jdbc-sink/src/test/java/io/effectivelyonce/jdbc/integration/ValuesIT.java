@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.sink.json.ExactJsonConverter;
+import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -220,5 +221,31 @@ class ValuesIT {
             assertThat(task.deadLetters()).isEmpty();
         }
         assertThat(postgres.rows("SELECT no FROM held ORDER BY no")).containsExactly("0", "2", "3");
+    }
+
+    @Test
+    void aRowThatWasUpdatedAMicrosecondEarlierIsStale() {
+        postgres.run("CREATE TABLE stamped (id text PRIMARY KEY, updated_at timestamptz, version bigint)");
+        try (SinkTaskHarness task =
+                rows("stamped").set("version.from", "value.updated_at").start()) {
+            task.write(SinkRecords.row(0, "a", Map.of("updated_at", "2024-10-04T12:34:56.789012Z")));
+            task.write(SinkRecords.row(1, "a", Map.of("updated_at", "2024-10-04T12:34:56.789011Z")));
+        }
+        assertThat(postgres.rows("SELECT version FROM stamped")).containsExactly("1728045296789012");
+    }
+
+    @Test
+    void aSmallDoubleGainsNoZero() {
+        assertThat(stored("text", Map.of("v", 0.0005))).containsExactly("0.0005");
+        assertThat(stored("numeric", Map.of("v", 0.0005))).containsExactly("0.0005");
+    }
+
+    private static JdbcSinkProperties rows(String table) {
+        return JdbcSinkProperties.rows(postgres)
+                .set("dedupe.mode", "none")
+                .set("table.name.format", table)
+                .set("insert.mode", "upsert")
+                .set("pk.mode", "record_key")
+                .set("pk.fields", "id");
     }
 }

@@ -1,12 +1,19 @@
 package io.effectivelyonce.sink.event;
 
+import io.effectivelyonce.core.data.LogicalType;
+import io.effectivelyonce.core.data.TimeValues;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.RecordException.Reaction;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import io.effectivelyonce.sink.selector.Selector;
+import io.effectivelyonce.sink.selector.SelectorRoot;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.temporal.ChronoField;
 import java.util.Date;
+import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
@@ -46,7 +53,7 @@ public final class VersionExtractor {
         if (found.value() instanceof Long number && number < Long.MAX_VALUE) {
             return nonNegative(number);
         }
-        BigInteger version = whole(found.value());
+        BigInteger version = isTime(found) ? micros(found) : whole(found.value());
         if (version.signum() < 0) {
             throw invalid("is negative");
         }
@@ -54,6 +61,25 @@ public final class VersionExtractor {
             throw invalid("is higher than 9223372036854775806");
         }
         return version.longValueExact();
+    }
+
+    /** In a header, Connect's default converter makes milliseconds of some such texts and leaves others, so the units would mix. */
+    private boolean isTime(SelectedValue found) {
+        return found.value() instanceof String text
+                ? text.contains(":") && from.root() != SelectorRoot.HEADER
+                : found.value() instanceof Struct
+                        && LogicalType.of(found.schema()).isTimestamp();
+    }
+
+    private BigInteger micros(SelectedValue time) {
+        try {
+            Instant at = TimeValues.instant(time.schema(), time.value());
+            return BigInteger.valueOf(at.getEpochSecond())
+                    .multiply(BigInteger.valueOf(1_000_000))
+                    .add(BigInteger.valueOf(at.get(ChronoField.MICRO_OF_SECOND)));
+        } catch (DateTimeException e) {
+            throw invalid("is not a whole number, nor a time with an offset such as 2026-11-30T10:00:00Z");
+        }
     }
 
     private long nonNegative(long version) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.RecordException.Reaction;
 import io.effectivelyonce.sink.selector.Selector;
+import io.effectivelyonce.sink.testing.SinkRecords;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Instant;
@@ -104,5 +105,18 @@ class VersionExtractorTest {
     private static long read(Object found, Reaction reaction) {
         SinkRecord record = new SinkRecord("t", 0, null, "k", null, Map.of("version", found), 0);
         return new VersionExtractor(Selector.parse("value.version"), reaction).of(record);
+    }
+
+    @Test
+    void aTimeWithAnOffsetCountsInMicroseconds() {
+        VersionExtractor versions = new VersionExtractor(Selector.parse("value"), Reaction.REJECT);
+        SinkRecords records = SinkRecords.topic("orders");
+
+        assertThat(versions.of(records.value("2024-10-04T12:34:56.789012Z"))).isEqualTo(1_728_045_296_789_012L);
+        assertThat(versions.of(records.value("2024-10-04T14:34:56+02:00"))).isEqualTo(1_728_045_296_000_000L);
+        assertThatThrownBy(() -> versions.of(records.value("2024-10-04T12:34:56")))
+                .hasMessageContaining("a time with an offset");
+        assertThatThrownBy(() -> versions.of(records.value("+294247-01-10T04:00:25.2Z")))
+                .hasMessageContaining("is higher than");
     }
 }
