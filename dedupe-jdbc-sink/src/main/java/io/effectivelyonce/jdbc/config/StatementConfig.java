@@ -89,8 +89,11 @@ public record StatementConfig(
         }
         SelectedValue array = forEach.get().select(record);
         if (!array.present()) {
-            throw new RecordException("statement '" + name + "' runs for each element of " + forEach.get()
-                    + ", which is missing; send an empty array if there are no elements");
+            throw new RecordException(
+                    "statement '" + name + "' runs for each element of " + forEach.get() + ", which is missing; "
+                            + forEach.get()
+                                    .nearMiss(record, SelectedValue.missing())
+                                    .orElse("send an empty array if there are no elements"));
         }
         if (array.value() == null) {
             return List.of();

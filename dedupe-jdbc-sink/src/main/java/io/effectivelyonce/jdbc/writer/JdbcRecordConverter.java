@@ -3,10 +3,8 @@ package io.effectivelyonce.jdbc.writer;
 import io.effectivelyonce.jdbc.config.ClaimsConfig;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.StatementConfig;
-import io.effectivelyonce.jdbc.config.StatementOptions;
 import io.effectivelyonce.jdbc.config.TableModeOptions;
 import io.effectivelyonce.jdbc.event.EventTimeExtractor;
-import io.effectivelyonce.jdbc.sql.NamedParameter;
 import io.effectivelyonce.jdbc.statement.RowPreEncoder;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import io.effectivelyonce.jdbc.table.RowChange;
@@ -22,7 +20,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /** Converts a record to the statements that match it, with their arguments, or in table mode to the change of a row. */
@@ -72,7 +69,7 @@ public final class JdbcRecordConverter implements RecordConverter<JdbcEvent> {
         List<StatementRun> runs = new ArrayList<>();
         for (StatementConfig statement : matching) {
             for (SelectedValue item : statement.items(record)) {
-                List<SelectedValue> arguments = arguments(statement, record, item, id);
+                List<SelectedValue> arguments = StatementArguments.of(statement, record, item, id);
                 runs.add(new StatementRun(
                         statement, arguments, statement.sortKey(record, item), preEncoder.row(statement, arguments)));
             }
@@ -114,34 +111,5 @@ public final class JdbcRecordConverter implements RecordConverter<JdbcEvent> {
                                 + " is false; set it to true, or behavior.on.unmatched=ignore"
                         : "no statement matches this record; add its kind to a statements.NAME.when.in, or set"
                                 + " behavior.on.unmatched=ignore");
-    }
-
-    private static RecordException missing(SinkRecord record, NamedParameter parameter, StatementConfig statement) {
-        return new RecordException(
-                record.value() instanceof String && parameter.isInValue()
-                        ? "the record has no " + parameter
-                                + ", because its value is a string. If that is JSON, use JsonConverter to read it; if"
-                                + " JsonConverter returned the string, the producer has encoded JSON twice and must do it once"
-                        : "the record has no " + parameter + ", which statement '" + statement.name() + "' binds"
-                                + (record.value() == null ? " (its value is null, a tombstone)" : "")
-                                + "; repair the record, or name the parameter in "
-                                + StatementOptions.mayBeMissingOf(statement.name()) + " to bind NULL");
-    }
-
-    private static List<SelectedValue> arguments(
-            StatementConfig statement, SinkRecord record, SelectedValue item, Optional<EventId> id) {
-        List<SelectedValue> arguments =
-                new ArrayList<>(statement.sql().parameters().size());
-        for (NamedParameter parameter : statement.sql().parameters()) {
-            SelectedValue argument = parameter instanceof NamedParameter.Place place
-                    ? place.selector().select(record, item)
-                    : id.map(known -> SelectedValue.of(Schema.STRING_SCHEMA, known.text()))
-                            .orElse(SelectedValue.missing());
-            if (!argument.present() && !statement.mayBeMissing().contains(parameter)) {
-                throw missing(record, parameter, statement);
-            }
-            arguments.add(argument);
-        }
-        return arguments;
     }
 }

@@ -248,4 +248,13 @@ class ValuesIT {
                 .set("pk.mode", "record_key")
                 .set("pk.fields", "id");
     }
+
+    @Test
+    void aFieldInAnotherCaseIsNamedInsteadOfTheAdviceToBindNull() {
+        assertThat(stored("text", "INSERT INTO held (v) VALUES (:orderId)", Map.of("OrderId", "a")))
+                .singleElement()
+                .asString()
+                .contains("has 'OrderId' instead of 'orderId'")
+                .doesNotContain("NULL");
+    }
 }

@@ -86,7 +86,8 @@ final class DocumentSerializer {
         } catch (CharacterCodingException e) {
             throw new RecordException("the value's bytes are not valid UTF-8; a document must be JSON in UTF-8");
         } catch (IOException e) {
-            throw new RecordException("the value is text but not valid JSON; a document must be a JSON object");
+            throw new RecordException(
+                    "the value is text that " + JsonText.problem(e) + "; a document must be a JSON object");
         }
     }
 }

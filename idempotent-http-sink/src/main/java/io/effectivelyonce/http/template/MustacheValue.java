@@ -27,6 +27,11 @@ record MustacheValue(SinkRecord record, ValueWriter values, Placeholder tag, Sel
     MustacheValue select(Placeholder inner, Selector inItem) {
         SelectedValue selected = inner.orDefault(find(inner, inItem));
         if (!selected.present() && inner.isRequired()) {
+            inItem.nearMiss(record, item)
+                    .or(() -> inner.selector().nearMiss(record, item))
+                    .ifPresent(hint -> {
+                        throw new RecordException("{{" + inner.name() + "}} is missing; " + hint);
+                    });
             throw new RecordException(
                     "{{" + inner.name() + "}} is missing; let the producer write it, or write " + inner.name()
                             + "? if it may be missing"

@@ -86,8 +86,12 @@ public final class ValueWriter {
         MustacheTemplate template = templates.get(placeholder.name());
         SelectedValue found = template == null ? find(placeholder, record) : template.render(record, this);
         if (!found.present() && placeholder.isRequired()) {
-            throw new RecordException(placeholder + " is missing; let the producer write it, or write ${"
-                    + placeholder.selector() + "?} if it may be missing");
+            throw new RecordException(placeholder + " is missing; "
+                    + placeholder
+                            .selector()
+                            .nearMiss(record, SelectedValue.missing())
+                            .orElse("let the producer write it, or write ${" + placeholder.selector()
+                                    + "?} if it may be missing"));
         }
         return found;
     }

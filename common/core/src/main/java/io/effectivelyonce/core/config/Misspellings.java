@@ -2,6 +2,7 @@ package io.effectivelyonce.core.config;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -113,5 +114,12 @@ public final class Misspellings {
             }
         }
         return d[a.length()][b.length()];
+    }
+
+    /** Whether two names of fields differ only in case, underscores and hyphens, or, if they aren't short, also by one letter. */
+    public static boolean areAlike(String name, String other) {
+        String a = name.toLowerCase(Locale.ROOT).replaceAll("[-_]", "");
+        String b = other.toLowerCase(Locale.ROOT).replaceAll("[-_]", "");
+        return a.equals(b) || (b.length() > 4 && Math.abs(a.length() - b.length()) <= 1 && distance(a, b) == 1);
     }
 }

@@ -45,7 +45,10 @@ public final class VersionExtractor {
     public long of(SinkRecord record) {
         SelectedValue found = from.select(record);
         if (!found.hasValue()) {
-            throw invalid("is missing or null");
+            throw invalid("is missing or null"
+                    + from.nearMiss(record, SelectedValue.missing())
+                            .map(hint -> " (" + hint + ")")
+                            .orElse(""));
         }
         if (found.value() instanceof String text && text.length() <= DIGITS_OF_A_LONG && isWhole(text)) {
             return nonNegative(Long.parseLong(text)); // the usual case: a header is text

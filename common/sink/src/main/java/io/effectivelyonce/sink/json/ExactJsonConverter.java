@@ -85,10 +85,10 @@ public final class ExactJsonConverter implements Converter, Versioned {
             }
             return new SchemaAndValue(null, read);
         } catch (IOException e) {
-            // the parser's message quotes the record
-            throw new DataException("the record is not valid JSON, or has a name, number or nesting depth that exceeds"
-                    + " the parser's limits ("
-                    + e.getClass().getSimpleName() + ")");
+            throw new DataException("the record " + JsonText.problem(e) + "; correct it in the producer");
+        } catch (NumberFormatException e) {
+            throw new DataException(
+                    "the record has a number whose exponent exceeds 32 bits; correct it in the producer");
         }
     }
 

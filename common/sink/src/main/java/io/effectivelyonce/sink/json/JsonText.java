@@ -2,9 +2,12 @@ package io.effectivelyonce.sink.json;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonFactoryBuilder;
+import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import java.io.IOException;
 import java.io.Reader;
 
@@ -36,6 +39,15 @@ public final class JsonText {
             parser.skipChildren();
             return new Content(first, first != null && parser.nextToken() == null);
         }
+    }
+
+    /** Says where a text is not JSON, or which limit it exceeds. The parser's other messages quote the text. */
+    public static String problem(IOException e) {
+        if (e instanceof StreamConstraintsException limit) {
+            return "exceeds a limit for JSON: " + limit.getOriginalMessage().replaceFirst(", from `.*`", "");
+        }
+        JsonLocation at = e instanceof JsonProcessingException syntax ? syntax.getLocation() : null;
+        return "is not valid JSON" + (at == null ? "" : " at line " + at.getLineNr() + ", column " + at.getColumnNr());
     }
 
     /** Replaces line breaks with spaces. In JSON they can only occur between values. */

@@ -1,9 +1,12 @@
 package io.effectivelyonce.sink.selector;
 
+import io.effectivelyonce.core.config.Misspellings;
 import io.effectivelyonce.sink.RecordException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
@@ -66,6 +69,38 @@ public final class Selector {
             case TIMESTAMP -> SelectedValue.of(Schema.OPTIONAL_INT64_SCHEMA, record.timestamp());
             case ITEM -> walk(item, 0);
         };
+    }
+
+    /** For a message about a missing value: names a field or header of the record that is spelt nearly like it, if there is one. */
+    public Optional<String> nearMiss(SinkRecord record, SelectedValue item) {
+        for (int depth = 0; depth < path.size(); depth++) {
+            List<String> names = new ArrayList<>();
+            if (root == SelectorRoot.HEADER && depth == 0) {
+                record.headers().forEach(header -> names.add(header.key()));
+            } else {
+                names.addAll(fieldNames(new Selector(root, path.subList(0, depth), text)
+                        .select(record, item)
+                        .value()));
+            }
+            String wanted = path.get(depth);
+            if (!names.contains(wanted)) {
+                return names.stream()
+                        .filter(name -> Misspellings.areAlike(name, wanted))
+                        .findFirst()
+                        .map(name -> "the record has '" + name + "' instead of '" + wanted
+                                + "'; correct one of the two names");
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static List<String> fieldNames(Object parent) {
+        if (parent instanceof Struct struct) {
+            return struct.schema().fields().stream().map(Field::name).toList();
+        }
+        return parent instanceof Map<?, ?> map
+                ? map.keySet().stream().map(String::valueOf).toList()
+                : List.of();
     }
 
     private SelectedValue walk(SelectedValue start, int from) {

@@ -75,4 +75,16 @@ class ExactJsonConverterTest {
     void aWorkerFindsTheConverter() {
         assertThat(ServiceLoader.load(Converter.class)).hasAtLeastOneElementOfType(ExactJsonConverter.class);
     }
+
+    @Test
+    void aRefusalNamesThePositionOrTheLimit() {
+        assertThatThrownBy(() -> read("{\"a\": 1,\n  }")).hasMessageContaining("at line 2, column 3");
+        assertThatThrownBy(() -> read("[".repeat(100_000))).hasMessageContainingAll("nesting depth", "allowed (1000)");
+        assertThatThrownBy(() -> read("7".repeat(200_000)))
+                .hasMessageContainingAll("Number value length", "allowed (1000)")
+                .hasMessageNotContaining("777");
+        assertThatThrownBy(() -> read("777e99999999999"))
+                .isInstanceOf(DataException.class)
+                .hasMessageNotContaining("777");
+    }
 }

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.testing.SinkRecords;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.apache.kafka.common.record.TimestampType;
@@ -238,5 +240,24 @@ class SelectorTest {
         assertThat(Selector.parse("header.`version`").canonical()).isEqualTo("header.version");
         assertThat(Selector.parse("value.`a.b`.c").canonical()).isEqualTo("value.`a.b`.c");
         assertThat(Selector.parse("offset").canonical()).isEqualTo("offset");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "value.order.orderId, order_id",
+        "value.Order.order_id, order",
+        "value.order.ordreId, order_id",
+        "header.eventType, event-type",
+        "value.order.total,",
+        "value.order.order_id,"
+    })
+    void aNameThatIsSpeltNearlyLikeAMissingOneIsFound(String selector, String near) {
+        SinkRecord record =
+                SinkRecords.topic("orders").header("event-type", "Paid").value(Map.of("order", Map.of("order_id", 1)));
+
+        assertThat(Selector.parse(selector)
+                        .nearMiss(record, SelectedValue.missing())
+                        .map(hint -> hint.split("'", -1)[1]))
+                .isEqualTo(Optional.ofNullable(near));
     }
 }

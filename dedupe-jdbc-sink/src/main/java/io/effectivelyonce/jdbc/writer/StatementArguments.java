@@ -1,0 +1,53 @@
+package io.effectivelyonce.jdbc.writer;
+
+import io.effectivelyonce.jdbc.config.StatementConfig;
+import io.effectivelyonce.jdbc.config.StatementOptions;
+import io.effectivelyonce.jdbc.sql.NamedParameter;
+import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.event.EventId;
+import io.effectivelyonce.sink.selector.SelectedValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.sink.SinkRecord;
+
+/** Selects the values that a statement binds. */
+final class StatementArguments {
+    private StatementArguments() {}
+
+    /** The values in the order of the statement's parameters. */
+    static List<SelectedValue> of(
+            StatementConfig statement, SinkRecord record, SelectedValue item, Optional<EventId> id) {
+        List<SelectedValue> arguments =
+                new ArrayList<>(statement.sql().parameters().size());
+        for (NamedParameter parameter : statement.sql().parameters()) {
+            SelectedValue argument = parameter instanceof NamedParameter.Place place
+                    ? place.selector().select(record, item)
+                    : id.map(known -> SelectedValue.of(Schema.STRING_SCHEMA, known.text()))
+                            .orElse(SelectedValue.missing());
+            if (!argument.present() && !statement.mayBeMissing().contains(parameter)) {
+                throw missing(statement, parameter, record, item);
+            }
+            arguments.add(argument);
+        }
+        return arguments;
+    }
+
+    private static RecordException missing(
+            StatementConfig statement, NamedParameter parameter, SinkRecord record, SelectedValue item) {
+        if (record.value() instanceof String && parameter.isInValue()) {
+            return new RecordException("the record has no " + parameter
+                    + ", because its value is a string. If that is JSON, use JsonConverter to read it; if"
+                    + " JsonConverter returned the string, the producer has encoded JSON twice and must do it once");
+        }
+        Optional<String> nearMiss = parameter instanceof NamedParameter.Place place
+                ? place.selector().nearMiss(record, item)
+                : Optional.empty();
+        return new RecordException(
+                "the record has no " + parameter + ", which statement '" + statement.name() + "' binds"
+                        + (record.value() == null ? " (its value is null, a tombstone)" : "") + "; "
+                        + nearMiss.orElse("repair the record, or name the parameter in "
+                                + StatementOptions.mayBeMissingOf(statement.name()) + " to bind NULL"));
+    }
+}
