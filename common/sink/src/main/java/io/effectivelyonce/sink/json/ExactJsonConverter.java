@@ -4,11 +4,13 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.effectivelyonce.core.PluginVersion;
+import io.effectivelyonce.core.data.ConnectValues;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
@@ -24,6 +26,13 @@ import org.apache.kafka.connect.storage.Converter;
  */
 public final class ExactJsonConverter implements Converter, Versioned {
     static final String SCHEMAS = "schemas.enable";
+    private static final String DECIMALS = "decimal.handling.mode";
+
+    private enum Decimals {
+        PRECISE,
+        DOUBLE,
+        STRING
+    }
 
     private static final ConfigDef OPTIONS = new ConfigDef()
             .define(
@@ -33,9 +42,18 @@ public final class ExactJsonConverter implements Converter, Versioned {
                     ExactJsonConverter::requireNoSchemas,
                     ConfigDef.Importance.LOW,
                     "Whether each record contains its schema. This converter reads JSON without schemas, so only false"
-                            + " is accepted.");
+                            + " is accepted.")
+            .define(
+                    DECIMALS,
+                    ConfigDef.Type.STRING,
+                    "precise",
+                    ConfigDef.CaseInsensitiveValidString.in("precise", "double", "string"),
+                    ConfigDef.Importance.LOW,
+                    "What becomes of a number with a fraction or with more than 64 bits. precise: a decimal, which Kafka's Flatten and Cast"
+                            + " refuse. double: a double; the record is invalid if that would change the number. string: its digits as text.");
 
     private final JsonFactory json = new JsonFactory();
+    private Decimals decimals = Decimals.PRECISE;
 
     private static void requireNoSchemas(String name, Object value) {
         if (Boolean.TRUE.equals(value)) {
@@ -59,7 +77,8 @@ public final class ExactJsonConverter implements Converter, Versioned {
 
     @Override
     public void configure(Map<String, ?> configs, boolean isKey) {
-        OPTIONS.parse(configs);
+        decimals =
+                Decimals.valueOf(OPTIONS.parse(configs).get(DECIMALS).toString().toUpperCase(Locale.ROOT));
     }
 
     @Override
@@ -92,7 +111,7 @@ public final class ExactJsonConverter implements Converter, Versioned {
         }
     }
 
-    private static Object value(JsonParser json, JsonToken token) throws IOException {
+    private Object value(JsonParser json, JsonToken token) throws IOException {
         return switch (token) {
             case START_OBJECT -> object(json);
             case START_ARRAY -> array(json);
@@ -105,7 +124,7 @@ public final class ExactJsonConverter implements Converter, Versioned {
         };
     }
 
-    private static Map<String, Object> object(JsonParser json) throws IOException {
+    private Map<String, Object> object(JsonParser json) throws IOException {
         Map<String, Object> object = new LinkedHashMap<>();
         for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
             object.put(name, value(json, json.nextToken()));
@@ -113,7 +132,7 @@ public final class ExactJsonConverter implements Converter, Versioned {
         return object;
     }
 
-    private static List<Object> array(JsonParser json) throws IOException {
+    private List<Object> array(JsonParser json) throws IOException {
         List<Object> array = new ArrayList<>();
         for (JsonToken token = json.nextToken(); token != JsonToken.END_ARRAY; token = json.nextToken()) {
             array.add(value(json, token));
@@ -122,15 +141,34 @@ public final class ExactJsonConverter implements Converter, Versioned {
     }
 
     /** A long, as from Connect's own converter, if the number fits. */
-    private static Object whole(JsonParser json) throws IOException {
+    private Object whole(JsonParser json) throws IOException {
         return json.getNumberType() == JsonParser.NumberType.BIG_INTEGER
-                ? json.getBigIntegerValue()
+                ? inChosenForm(json, json.getBigIntegerValue())
                 : json.getLongValue();
     }
 
     /** Negative zero stays a double, because a decimal can't represent it. */
-    private static Object decimal(JsonParser json) throws IOException {
+    private Object decimal(JsonParser json) throws IOException {
         BigDecimal number = json.getDecimalValue();
-        return number.signum() == 0 && json.getText().startsWith("-") ? (Object) (-0.0) : number;
+        return number.signum() == 0 && json.getText().startsWith("-") ? (Object) (-0.0) : inChosenForm(json, number);
+    }
+
+    private Object inChosenForm(JsonParser json, Number exact) throws IOException {
+        return switch (decimals) {
+            case PRECISE -> exact;
+            case STRING -> ConnectValues.plain(json.getDecimalValue());
+            case DOUBLE -> sameDouble(json);
+        };
+    }
+
+    private static double sameDouble(JsonParser json) throws IOException {
+        BigDecimal exact = json.getDecimalValue();
+        double real = exact.doubleValue();
+        if (Double.isInfinite(real) || BigDecimal.valueOf(real).compareTo(exact) != 0) {
+            throw new DataException("the number at " + json.getParsingContext().pathAsPointer()
+                    + " has more digits than a double keeps; set the converter's " + DECIMALS
+                    + " to string or precise");
+        }
+        return real;
     }
 }

@@ -13,7 +13,10 @@ import java.util.ServiceLoader;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.errors.DataException;
+import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.storage.Converter;
+import org.apache.kafka.connect.transforms.Cast;
+import org.apache.kafka.connect.transforms.Flatten;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -86,5 +89,32 @@ class ExactJsonConverterTest {
         assertThatThrownBy(() -> read("777e99999999999"))
                 .isInstanceOf(DataException.class)
                 .hasMessageNotContaining("777");
+    }
+
+    @Test
+    void flattenAndCastTakeDecimalsAsStringsWithEveryDigit() {
+        assertThat(flattenedAndCast(
+                        "string", "{\"order\": {\"amount\": 42.50, \"rate\": 0.5, \"id\": 18446744073709551617}}"))
+                .isEqualTo(Map.of("order.amount", "42.50", "order.rate", 0.5f, "order.id", "18446744073709551617"));
+    }
+
+    @Test
+    void flattenAndCastTakeDecimalsAsDoublesUnlessDigitsWouldBeLost() {
+        assertThat(flattenedAndCast("double", "{\"order\": {\"amount\": 42.50, \"rate\": 0.5}}"))
+                .isEqualTo(Map.of("order.amount", 42.5, "order.rate", 0.5f));
+        assertThatThrownBy(() -> flattenedAndCast("double", "{\"amount\": 12345678901234567.89}"))
+                .isInstanceOf(DataException.class)
+                .hasMessageContainingAll("/amount", "decimal.handling.mode");
+    }
+
+    private Object flattenedAndCast(String mode, String json) {
+        converter.configure(Map.of("decimal.handling.mode", mode), false);
+        try (Flatten<SinkRecord> flatten = new Flatten.Value<>();
+                Cast<SinkRecord> cast = new Cast.Value<>()) {
+            flatten.configure(Map.of());
+            cast.configure(Map.of("spec", "order.rate:float32"));
+            return cast.apply(flatten.apply(new SinkRecord("t", 0, null, null, null, read(json), 0)))
+                    .value();
+        }
     }
 }
