@@ -175,7 +175,9 @@ public record JdbcSinkConfig(
                 StatementConfig.ExpectedRows.of(options.getString(StatementOptions.rowsOf(name))),
                 options.getList(StatementOptions.orderByOf(name)).stream()
                         .map(Selector::parse)
-                        .toList());
+                        .toList(),
+                ValueOptions.unavailable(options).unlessNamedIn(sql.toString()),
+                ValueOptions.encoder(options));
     }
 
     static Optional<Reaction> reaction(String word) {

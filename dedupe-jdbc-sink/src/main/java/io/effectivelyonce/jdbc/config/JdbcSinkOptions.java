@@ -35,6 +35,7 @@ public final class JdbcSinkOptions extends SinkOptions {
         OffsetOptions.define(new OptionGroup(options, "Offsets"));
         StatementOptions.define(new OptionGroup(options, "Statements"));
         TableModeOptions.define(new OptionGroup(options, "Table mode"));
+        ValueOptions.define(new OptionGroup(options, "Values"));
         BatchOptions.define(new OptionGroup(options, "Batches"));
     }
 

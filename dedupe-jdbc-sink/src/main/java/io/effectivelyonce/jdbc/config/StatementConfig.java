@@ -1,10 +1,12 @@
 package io.effectivelyonce.jdbc.config;
 
+import io.effectivelyonce.jdbc.encoding.NamedValueEncoder;
 import io.effectivelyonce.jdbc.event.SortKey;
 import io.effectivelyonce.jdbc.sql.NamedParameter;
 import io.effectivelyonce.jdbc.sql.ParsedSql;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.filter.TypeCondition;
+import io.effectivelyonce.sink.json.UnavailableValue;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import io.effectivelyonce.sink.selector.Selector;
 import java.util.Arrays;
@@ -26,6 +28,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * @param mayBeMissing the parameters for which a record may have no value
  * @param rows how many rows each execution must affect
  * @param orderBy identifies the rows that an execution changes, for sorting; empty to keep executions in event order
+ * @param unavailable the placeholder that the statement must not bind
  */
 public record StatementConfig(
         int position,
@@ -35,7 +38,9 @@ public record StatementConfig(
         Optional<Selector> forEach,
         Set<NamedParameter> mayBeMissing,
         ExpectedRows rows,
-        List<Selector> orderBy) {
+        List<Selector> orderBy,
+        UnavailableValue unavailable,
+        NamedValueEncoder encoder) {
 
     /** How many rows an execution of a statement must affect; with another number the record is invalid. */
     public enum ExpectedRows {

@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.config;
 
+import io.effectivelyonce.jdbc.encoding.NamedValueEncoder;
 import io.effectivelyonce.postgres.TableName;
 import io.effectivelyonce.sink.RecordException.Reaction;
 import io.effectivelyonce.sink.selector.Selector;
@@ -36,6 +37,7 @@ public record TableConfig(
         boolean evolve,
         Optional<Reaction> onMissingRow,
         String unavailable,
+        NamedValueEncoder encoder,
         List<String> topics,
         boolean replica) {
 

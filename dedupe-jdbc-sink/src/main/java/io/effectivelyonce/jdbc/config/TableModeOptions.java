@@ -4,7 +4,6 @@ import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.postgres.DriverSettingsValidator;
 import io.effectivelyonce.postgres.TableName;
-import io.effectivelyonce.sink.json.PlaceholderValidator;
 import io.effectivelyonce.sink.selector.Selector;
 import java.util.List;
 import java.util.Locale;
@@ -36,7 +35,6 @@ public final class TableModeOptions {
     public static final String VERSION_COLUMN = "version.column";
     public static final String GUARD_TABLE = "guard.table.name";
     public static final String GUARD_CREATE = "guard.table.create";
-    public static final String UNAVAILABLE = "unavailable.value.placeholder";
 
     static final List<String> ALL = List.of(
             INSERT_MODE,
@@ -57,8 +55,7 @@ public final class TableModeOptions {
             VERSION_FROM,
             VERSION_COLUMN,
             GUARD_TABLE,
-            GUARD_CREATE,
-            UNAVAILABLE);
+            GUARD_CREATE);
 
     private TableModeOptions() {}
 
@@ -222,14 +219,6 @@ public final class TableModeOptions {
                 null,
                 Importance.LOW,
                 "Whether the guard table is created if it is needed and missing, and the consumer has never written.");
-        group.add(
-                UNAVAILABLE,
-                ConfigDef.Type.STRING,
-                "__debezium_unavailable_value",
-                new PlaceholderValidator(),
-                Importance.LOW,
-                "Placeholder that Debezium sends instead of a large value that an update has not changed. Set it to the value that"
-                        + " this option has in the source connector. The column keeps its value. Empty: there is no placeholder.");
     }
 
     /** Parses the options of table mode. */
@@ -245,7 +234,8 @@ public final class TableModeOptions {
                 options.getBoolean(AUTO_CREATE),
                 options.getBoolean(AUTO_EVOLVE),
                 JdbcSinkConfig.reaction(options.getString(ON_MISSING_ROW)),
-                options.getString(UNAVAILABLE),
+                options.getString(ValueOptions.UNAVAILABLE),
+                ValueOptions.encoder(options),
                 KnownTopics.in(config),
                 upper(options, REPLICATION_ROLE).equals("REPLICA"));
     }

@@ -14,12 +14,18 @@ import org.apache.kafka.connect.data.Struct;
 
 /** Gives values the forms that they have in a JSON column. Debezium's types, except for decimals, stay what they consist of. */
 public final class JsonEncoder {
-    private static final ValueFormat FORMAT = new ValueFormat(true, false, new UnavailableValue("", ""));
+    private static final ValueFormat FORMAT = new ValueFormat(true, false, UnavailableValue.NONE);
+    private static final ValueFormat DECODED = new ValueFormat(true, false, UnavailableValue.NONE, false, true);
 
     private JsonEncoder() {}
 
     public static String of(Schema schema, Object value) {
         return ConnectJsonWriter.text(schema, value, FORMAT, JsonEncoder::form);
+    }
+
+    /** With all logical types decoded, as in a request. */
+    static String decoded(Schema schema, Object value) {
+        return ConnectJsonWriter.text(schema, value, DECODED, DECODED::form);
     }
 
     private static Object form(Schema schema, Object value) {

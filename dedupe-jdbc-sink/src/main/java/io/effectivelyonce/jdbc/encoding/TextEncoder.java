@@ -21,7 +21,9 @@ final class TextEncoder {
     static String of(String text, PostgresType type) {
         return switch (type.name()) {
             case "bytea" -> demandBytes(text);
-            case "timestamp", "time" -> withoutOffset(text, type);
+            case "date", "timestamptz" -> LocalDateText.withoutDots(text);
+            case "timestamp" -> withoutOffset(LocalDateText.withoutDots(text), type);
+            case "time" -> withoutOffset(text, type);
             case "hstore" -> text.startsWith("{") ? HstoreEncoder.ofJson(text) : text;
             default -> text;
         };

@@ -4,7 +4,6 @@ import io.effectivelyonce.core.data.ConnectValues;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.event.TextValidator;
 import io.effectivelyonce.sink.selector.SelectedValue;
-import java.time.Instant;
 import java.util.Date;
 import java.util.HexFormat;
 import java.util.List;
@@ -13,6 +12,7 @@ import java.util.Optional;
 import java.util.StringJoiner;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.data.Timestamp;
 
 /**
  * Encodes a value for a PostgreSQL type. Values are sent as text of unspecified type, so the server converts them to the type
@@ -31,6 +31,10 @@ public final class ValueEncoder {
     }
 
     static String of(Schema schema, Object value, PostgresType type) {
+        return of(schema, value, type, false);
+    }
+
+    static String of(Schema schema, Object value, PostgresType type, boolean decodesJson) {
         if (value == null) {
             return null;
         }
@@ -42,13 +46,13 @@ public final class ValueEncoder {
             return TextEncoder.of(storable(text), type);
         }
         if (value instanceof List<?> list && type.array()) {
-            return array(schema, list, type.element());
+            return array(schema, list, type.element(), decodesJson);
         }
         if (value instanceof Map<?, ?> map && type.hstore()) {
             return HstoreEncoder.of(schema, map);
         }
         if (value instanceof Map || value instanceof Struct || value instanceof List || type.json()) {
-            return storable(JsonEncoder.of(schema, value));
+            return storable(decodesJson ? JsonEncoder.decoded(schema, value) : JsonEncoder.of(schema, value));
         }
         if (ConnectValues.isBytes(value)) {
             return hex(ConnectValues.bytes(value), type);
@@ -62,11 +66,9 @@ public final class ValueEncoder {
         return value instanceof Number number ? NumberEncoder.of(schema, number, type) : value.toString();
     }
 
-    /** Encodes the record's timestamp, which Connect provides in milliseconds, as a time if the column holds times. */
-    public static String ofMillis(Object millis, PostgresType type) {
-        return millis instanceof Long epoch && type.time()
-                ? TimeEncoder.moment(Instant.ofEpochMilli(epoch))
-                : of(null, millis, type);
+    /** The record's timestamp, which Connect provides in milliseconds, as a time if the column holds times. */
+    public static SelectedValue timestamp(SelectedValue millis, PostgresType type) {
+        return type.time() ? SelectedValue.of(Timestamp.SCHEMA, millis.value()) : millis;
     }
 
     private static String storable(String text) {
@@ -116,14 +118,14 @@ public final class ValueEncoder {
                 .replace("\t", "\\t");
     }
 
-    private static String array(Schema schema, List<?> items, PostgresType element) {
+    private static String array(Schema schema, List<?> items, PostgresType element, boolean decodesJson) {
         Schema each = schema == null ? null : schema.valueSchema();
         StringJoiner literal = new StringJoiner(",", "{", "}");
         for (Object item : items) {
             if (item instanceof List<?> nested && !element.json()) {
-                literal.add(array(each, nested, element));
+                literal.add(array(each, nested, element, decodesJson));
             } else {
-                literal.add(element(of(each, item, element)));
+                literal.add(element(of(each, item, element, decodesJson)));
             }
         }
         return literal.toString();

@@ -4,7 +4,6 @@ import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.encoding.PostgresType;
 import io.effectivelyonce.jdbc.encoding.ValueEncoder;
 import io.effectivelyonce.jdbc.sql.NamedParameter;
-import io.effectivelyonce.sink.ExcessiveRecord;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import io.effectivelyonce.sink.selector.SelectorRoot;
@@ -33,16 +32,11 @@ record ArgumentEncoder(StatementConfig statement, List<PostgresType> types) {
     }
 
     private String text(NamedParameter parameter, SelectedValue argument, PostgresType type) {
-        try {
-            return parameter instanceof NamedParameter.Place place
-                            && place.selector().root() == SelectorRoot.TIMESTAMP
-                    ? ValueEncoder.ofMillis(argument.value(), type)
-                    : ValueEncoder.of(argument, type);
-        } catch (RecordException error) {
-            throw error.withContext(describe(parameter));
-        } catch (StackOverflowError | OutOfMemoryError e) {
-            throw ExcessiveRecord.exception(e).withContext(describe(parameter));
-        }
+        boolean timestamp = parameter instanceof NamedParameter.Place place
+                && place.selector().root() == SelectorRoot.TIMESTAMP;
+        return statement
+                .encoder()
+                .of(timestamp ? ValueEncoder.timestamp(argument, type) : argument, type, () -> describe(parameter));
     }
 
     private String describe(NamedParameter parameter) {

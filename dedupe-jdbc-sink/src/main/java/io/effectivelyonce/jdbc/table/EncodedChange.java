@@ -1,8 +1,7 @@
 package io.effectivelyonce.jdbc.table;
 
-import io.effectivelyonce.jdbc.encoding.ValueEncoder;
+import io.effectivelyonce.jdbc.encoding.NamedValueEncoder;
 import io.effectivelyonce.postgres.SqlIdentifier;
-import io.effectivelyonce.sink.ExcessiveRecord;
 import io.effectivelyonce.sink.RecordException;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +35,7 @@ record EncodedChange(
      *
      * @throws RecordException if a value can't be encoded
      */
-    static EncodedChange of(int index, RowChange change, TableDefinition definition) {
+    static EncodedChange of(int index, RowChange change, TableDefinition definition, NamedValueEncoder encoder) {
         List<String> names = new ArrayList<>(change.others().size());
         List<String> textValues = new ArrayList<>(change.others().size());
         List<String> kept = new ArrayList<>(0);
@@ -45,7 +44,7 @@ record EncodedChange(
                 kept.add(column.name());
             } else if (definition.writable(column.name())) {
                 names.add(column.name());
-                textValues.add(text(column, definition));
+                textValues.add(text(column, definition, encoder));
             }
         }
         return new EncodedChange(
@@ -54,22 +53,20 @@ record EncodedChange(
                 change.deletion(),
                 change.version(),
                 change.key().stream().map(ColumnValue::name).toList(),
-                change.key().stream().map(column -> text(column, definition)).toList(),
+                change.key().stream()
+                        .map(column -> text(column, definition, encoder))
+                        .toList(),
                 names,
                 textValues,
                 kept,
                 change.moved());
     }
 
-    private static String text(ColumnValue column, TableDefinition definition) {
-        try {
-            return ValueEncoder.of(
-                    column.value(), definition.column(column.name()).type());
-        } catch (RecordException error) {
-            throw error.withContext("column " + SqlIdentifier.quoted(column.name()));
-        } catch (StackOverflowError | OutOfMemoryError e) {
-            throw ExcessiveRecord.exception(e).withContext("column " + SqlIdentifier.quoted(column.name()));
-        }
+    private static String text(ColumnValue column, TableDefinition definition, NamedValueEncoder encoder) {
+        return encoder.of(
+                column.value(),
+                definition.column(column.name()).type(),
+                () -> "column " + SqlIdentifier.quoted(column.name()));
     }
 
     /** Whether an insert would fail because of a missing value, although an update of an existing row could succeed. */

@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc.table;
 
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.config.TableModeOptions;
+import io.effectivelyonce.jdbc.config.ValueOptions;
 import io.effectivelyonce.postgres.SqlIdentifier;
 import io.effectivelyonce.postgres.TableName;
 import io.effectivelyonce.sink.RecordException;
@@ -40,7 +41,7 @@ public final class RowChangeConverter {
         this.config = config;
         this.keyExtractor = new RowKeyExtractor(config);
         this.versions = config.guard().map(guard -> new VersionExtractor(guard.from(), Reaction.REJECT));
-        this.unavailable = new UnavailableValue(config.unavailable(), TableModeOptions.UNAVAILABLE);
+        this.unavailable = new UnavailableValue(config.unavailable(), ValueOptions.UNAVAILABLE);
     }
 
     /**
@@ -205,7 +206,7 @@ public final class RowChangeConverter {
         if (config.mode() == TableConfig.InsertMode.INSERT) {
             throw new RecordException("column " + SqlIdentifier.quoted(name)
                     + " has no value in the record: the source sent "
-                    + TableModeOptions.UNAVAILABLE
+                    + ValueOptions.UNAVAILABLE
                     + " instead, and a new row has no old value to keep. Set REPLICA IDENTITY"
                     + " FULL on the source table, or " + TableModeOptions.INSERT_MODE + "=upsert");
         }

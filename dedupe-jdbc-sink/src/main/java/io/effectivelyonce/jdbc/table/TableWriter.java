@@ -145,7 +145,7 @@ public final class TableWriter {
     private List<RowOutcome> encodeAndWrite(List<RowChange> changes) throws SQLException, DatabaseException {
         List<EncodedChange> rows = new ArrayList<>(changes.size());
         for (RowChange change : changes) {
-            rows.add(EncodedChange.of(rows.size(), change, definitions.of(change.table())));
+            rows.add(EncodedChange.of(rows.size(), change, definitions.of(change.table()), config.encoder()));
         }
         try {
             List<RowOutcome> outcomes = mustLock(rows) ? lockAndWrite(rows) : writeWithoutLocks(rows);

@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc.writer;
 
 import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.config.StatementOptions;
+import io.effectivelyonce.jdbc.config.ValueOptions;
 import io.effectivelyonce.jdbc.sql.NamedParameter;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.event.EventId;
@@ -29,6 +30,9 @@ final class StatementArguments {
             if (!argument.present() && !statement.mayBeMissing().contains(parameter)) {
                 throw missing(statement, parameter, record, item);
             }
+            if (statement.unavailable().isWithin(argument.value())) {
+                throw unavailable(statement, parameter);
+            }
             arguments.add(argument);
         }
         return arguments;
@@ -49,5 +53,13 @@ final class StatementArguments {
                         + (record.value() == null ? " (its value is null, a tombstone)" : "") + "; "
                         + nearMiss.orElse("repair the record, or name the parameter in "
                                 + StatementOptions.mayBeMissingOf(statement.name()) + " to bind NULL"));
+    }
+
+    private static RecordException unavailable(StatementConfig statement, NamedParameter parameter) {
+        return new RecordException("statement '" + statement.name() + "', parameter :" + parameter
+                + ": the record has Debezium's placeholder instead of a large value that the change left as it was. Set REPLICA"
+                + " IDENTITY FULL on the source table, or let the statement test for the placeholder, as in coalesce(nullif(:name,"
+                + " '__debezium_unavailable_value'), name). To store it, set " + ValueOptions.UNAVAILABLE
+                + " to an empty value");
     }
 }

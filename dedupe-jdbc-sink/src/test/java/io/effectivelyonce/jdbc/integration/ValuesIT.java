@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.sink.json.ExactJsonConverter;
+import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.nio.charset.StandardCharsets;
@@ -226,8 +227,10 @@ class ValuesIT {
     @Test
     void aRowThatWasUpdatedAMicrosecondEarlierIsStale() {
         postgres.run("CREATE TABLE stamped (id text PRIMARY KEY, updated_at timestamptz, version bigint)");
-        try (SinkTaskHarness task =
-                rows("stamped").set("version.from", "value.updated_at").start()) {
+        try (SinkTaskHarness task = rows("stamped")
+                .set("version.from", "value.updated_at")
+                .set("version.column", "version")
+                .start()) {
             task.write(SinkRecords.row(0, "a", Map.of("updated_at", "2024-10-04T12:34:56.789012Z")));
             task.write(SinkRecords.row(1, "a", Map.of("updated_at", "2024-10-04T12:34:56.789011Z")));
         }
@@ -256,5 +259,77 @@ class ValuesIT {
                 .asString()
                 .contains("has 'OrderId' instead of 'orderId'")
                 .doesNotContain("NULL");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"date, 04.03.2026", "timestamp, 4. 3. 2026 10:00", "timestamptz, 15.07.25"})
+    void aDottedDateThatReadsTwoWaysIsRejected(String type, String date) {
+        assertThat(stored(type, Map.of("v", date)))
+                .singleElement()
+                .asString()
+                .contains("parameter :value.v", "to_date(");
+    }
+
+    @Test
+    void aDottedDateIsStoredIfItReadsOneWayOrItsOrderIsStated() {
+        assertThat(stored("date", Map.of("v", "15.07.2025"), Map.of("v", "07.15.2025"), Map.of("v", "3.3.2025")))
+                .containsExactly("2025-07-15", "2025-07-15", "2025-03-03");
+        assertThat(stored("date", "INSERT INTO held (v) VALUES (to_date(:v, 'DD.MM.YYYY'))", Map.of("v", "04.03.2026")))
+                .containsExactly("2026-03-04");
+    }
+
+    @Test
+    void theColumnOfAnAmbiguousDateIsNamedInTheDeadLetterOrInOneWarning() {
+        postgres.run("CREATE TABLE dated (id text PRIMARY KEY, due date)");
+        try (LogCapture log = new LogCapture();
+                SinkTaskHarness task = rows("dated").start()) {
+            task.write(
+                    SinkRecords.row(0, "a", Map.of("due", "04/03/2026")),
+                    SinkRecords.row(1, "b", Map.of("due", "05/03/2026")),
+                    SinkRecords.row(2, "c", Map.of("due", "04.03.2026")));
+
+            assertThat(log.text()).containsOnlyOnce("column \"due\": a date such as 04/03/2026");
+            assertThat(task.deadLetters().get(0).reason()).contains("column \"due\"", "to_date(");
+        }
+        assertThat(postgres.rows("SELECT due FROM dated ORDER BY id")).containsExactly("2026-04-03", "2026-05-03");
+    }
+
+    @Test
+    void thePlaceholderForAnUnchangedValueIsRejectedUnlessTheStatementNamesIt() {
+        Map<String, String> unchanged = Map.of("v", "__debezium_unavailable_value");
+
+        assertThat(stored("text", unchanged, Map.of("v", unchanged)))
+                .hasSize(2)
+                .allSatisfy(reason -> assertThat(reason).contains("parameter :value.v", "REPLICA IDENTITY FULL"));
+        assertThat(stored(
+                        "text",
+                        "INSERT INTO held (v) VALUES (coalesce(nullif(:v, '__debezium_unavailable_value'), 'old'))",
+                        unchanged))
+                .containsExactly("old");
+        try (SinkTaskHarness task = setup("UPDATE held SET v = :v")
+                .set("unavailable.value.placeholder", "")
+                .start()) {
+            task.write(event(0, id(0), "X", unchanged));
+        }
+        assertThat(postgres.rows("SELECT v FROM held")).containsExactlyElementsOf(unchanged.values());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 20000", "true, 2024-10-04"})
+    void aDateInAStructIsDecodedOnRequest(String decode, String stored) {
+        Schema dated = SchemaBuilder.struct()
+                .field("due", SchemaBuilder.int32().name("io.debezium.time.Date"))
+                .build();
+        SinkRecord record = SinkRecords.row(0, "row", Map.of("v", new Struct(dated).put("due", 20_000)));
+        postgres.run("DROP TABLE IF EXISTS nested; CREATE TABLE nested (id text PRIMARY KEY, v jsonb)");
+
+        for (JdbcSinkProperties sink : List.of(rows("nested"), setup("INSERT INTO nested VALUES ('statement', :v)"))) {
+            try (SinkTaskHarness task =
+                    sink.set("json.decode.logical.types", decode).start()) {
+                task.write(record);
+            }
+        }
+
+        assertThat(postgres.rows("SELECT v ->> 'due' FROM nested")).containsExactly(stored, stored);
     }
 }

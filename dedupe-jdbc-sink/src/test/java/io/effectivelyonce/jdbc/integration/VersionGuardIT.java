@@ -157,7 +157,7 @@ class VersionGuardIT {
     @Test
     void aVersionThatIsNotAWholeNumberMakesTheRecordInvalid() {
         try (SinkTaskHarness task = guarded("hard").start()) {
-            Object[] wrong = {1.0, "1.5", "x", -1L, true, Long.MAX_VALUE, "99999999999999999999"};
+            Object[] wrong = {1.5, "1.5", "x", -1L, true, Long.MAX_VALUE, "99999999999999999999"};
             List<SinkRecord> log = new ArrayList<>();
             for (Object version : wrong) {
                 log.add(row(log.size(), SinkRecords.id(log.size()), log.size(), fields("v", "a"), version));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.config.TableConfig.InsertMode;
 import io.effectivelyonce.jdbc.config.TableConfig.KeyMode;
+import io.effectivelyonce.jdbc.encoding.NamedValueEncoder;
 import io.effectivelyonce.jdbc.encoding.PostgresType;
 import io.effectivelyonce.jdbc.table.RowWrite.Kind;
 import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
@@ -48,6 +49,7 @@ class WritePlannerTest {
                         false,
                         Optional.of(RecordException.Reaction.REJECT),
                         "",
+                        new NamedValueEncoder(false),
                         List.of(),
                         false),
                 steps);

@@ -54,8 +54,7 @@ public final class ConnectJsonWriter {
      */
     public static void write(Schema schema, Object value, ValueFormat format, JsonGenerator json) {
         try {
-            ConnectJsonWriter writer =
-                    new ConnectJsonWriter(json, format, (type, part) -> LogicalValue.of(type, part, format));
+            ConnectJsonWriter writer = new ConnectJsonWriter(json, format, format::form);
             if (value instanceof Map<?, ?> document) {
                 writer.object(schema, document); // the value itself is always an object, also if the maps in it aren't
             } else {

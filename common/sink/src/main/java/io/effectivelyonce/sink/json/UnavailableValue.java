@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,9 @@ import org.apache.kafka.connect.data.Struct;
  * compaction.
  */
 public final class UnavailableValue {
+    /** Recognizes nothing. */
+    public static final UnavailableValue NONE = new UnavailableValue("", "");
+
     private static final String HEX = "hex:";
 
     private final byte[] bytes;
@@ -83,6 +87,37 @@ public final class UnavailableValue {
         return value instanceof Map<?, ?> map
                 && map.size() == 1
                 && map.entrySet().stream().allMatch(entry -> is(entry.getKey()) && is(entry.getValue()));
+    }
+
+    /** Whether the placeholder is this value or anywhere in it. */
+    public boolean isWithin(Object value) {
+        if (bytes.length == 0 || value instanceof Number) {
+            return false;
+        }
+        if (value instanceof String text) {
+            return is(text) || (text.startsWith("{") && isIn(text.getBytes(StandardCharsets.UTF_8)));
+        }
+        for (Object part : parts(value)) {
+            if (isWithin(part)) {
+                return true;
+            }
+        }
+        return is(value);
+    }
+
+    private static Collection<?> parts(Object value) {
+        if (value instanceof Struct struct) {
+            return struct.schema().fields().stream().map(struct::get).toList();
+        }
+        if (value instanceof Map<?, ?> map) {
+            return map.values();
+        }
+        return value instanceof List<?> list ? list : List.of();
+    }
+
+    /** No placeholder for a statement that mentions this one, and so deals with it. */
+    public UnavailableValue unlessNamedIn(String statement) {
+        return strings.stream().anyMatch(statement::contains) ? NONE : this;
     }
 
     /** Whether the list has a number for each byte. */

@@ -1,5 +1,7 @@
 package io.effectivelyonce.sink.json;
 
+import org.apache.kafka.connect.data.Schema;
+
 /**
  * How values are written.
  *
@@ -20,5 +22,10 @@ public record ValueFormat(
     /** With decimals as numbers, and maps in their own order. */
     public ValueFormat(boolean compactMaps, boolean numericDates, UnavailableValue unavailable) {
         this(compactMaps, numericDates, unavailable, false, false);
+    }
+
+    /** What is written for a value, which may have a logical type. */
+    public Object form(Schema schema, Object value) {
+        return LogicalValue.of(schema, value, this);
     }
 }

@@ -1,0 +1,45 @@
+package io.effectivelyonce.jdbc.config;
+
+import io.effectivelyonce.core.config.OptionGroup;
+import io.effectivelyonce.jdbc.encoding.NamedValueEncoder;
+import io.effectivelyonce.sink.json.PlaceholderValidator;
+import io.effectivelyonce.sink.json.UnavailableValue;
+import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigDef.Importance;
+
+/** The options about values, which apply to statements and to table mode. */
+public final class ValueOptions {
+    public static final String UNAVAILABLE = "unavailable.value.placeholder";
+    private static final String DECODE = "json.decode.logical.types";
+
+    private ValueOptions() {}
+
+    static void define(OptionGroup group) {
+        group.add(
+                UNAVAILABLE,
+                ConfigDef.Type.STRING,
+                "__debezium_unavailable_value",
+                new PlaceholderValidator(),
+                Importance.LOW,
+                "Placeholder that Debezium sends instead of a large value that an update has not changed. Set it to the value that"
+                        + " this option has in the source connector. In table mode the column keeps its value. A statement rejects"
+                        + " the record, unless its SQL names the placeholder. Empty: there is no placeholder.");
+        group.add(
+                DECODE,
+                ConfigDef.Type.BOOLEAN,
+                false,
+                null,
+                Importance.LOW,
+                "Whether Debezium's types inside a struct, map or array are decoded when that is written as JSON. true: as in the"
+                        + " other sinks, where a date is \"2024-10-04\". false: as they are in the record, where that date is 20000.");
+    }
+
+    static NamedValueEncoder encoder(AbstractConfig options) {
+        return new NamedValueEncoder(options.getBoolean(DECODE));
+    }
+
+    static UnavailableValue unavailable(AbstractConfig options) {
+        return new UnavailableValue(options.getString(UNAVAILABLE), UNAVAILABLE);
+    }
+}

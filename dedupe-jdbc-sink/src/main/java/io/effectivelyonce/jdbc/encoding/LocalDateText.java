@@ -1,0 +1,71 @@
+package io.effectivelyonce.jdbc.encoding;
+
+import io.effectivelyonce.sink.RecordException;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Dates that end with the year. The server reads their first number as the month, unless its DateStyle says otherwise. */
+final class LocalDateText {
+    private static final Pattern YEAR_LAST =
+            Pattern.compile(" *(\\d\\d?)([./-]) ?(\\d\\d?)\\2 ?(\\d{4}|\\d\\d)(?!\\d)");
+    private static final int MONTHS = 12;
+
+    private LocalDateText() {}
+
+    /**
+     * The text, with a date such as 15.07.2025 in ISO 8601.
+     *
+     * @throws RecordException if a date with dots can be read in two ways: most people who write it so mean the day first
+     */
+    static String withoutDots(String text) {
+        Matcher date = find(text);
+        if (date == null || !date.group(2).equals(".")) {
+            return text;
+        }
+        if (isAmbiguous(date)) {
+            throw new RecordException(
+                    "a date such as 04.03.2026 can be read in two ways; send it as 2026-03-04, or state its order in a"
+                            + " statement, as in to_date(:name, 'DD.MM.YYYY')");
+        }
+        int first = Integer.parseInt(date.group(1));
+        int second = Integer.parseInt(date.group(3));
+        return String.format(
+                Locale.ROOT,
+                "%s-%02d-%02d%s",
+                date.group(4),
+                Math.min(first, second),
+                Math.max(first, second),
+                text.substring(date.end()));
+    }
+
+    /** Whether a date with slashes or hyphens, which may well be meant month first, can be read in two ways. */
+    static boolean dependsOnDateStyle(Object value, PostgresType type) {
+        if (value instanceof String text) {
+            Matcher date = type.time() ? find(text) : null;
+            return date != null && !date.group(2).equals(".") && isAmbiguous(date);
+        }
+        return type.array()
+                && value instanceof List<?> list
+                && type.element().time()
+                && list.stream().anyMatch(element -> dependsOnDateStyle(element, type.element()));
+    }
+
+    /** Null if the text doesn't begin with such a date. */
+    private static Matcher find(String text) {
+        if (text.length() < 6
+                || (text.charAt(4) == '-' && Character.isDigit(text.charAt(1)) && Character.isDigit(text.charAt(2)))) {
+            return null; // ISO 8601, the usual case
+        }
+        Matcher date = YEAR_LAST.matcher(text);
+        return date.lookingAt() ? date : null;
+    }
+
+    /** A year of two digits may also be the first number. */
+    private static boolean isAmbiguous(Matcher date) {
+        int first = Integer.parseInt(date.group(1));
+        int second = Integer.parseInt(date.group(3));
+        return date.group(4).length() == 2 || (first != second && Math.max(first, second) <= MONTHS);
+    }
+}

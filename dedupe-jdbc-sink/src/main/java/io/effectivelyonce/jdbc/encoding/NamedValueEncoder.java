@@ -1,0 +1,44 @@
+package io.effectivelyonce.jdbc.encoding;
+
+import io.effectivelyonce.sink.ExcessiveRecord;
+import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.selector.SelectedValue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Encodes the values of columns or parameters, and names them in errors and warnings. Thread-safe. */
+public final class NamedValueEncoder {
+    private static final Logger LOG = LoggerFactory.getLogger(NamedValueEncoder.class);
+
+    private final boolean decodesJson;
+    private final Set<String> warned = ConcurrentHashMap.newKeySet();
+
+    /** With {@code decodesJson}, logical types within JSON are written as the other sinks write them. */
+    public NamedValueEncoder(boolean decodesJson) {
+        this.decodesJson = decodesJson;
+    }
+
+    /**
+     * The text to bind; null for null.
+     *
+     * @throws RecordException if the type can't represent the value
+     */
+    public String of(SelectedValue selected, PostgresType type, Supplier<String> name) {
+        if (LocalDateText.dependsOnDateStyle(selected.value(), type) && warned.add(name.get())) {
+            LOG.warn(
+                    "{}: a date such as 04/03/2026 can be read in two ways. The database's DateStyle decides, which is month first"
+                            + " by default. Send it as 2026-03-04, or state its order in a statement, as in to_date(:name, 'DD/MM/YYYY').",
+                    name.get());
+        }
+        try {
+            return ValueEncoder.of(selected.schema(), selected.value(), type, decodesJson);
+        } catch (RecordException error) {
+            throw error.withContext(name.get());
+        } catch (StackOverflowError | OutOfMemoryError e) {
+            throw ExcessiveRecord.exception(e).withContext(name.get());
+        }
+    }
+}
