@@ -19,7 +19,7 @@
 
 services:
   kafka:
-    # the newest version that Debezium runs on, because the worker uses the same image
+    # the same image as the worker's
     image: apache/kafka:4.3.1
     environment:
       KAFKA_NODE_ID: "1"

@@ -59,19 +59,19 @@
     <project.build.outputTimestamp>2026-11-30T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>17</maven.compiler.release>
 
-    <!-- What the plugins are compiled against; workers from 3.9.2 on run them. -->
+    <!-- What the plugins are compiled against; workers from 3.7 on run them. -->
     <connect-api.version>4.1.2</connect-api.version>
 
     <!-- What ships inside the plugin archives. -->
-    <postgresql.version>42.7.14</postgresql.version>
-    <jackson.version>2.21.7</jackson.version>
+    <postgresql.version>42.7.15</postgresql.version>
+    <jackson.version>2.21.10</jackson.version>
     <!-- only to compile against the driver; the version that its own pom names -->
     <checker-qual.version>3.55.1</checker-qual.version>
 
     <!-- The real parts that local-stack starts as processes of their own. -->
     <broker.version>4.4.0</broker.version>
     <worker.version>4.3.1</worker.version>
-    <debezium.version>3.6.1.Final</debezium.version>
+    <debezium.version>3.7.1.Final</debezium.version>
     <elasticsearch.version>9.5.3</elasticsearch.version>
     <elasticsearch-jdk17.version>8.19.0</elasticsearch-jdk17.version>
     <elasticsearch-7.version>7.17.29</elasticsearch-7.version>
@@ -87,6 +87,7 @@
     <!-- the peer of bin/bench jdbc -->
     <debezium-jdbc.version>3.6.0.Final</debezium-jdbc.version>
     <!-- and the other lines that the packaged plugins must run with -->
+    <worker-3.7.version>3.7.2</worker-3.7.version>
     <worker-3.9.version>3.9.2</worker-3.9.version>
     <worker-4.1.version>4.1.2</worker-4.1.version>
     <worker-4.2.version>4.2.1</worker-4.2.version>

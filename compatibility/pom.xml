@@ -35,6 +35,19 @@
     </dependency>
     <dependency>
       <groupId>io.effectivelyonce</groupId>
+      <artifactId>part-worker-3.7</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.effectivelyonce</groupId>
       <artifactId>part-worker-3.9</artifactId>
       <version>${project.version}</version>
       <type>pom</type>

@@ -23,6 +23,7 @@
   <modules>
     <module>broker</module>
     <module>worker</module>
+    <module>worker-3.7</module>
     <module>worker-3.9</module>
     <module>worker-4.1</module>
     <module>worker-4.2</module>

@@ -159,7 +159,7 @@ class ArchivesIT {
             archive.unpack(folder);
         }
 
-        assertThat(LoadedPlugin.listed(WorkerVersion.V3_9, folder))
+        assertThat(LoadedPlugin.listed(WorkerVersion.V3_7, folder))
                 .hasSize(PLUGINS.size())
                 .isEqualTo(LoadedPlugin.listed(WorkerVersion.V4_4, folder));
     }

@@ -144,7 +144,7 @@ class CompatibilityIT {
 
     @Order(5)
     @ParameterizedTest
-    @MethodSource("io.effectivelyonce.compatibility.VersionMatrix#sources")
+    @MethodSource("io.effectivelyonce.compatibility.VersionMatrix#workers")
     void aRowOfTheOutboxBecomesAnInvoice(WorkerVersion line) throws Exception {
         Database shop = database(PostgresVersion.V18, "shop_" + line.suffix(), "shop");
         Map<String, String> source = flow.config("source-outbox");

@@ -20,7 +20,8 @@ final class CompatibilityPage {
     /** One line for each tested worker and server. */
     static List<String> lines(Set<WorkerVersion> sinks, Set<WorkerVersion> sources, Set<PostgresVersion> servers) {
         List<String> lines = new ArrayList<>();
-        sinks.forEach(line -> lines.add("| %s | yes | yes | %s |".formatted(line, debezium(line, sources))));
+        sinks.forEach(line ->
+                lines.add("| %s | yes | yes | %s |".formatted(line, sources.contains(line) ? "yes" : "not tried")));
         servers.forEach(line -> lines.add("| %s | yes |".formatted(line)));
         return lines;
     }
@@ -28,12 +29,5 @@ final class CompatibilityPage {
     /** Writes the lines to a file, from which they can be copied to the page. */
     static void write(List<String> lines) throws IOException {
         Files.write(ROOT.resolve("compatibility/target/compatibility.md"), lines);
-    }
-
-    private static String debezium(WorkerVersion line, Set<WorkerVersion> sources) {
-        if (!line.runsDebezium()) {
-            return "Debezium does not run there";
-        }
-        return sources.contains(line) ? "yes" : "not tried";
     }
 }

@@ -43,7 +43,7 @@ public final class LoadedPlugin implements AutoCloseable {
         return new LoadedPlugin(
                 jars(folder),
                 loader(
-                        jars(Path.of(System.getProperty("project.root"), "local-stack/parts/worker-3.9/target/lib")),
+                        jars(Path.of(System.getProperty("project.root"), "local-stack/parts/worker-3.7/target/lib")),
                         ClassLoader.getPlatformClassLoader()));
     }
 

@@ -107,7 +107,7 @@ class PublicApiIT {
 
     private static URLClassLoader oldest() throws IOException {
         List<URL> jars = new ArrayList<>();
-        try (Stream<Path> files = Files.list(ROOT.resolve("local-stack/parts/worker-3.9/target/lib"))) {
+        try (Stream<Path> files = Files.list(ROOT.resolve("local-stack/parts/worker-3.7/target/lib"))) {
             for (Path jar : files.toList()) {
                 jars.add(jar.toUri().toURL());
             }

@@ -2,7 +2,6 @@ package io.effectivelyonce.compatibility;
 
 import java.util.EnumSet;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** The versions that a run tests: the oldest and the newest with every build, and all of them with {@code -Dcompatibility.lines=all}. */
 public final class VersionMatrix {
@@ -19,12 +18,7 @@ public final class VersionMatrix {
     }
 
     public static List<WorkerVersion> workers() {
-        return ALL ? List.of(WorkerVersion.values()) : List.of(WorkerVersion.V3_9, WorkerVersion.V4_4);
-    }
-
-    /** The workers that run Debezium's connector. The module end-to-end tests the version that Debezium is built for with every build. */
-    static Stream<WorkerVersion> sources() {
-        return ALL ? workers().stream().filter(WorkerVersion::runsDebezium) : Stream.of(WorkerVersion.V3_9);
+        return ALL ? List.of(WorkerVersion.values()) : List.of(WorkerVersion.V3_7, WorkerVersion.V4_4);
     }
 
     static EnumSet<PostgresVersion> servers() {

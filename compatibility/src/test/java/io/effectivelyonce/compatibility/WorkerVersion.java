@@ -3,21 +3,20 @@ package io.effectivelyonce.compatibility;
 /** The versions of Kafka Connect that the archive must support. */
 public enum WorkerVersion {
     /** The oldest version. It has no metrics for plugins, and uses {@code javax} servlets. */
-    V3_9("worker-3.9", "3.9.2", true),
-    V4_1("worker-4.1", "4.1.2", true),
-    V4_2("worker-4.2", "4.2.1", true),
-    V4_3("worker", "4.3.1", true),
-    /** Debezium 3.6.1 needs a class that Kafka moved in 4.4. */
-    V4_4("worker-4.4", "4.4.0", false);
+    V3_7("worker-3.7", "3.7.2"),
+    V3_9("worker-3.9", "3.9.2"),
+    V4_1("worker-4.1", "4.1.2"),
+    V4_2("worker-4.2", "4.2.1"),
+    V4_3("worker", "4.3.1"),
+
+    V4_4("worker-4.4", "4.4.0");
 
     private final String part;
     private final String version;
-    private final boolean runsDebezium;
 
-    WorkerVersion(String part, String version, boolean runsDebezium) {
+    WorkerVersion(String part, String version) {
         this.part = part;
         this.version = version;
-        this.runsDebezium = runsDebezium;
     }
 
     String part() {
@@ -26,10 +25,6 @@ public enum WorkerVersion {
 
     String version() {
         return version;
-    }
-
-    boolean runsDebezium() {
-        return runsDebezium;
     }
 
     /** The version as a part of names of groups, topics and slots. */

@@ -38,7 +38,7 @@ final class MeasuredSinks implements AutoCloseable {
     }
 
     static WorkerVersion worker(Plugin sink) {
-        return sink == Plugin.JDBC ? WorkerVersion.V3_9 : WorkerVersion.V4_4;
+        return sink == Plugin.JDBC ? WorkerVersion.V3_7 : WorkerVersion.V4_4;
     }
 
     void start() throws Exception {

@@ -45,7 +45,7 @@ class SampleConfigurationsIT {
         Map<String, String> config = sample.config();
         config.put("name", sample.json().path("name").asText());
 
-        assertThat(servers.worker(WorkerVersion.V3_9).rest().validate(config.get("connector.class"), config))
+        assertThat(servers.worker(WorkerVersion.V3_7).rest().validate(config.get("connector.class"), config))
                 .isEmpty();
     }
 }

@@ -16,7 +16,11 @@ import org.apache.kafka.connect.data.Struct;
 public record IntendedDifference(String name, BiPredicate<TransformResult, TransformResult> shape) {
     public static final List<IntendedDifference> ALL = List.of(
             new IntendedDifference(
-                    "unsound expansion", (theirs, ours) -> ours instanceof TransformResult.Event && isUnsound(theirs)),
+                    "an array as the payload",
+                    (theirs, ours) -> theirs instanceof TransformResult.Event event
+                            && payload(event.record().value()) instanceof String
+                            && ours instanceof TransformResult.Event expanded
+                            && payload(expanded.record().value()) instanceof List),
             new IntendedDifference(
                     "invalid topic",
                     (theirs, ours) -> theirs instanceof TransformResult.Event event
@@ -61,18 +65,14 @@ public record IntendedDifference(String name, BiPredicate<TransformResult, Trans
                 && error.expected().contains(expected);
     }
 
-    /** Whether the schema was expanded but the text was not: the envelope refuses that, or otherwise the converter would. */
-    private static boolean isUnsound(TransformResult outcome) {
-        if (outcome instanceof TransformResult.Failed failed) {
-            return String.valueOf(failed.cause().getMessage()).startsWith("Invalid Java object for schema");
-        }
-        return outcome instanceof TransformResult.Event event && !event.agreesWithItsSchemas();
+    private static Object payload(Object value) {
+        return value instanceof Struct struct && struct.schema().field(ColumnPlacement.PAYLOAD) != null
+                ? struct.get(ColumnPlacement.PAYLOAD)
+                : value;
     }
 
     private static boolean isEmpty(Object value) {
-        Object payload = value instanceof Struct struct && struct.schema().field(ColumnPlacement.PAYLOAD) != null
-                ? struct.get(ColumnPlacement.PAYLOAD)
-                : value;
+        Object payload = payload(value);
         return (payload instanceof byte[] bytes && bytes.length == 0)
                 || (payload instanceof ByteBuffer buffer && !buffer.hasRemaining());
     }

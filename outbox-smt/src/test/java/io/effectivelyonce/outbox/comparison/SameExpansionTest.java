@@ -64,8 +64,8 @@ class SameExpansionTest {
         if (expanded && text.equals(original.record().value())) {
             RESULTS.count("expanded, EventRouter keeps the text");
             assertThat(text)
-                    .as("an array that only its siblings give a type")
-                    .containsPattern("\\[(null,)*(\\[|null\\])");
+                    .as("an array at the top, or one that only its siblings give a type")
+                    .containsPattern("^\\[|\\[(null,)*(\\[|null\\])");
             return;
         }
         RESULTS.count(expanded ? "expanded alike" : "text alike");

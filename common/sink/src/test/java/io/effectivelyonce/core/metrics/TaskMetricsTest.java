@@ -24,7 +24,7 @@ class TaskMetricsTest {
 
     private final MBeanServer jmx = ManagementFactory.getPlatformMBeanServer();
 
-    /** The errors on Kafka 3.9 and 4.0, whose context has no such method. */
+    /** The errors on Kafka 3.7 to 4.0, whose context has no such method. */
     private static Stream<Error> olderWorkers() {
         return Stream.of(new NoSuchMethodError("pluginMetrics"), new NoClassDefFoundError("PluginMetrics"));
     }
