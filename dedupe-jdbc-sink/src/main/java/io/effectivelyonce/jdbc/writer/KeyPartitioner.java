@@ -1,6 +1,6 @@
 package io.effectivelyonce.jdbc.writer;
 
-import java.nio.ByteBuffer;
+import io.effectivelyonce.core.data.ConnectValues;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -18,13 +18,8 @@ final class KeyPartitioner {
     }
 
     private static int hash(Object value) {
-        if (value instanceof byte[] bytes) {
-            return Arrays.hashCode(bytes);
-        }
-        if (value instanceof ByteBuffer bytes) {
-            byte[] copy = new byte[bytes.remaining()];
-            bytes.duplicate().get(copy);
-            return Arrays.hashCode(copy);
+        if (ConnectValues.isBytes(value)) {
+            return Arrays.hashCode(ConnectValues.bytes(value));
         }
         int hash = 0;
         if (value instanceof Struct struct) {

@@ -2,6 +2,7 @@ package io.effectivelyonce.elasticsearch.document;
 
 import com.fasterxml.jackson.core.JsonToken;
 import io.effectivelyonce.core.Surrogates;
+import io.effectivelyonce.core.data.ConnectValues;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.json.ConnectJsonWriter;
 import io.effectivelyonce.sink.json.JsonLineBuffer;
@@ -39,9 +40,7 @@ final class DocumentSerializer {
         } else if (value instanceof byte[] bytes) {
             line.append(complete(oneLine(bytes.clone()), format));
         } else if (value instanceof ByteBuffer buffer) {
-            byte[] copy = new byte[buffer.remaining()];
-            buffer.duplicate().get(copy);
-            line.append(complete(oneLine(copy), format));
+            line.append(complete(oneLine(ConnectValues.bytes(buffer)), format));
         } else {
             throw new RecordException("the value is of type " + value.getClass().getSimpleName()
                     + "; a document must be a JSON object: a struct, a map, or JSON text");

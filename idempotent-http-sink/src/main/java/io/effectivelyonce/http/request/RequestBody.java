@@ -1,6 +1,7 @@
 package io.effectivelyonce.http.request;
 
 import io.effectivelyonce.core.Surrogates;
+import io.effectivelyonce.core.data.ConnectValues;
 import io.effectivelyonce.http.config.IdempotencyOptions;
 import io.effectivelyonce.http.config.RequestConfig;
 import io.effectivelyonce.http.config.RequestConfig.BodyFormat;
@@ -10,7 +11,6 @@ import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.json.JsonObjects;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -69,12 +69,8 @@ final class RequestBody {
         return switch (config.format()) {
             case JSON -> JSON;
             case FORM -> FORM;
-            case STRING -> config.template().isEmpty() && isBytes(record.value()) ? BYTES : TEXT;
+            case STRING -> config.template().isEmpty() && ConnectValues.isBytes(record.value()) ? BYTES : TEXT;
         };
-    }
-
-    private static boolean isBytes(Object value) {
-        return value instanceof byte[] || value instanceof ByteBuffer;
     }
 
     private byte[] value(SinkRecord record) {
@@ -82,13 +78,8 @@ final class RequestBody {
         if (value instanceof String text) {
             return values.complete(utf8(text));
         }
-        if (value instanceof byte[] bytes) {
-            return values.complete(bytes);
-        }
-        if (value instanceof ByteBuffer buffer) {
-            byte[] bytes = new byte[buffer.remaining()];
-            buffer.duplicate().get(bytes);
-            return values.complete(bytes);
+        if (ConnectValues.isBytes(value)) {
+            return values.complete(ConnectValues.bytes(value));
         }
         String json = values.json(record.valueSchema(), value);
         return utf8(config.format() == BodyFormat.FORM ? FormFields.of(json) : json);

@@ -1,5 +1,6 @@
 package io.effectivelyonce.outbox.message;
 
+import io.effectivelyonce.core.data.ConnectValues;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -36,9 +37,7 @@ final class LogicalMessageDecoder {
             return text(ByteBuffer.wrap(bytes)).orElseGet(() -> HexFormat.of().formatHex(bytes));
         }
         if (content instanceof ByteBuffer buffer) {
-            byte[] bytes = new byte[buffer.remaining()];
-            buffer.duplicate().get(bytes);
-            return raw(bytes);
+            return raw(ConnectValues.bytes(buffer));
         }
         return content instanceof String text ? text : null;
     }

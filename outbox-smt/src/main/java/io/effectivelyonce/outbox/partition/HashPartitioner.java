@@ -1,9 +1,9 @@
 package io.effectivelyonce.outbox.partition;
 
+import io.effectivelyonce.core.data.ConnectValues;
 import io.effectivelyonce.outbox.row.EventIdReader;
 import io.effectivelyonce.outbox.row.OutboxRow;
 import io.effectivelyonce.outbox.row.TypeDescription;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -24,13 +24,8 @@ public record HashPartitioner(String column, int count) implements EventPartitio
         if (stored == null) {
             throw row.invalid(column, "a value that determines the partition", TypeDescription.NULL);
         }
-        if (stored instanceof byte[] bytes) {
-            return bytes;
-        }
-        if (stored instanceof ByteBuffer buffer) {
-            byte[] bytes = new byte[buffer.remaining()];
-            buffer.duplicate().get(bytes);
-            return bytes;
+        if (ConnectValues.isBytes(stored)) {
+            return ConnectValues.bytes(stored);
         }
         return EventIdReader.textOf(stored)
                 .orElseThrow(

@@ -1,12 +1,9 @@
 package io.effectivelyonce.sink.json;
 
 import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -17,6 +14,7 @@ import java.util.Map;
 /** Reads and writes small JSON documents (settings, mappings) as maps, lists and plain values, without changing them. */
 public final class JsonObjects {
     private static final JsonFactory JSON = new JsonFactory();
+    private static final ValueFormat FORMAT = new ValueFormat(true, false, UnavailableValue.NONE);
 
     private JsonObjects() {}
 
@@ -96,39 +94,15 @@ public final class JsonObjects {
     }
 
     public static String text(Object value) {
-        StringWriter text = new StringWriter();
-        try (JsonGenerator json = JSON.createGenerator(text)) {
-            write(json, value);
-        } catch (IOException e) {
-            throw new UncheckedIOException("writing to memory does not fail", e);
-        }
-        return text.toString();
+        return ConnectJsonWriter.text(null, value, FORMAT, (schema, part) -> form(part));
     }
 
-    private static void write(JsonGenerator json, Object value) throws IOException {
-        if (value == null) {
-            json.writeNull();
-        } else if (value instanceof Map<?, ?> members) {
-            json.writeStartObject();
-            for (Map.Entry<?, ?> member : members.entrySet()) {
-                json.writeFieldName((String) member.getKey());
-                write(json, member.getValue());
-            }
-            json.writeEndObject();
-        } else if (value instanceof List<?> elements) {
-            json.writeStartArray();
-            for (Object element : elements) {
-                write(json, element);
-            }
-            json.writeEndArray();
-        } else if (value instanceof Boolean truth) {
-            json.writeBoolean(truth);
-        } else if (value instanceof BigInteger whole) {
-            json.writeNumber(whole);
-        } else if (value instanceof BigDecimal decimal) {
-            json.writeNumber(decimal);
-        } else {
-            json.writeString(value.toString());
+    private static Object form(Object value) {
+        if (value instanceof BigDecimal) {
+            return new LogicalValue.Json(value.toString());
         }
+        return value instanceof Map || value instanceof List || value instanceof Boolean || value instanceof BigInteger
+                ? value
+                : value.toString();
     }
 }
