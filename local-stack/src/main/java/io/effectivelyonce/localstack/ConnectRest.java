@@ -244,6 +244,10 @@ public final class ConnectRest {
 
     void requireHealthy() throws IOException {
         HttpResponse<String> response = client.send("GET", "/health", null);
+        // Kafka 3.7 has no such address
+        if (response.statusCode() == 404 && client.send("GET", "/", null).body().contains("\"version\":\"3.7.")) {
+            return;
+        }
         if (response.statusCode() != 200) {
             throw new IOException("/health answers " + response.statusCode() + ": " + response.body());
         }
