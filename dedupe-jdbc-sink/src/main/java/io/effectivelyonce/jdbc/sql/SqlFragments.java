@@ -14,10 +14,9 @@ import java.util.stream.IntStream;
 public final class SqlFragments {
     private SqlFragments() {}
 
-    /** {@code unnest(?::text[], …) alias(c1, …)}: rows are passed as one text array for each column. */
+    /** Rows that are passed as one text array for each column. In a select list, unnest needn't store all elements first. */
     public static String rows(int columns, String alias) {
-        return "unnest(" + listed(columns, i -> "?::text[]") + ") AS " + alias + "(" + listed(columns, i -> "c" + i)
-                + ")";
+        return "(SELECT " + listed(columns, i -> "unnest(?::text[]) AS c" + i) + ") AS " + alias;
     }
 
     /** Like {@link #rows}, with the number of each row, from 1, as {@code ord}. */
@@ -38,11 +37,15 @@ public final class SqlFragments {
     public static <R> void bindRows(
             PreparedStatement target, int first, List<R> rows, Function<R, List<String>> columnsOf, int columns)
             throws SQLException {
+        String[][] values = new String[columns][rows.size()];
+        for (int row = 0; row < rows.size(); row++) {
+            List<String> texts = columnsOf.apply(rows.get(row));
+            for (int i = 0; i < columns; i++) {
+                values[i][row] = texts.get(i);
+            }
+        }
         for (int i = 0; i < columns; i++) {
-            int column = i;
-            String[] values =
-                    rows.stream().map(row -> columnsOf.apply(row).get(column)).toArray(String[]::new);
-            target.setArray(first + i, target.getConnection().createArrayOf("text", values));
+            target.setArray(first + i, target.getConnection().createArrayOf("text", values[i]));
         }
     }
 

@@ -23,7 +23,7 @@ final class CombinedExecution {
     private final Connection connection;
     private final StatementExecutor executor;
     private final StatementPlan plan;
-    private final OptimisticCopy optimistic = new OptimisticCopy();
+    private final OptimisticWrites optimistic = new OptimisticWrites();
 
     /** Whether a key has been written in two ways. */
     private boolean ambiguousKeys;
@@ -39,7 +39,8 @@ final class CombinedExecution {
         if (plan.copy().isPresent() && !plan.hasOnConflict() && rows.size() >= TextCopy.FEW) {
             plan.copy().get().run(rows);
         } else if (plan.copy().isPresent() && optimistic.isDue(rows.size())) {
-            optimistic.run(plan.copy().get(), rows);
+            // if COPY succeeds, no row existed, and ON CONFLICT would have had nothing to do
+            optimistic.run(() -> plan.copy().get().run(rows));
         } else {
             runStatements(rows.stream().map(RowToInsert::textValues).toList());
         }

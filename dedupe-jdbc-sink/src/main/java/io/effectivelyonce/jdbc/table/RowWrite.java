@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.table;
 
+import io.effectivelyonce.jdbc.statement.RowToInsert;
 import java.util.List;
 
 /**
@@ -11,7 +12,8 @@ import java.util.List;
  * @param columns the columns that get a value
  * @param textValues their values, encoded as text
  */
-record RowWrite(Kind kind, TableDefinition definition, int keyColumns, List<String> columns, List<String> textValues) {
+record RowWrite(Kind kind, TableDefinition definition, int keyColumns, List<String> columns, List<String> textValues)
+        implements RowToInsert {
 
     enum Kind {
         INSERT,
@@ -27,8 +29,8 @@ record RowWrite(Kind kind, TableDefinition definition, int keyColumns, List<Stri
         return new Form(kind, definition, keyColumns, columns);
     }
 
-    List<String> key() {
-        return textValues.subList(0, keyColumns);
+    RowWrite asInsert() {
+        return new RowWrite(Kind.INSERT, definition, keyColumns, columns, textValues);
     }
 
     /** Whether the statement could change a row. */

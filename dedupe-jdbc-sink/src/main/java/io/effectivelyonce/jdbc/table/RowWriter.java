@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc.table;
 
 import io.effectivelyonce.jdbc.sql.SqlFragments;
 import io.effectivelyonce.jdbc.statement.DistinctKeyBatches;
+import io.effectivelyonce.jdbc.statement.TextCopy;
 import io.effectivelyonce.jdbc.table.RowWrite.Form;
 import io.effectivelyonce.jdbc.table.RowWrite.Kind;
 import io.effectivelyonce.postgres.DatabaseException;
@@ -9,11 +10,12 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Writes rows: many in one statement if that has the same result, and otherwise one by one in the order of events. */
@@ -23,6 +25,11 @@ final class RowWriter {
 
     private final Connection connection;
     private final RowSqlBuilder sql;
+
+    /** The COPY of the last form that was inserted into each table, by the table's name in SQL. */
+    private final Map<String, Copy> copies = new HashMap<>();
+
+    private record Copy(Form form, Optional<TextCopy> statement) {}
 
     /** The table that is being written, for error messages. */
     private String target = "no table";
@@ -125,24 +132,57 @@ final class RowWriter {
                 .add(step.write()));
         for (List<RowWrite> writes : byForm.values()) {
             if (writes.get(0).kind() != Kind.INSERT) {
-                writes.sort(Comparator.comparing(RowWrite::key, RowWriter::compareKeys));
+                writes.sort(RowWriter::compareKeys);
             }
             writeAsOne(writes, locked);
         }
     }
 
+    /** Inserts the rows of upserts of one form, and fails if one exists. */
+    void insertNew(List<WritePlanner.Step> steps) throws SQLException, DatabaseException {
+        target = "table " + steps.get(0).write().definition().sql();
+        writeAsOne(
+                steps.stream()
+                        .map(step -> step.write().asInsert())
+                        .sorted(RowWriter::compareKeys)
+                        .toList(),
+                false);
+    }
+
+    /** Drops what was prepared for tables, because they may have been altered. */
+    void forgetTables() {
+        copies.clear();
+    }
+
+    private Optional<TextCopy> copy(Form form) throws SQLException {
+        String table = form.definition().sql();
+        if (!copies.containsKey(table) || !copies.get(table).form().equals(form)) {
+            copies.put(table, new Copy(form, TextCopy.of(connection, table, form.columns())));
+        }
+        return copies.get(table).statement();
+    }
+
     private void writeAsOne(List<RowWrite> writes, boolean locked) throws SQLException, DatabaseException {
         RowWrite first = writes.get(0);
-        try (PreparedStatement statement = connection.prepareStatement(sql.of(first))) {
+        // also for COPY, because the builder remembers which columns were written
+        String text = sql.of(first);
+        Optional<TextCopy> copy =
+                first.kind() == Kind.INSERT && writes.size() >= TextCopy.FEW ? copy(first.form()) : Optional.empty();
+        if (copy.isPresent()) {
+            copy.get().run(writes);
+            return;
+        }
+        try (PreparedStatement statement = connection.prepareStatement(text)) {
             bind(statement, writes);
             checkAffected(locked, first, writes.size(), statement.executeUpdate());
         }
     }
 
     /** The same order in every task, so that two of them can't deadlock on shared rows. */
-    private static int compareKeys(List<String> one, List<String> other) {
-        for (int i = 0; i < one.size(); i++) {
-            int difference = one.get(i).compareTo(other.get(i));
+    private static int compareKeys(RowWrite one, RowWrite other) {
+        for (int i = 0; i < one.keyColumns(); i++) {
+            int difference =
+                    one.textValues().get(i).compareTo(other.textValues().get(i));
             if (difference != 0) {
                 return difference;
             }

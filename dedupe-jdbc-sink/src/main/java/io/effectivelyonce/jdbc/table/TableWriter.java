@@ -36,6 +36,8 @@ public final class TableWriter {
     private final Optional<DeletedRowsTable> deletedRows;
     private final RowSqlBuilder sql;
     private final RowWriter writer;
+    private final BacklogWriter backlog;
+    private final TableVersions versions;
     private final Map<String, Integer> exclusiveFor = new HashMap<>();
     private int conflicts;
 
@@ -49,6 +51,8 @@ public final class TableWriter {
         this.deletedRows = config.remembersDeleted() ? config.guard().map(DeletedRowsTable::new) : Optional.empty();
         this.sql = new RowSqlBuilder(config.guard().map(TableConfig.Guard::column));
         this.writer = new RowWriter(connection, sql);
+        this.backlog = new BacklogWriter(connection, config, writer, deletedRows);
+        this.versions = new TableVersions(connection, definitions);
     }
 
     /**
@@ -81,7 +85,7 @@ public final class TableWriter {
 
     /** Whether the tables have everything that the changes need, according to the cached definitions. */
     public boolean isPrepared(List<RowChange> changes) {
-        return definitions.isPrepared(changes);
+        return definitions.isPrepared(changes) && versions.areKnown(changes);
     }
 
     /**
@@ -92,7 +96,9 @@ public final class TableWriter {
      */
     public void prepare(List<RowChange> changes) throws DatabaseException {
         try {
+            writer.forgetTables();
             definitions.prepare(changes);
+            versions.read(changes);
         } catch (SQLException e) {
             throw SqlStateClassifier.ofStatement("checking that the tables fit", e);
         }
@@ -148,13 +154,23 @@ public final class TableWriter {
             rows.add(EncodedChange.of(rows.size(), change, definitions.of(change.table()), config.encoder()));
         }
         try {
-            List<RowOutcome> outcomes = mustLock(rows) ? lockAndWrite(rows) : writeWithoutLocks(rows);
+            List<RowOutcome> outcomes = writeRows(rows);
+            if (rows.size() > 1) {
+                versions.check(changes);
+            }
             conflicts = 0;
             return outcomes;
         } catch (DatabaseException error) {
             conflicts++;
             throw conflicts <= CONFLICTS_BEFORE_PAUSE ? error : DatabaseException.lastingConflict(error.getMessage());
         }
+    }
+
+    private List<RowOutcome> writeRows(List<EncodedChange> rows) throws SQLException, DatabaseException {
+        if (backlog.write(rows)) {
+            return Collections.nCopies(rows.size(), RowOutcome.WRITTEN);
+        }
+        return mustLock(rows) ? lockAndWrite(rows) : writeWithoutLocks(rows);
     }
 
     private boolean mustLock(List<EncodedChange> rows) {

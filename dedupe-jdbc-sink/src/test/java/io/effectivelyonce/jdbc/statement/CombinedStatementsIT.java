@@ -169,7 +169,7 @@ class CombinedStatementsIT {
 
     @Test
     void aBacklogOfUpsertsIsCopiedUntilARowExists() {
-        int batch = OptimisticCopy.BACKLOG;
+        int batch = OptimisticWrites.BACKLOG;
         List<List<String>> results = new ArrayList<>();
         for (String ending : List.of(" returning 1", "")) {
             try (SinkTaskHarness task = start(

@@ -2,14 +2,13 @@ package io.effectivelyonce.jdbc.statement;
 
 import io.effectivelyonce.postgres.DatabaseException;
 import java.sql.SQLException;
-import java.util.List;
 
 /**
- * Decides when upserts are tried as COPY, which is half the work for the server. If COPY succeeds, no row existed and the upserts would have
- * inserted the same. If a row exists, the transaction is repeated with upserts. Each such failure costs time and a line in the server's
- * log, so only a backlog is tried, and ever more rarely.
+ * Decides when to try a faster write that fails if an assumption is wrong, such as COPY for upserts whose rows may all be new. After a
+ * failure the transaction is repeated in the usual way. That costs time, and perhaps a line in the server's log, so only a backlog is
+ * tried, and more rarely after each failure.
  */
-public final class OptimisticCopy {
+public final class OptimisticWrites {
     /** Smaller batches show that the sink keeps up anyway. */
     public static final int BACKLOG = 1_000;
 
@@ -19,8 +18,13 @@ public final class OptimisticCopy {
 
     private int pause = 1;
 
-    /** The first batch is written by the upsert itself, which shows that the server accepts it. */
+    /** The first batch is written in the usual way, which shows that the server accepts its statement. */
     private int batchesToSkip = 1;
+
+    /** A write that throws if its assumption is wrong. */
+    public interface Attempt {
+        void run() throws SQLException, DatabaseException;
+    }
 
     /** Whether the next batch is to be tried. */
     public boolean isDue(int rows) {
@@ -32,18 +36,18 @@ public final class OptimisticCopy {
     }
 
     /**
-     * Inserts the rows.
+     * Runs the attempt.
      *
-     * @throws DatabaseException a conflict, if one exists
+     * @throws DatabaseException a conflict, if the assumption was wrong
      */
-    public void run(TextCopy copy, List<? extends RowToInsert> rows) throws SQLException, DatabaseException {
+    public void run(Attempt attempt) throws SQLException, DatabaseException {
         try {
-            copy.run(rows);
+            attempt.run();
             pause = Math.max(1, pause - 1);
-        } catch (SQLException e) {
+        } catch (SQLException | DatabaseException e) {
             pause = Math.min(LONGEST_PAUSE, pause * PAUSE_FACTOR);
             batchesToSkip = pause;
-            if (UNIQUE_VIOLATION.equals(e.getSQLState())) {
+            if (e instanceof SQLException refusal && UNIQUE_VIOLATION.equals(refusal.getSQLState())) {
                 throw DatabaseException.conflict("a row that was expected to be new exists");
             }
             throw e;

@@ -1,0 +1,143 @@
+package io.effectivelyonce.jdbc.table;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
+import io.effectivelyonce.jdbc.statement.OptimisticWrites;
+import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.sink.Outcome;
+import io.effectivelyonce.sink.testing.SinkRecords;
+import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Large batches of table mode, which are sent as COPY or without locks, have the result of their events one by one. */
+class BacklogIT {
+    private static final int BATCH = OptimisticWrites.BACKLOG;
+
+    @RegisterExtension
+    static final PostgresExtension postgres =
+            new PostgresExtension("CREATE TABLE orders (id int PRIMARY KEY, amount bigint, version bigint)");
+
+    private final Random random = new Random(5);
+    private final Map<Integer, Integer> amounts = new TreeMap<>();
+    private final Map<Integer, Long> versions = new HashMap<>();
+    private int offset;
+    private int stale;
+
+    private static JdbcSinkProperties properties(String mode) {
+        return JdbcSinkProperties.rows(postgres)
+                .set("insert.mode", mode)
+                .set("pk.mode", "record_key")
+                .set("pk.fields", "id")
+                .set("batch.size", Integer.toString(BATCH))
+                .set("linger.ms", "2000");
+    }
+
+    /** The next record, which is also applied to the model. Without an amount it is a deletion. */
+    private SinkRecord change(int key, long version, Integer amount) {
+        if (version > versions.getOrDefault(key, -1L)) {
+            versions.put(key, version);
+            amounts.compute(key, (same, before) -> amount);
+        } else {
+            stale++;
+        }
+        offset++;
+        return SinkRecords.row(
+                offset - 1, SinkRecords.id(offset), key, amount == null ? null : Map.of("amount", amount), version);
+    }
+
+    private SinkRecord newRow() {
+        return change(offset, offset, random.nextInt());
+    }
+
+    private SinkRecord existingRow() {
+        return change(random.nextInt(BATCH), offset, random.nextInt());
+    }
+
+    private static List<SinkRecord> batch(IntFunction<SinkRecord> record) {
+        return IntStream.range(0, BATCH).mapToObj(record).toList();
+    }
+
+    private void assertEqualToModel(SinkTaskHarness task) {
+        assertThat(task.deadLetters()).isEmpty();
+        assertThat(task.count(Outcome.STALE)).isEqualTo(stale);
+        assertThat(postgres.rows("SELECT id || '=' || amount FROM orders ORDER BY id"))
+                .isEqualTo(amounts.entrySet().stream().map(Object::toString).toList());
+    }
+
+    private static String serverLogOf(Runnable work) throws IOException {
+        int before = Files.readString(postgres.server().log()).length();
+        work.run();
+        return Files.readString(postgres.server().log()).substring(before);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aLateEventInABacklogNeitherReplacesNorRestoresARow(boolean deleted) throws IOException {
+        try (SinkTaskHarness task = properties("upsert")
+                .set("delete.enabled", "true")
+                .set("version.from", "header.version")
+                .set("version.column", "version")
+                .start()) {
+            task.write(batch(i -> i == 7 ? change(-1, 9, deleted ? null : 1) : newRow()));
+            task.write(batch(i -> newRow()));
+            assertThat(serverLogOf(() -> task.write(batch(i -> newRow()))))
+                    .contains("COPY public.orders")
+                    .doesNotContain("FOR UPDATE OF t");
+            assertThat(serverLogOf(() -> task.write(batch(i -> existingRow()))))
+                    .doesNotContain("COPY", "FOR UPDATE OF t");
+            task.write(batch(i -> i == 500 ? change(-1, 8, 2) : newRow()));
+
+            assertThat(stale).isOne();
+            assertEqualToModel(task);
+        }
+    }
+
+    @Test
+    void anUpsertWithoutVersionsReplacesTheRowThatCopyFinds() {
+        try (SinkTaskHarness task = properties("upsert").start()) {
+            task.write(batch(i -> newRow()));
+            task.write(batch(i -> i == 500 ? existingRow() : newRow()));
+
+            assertEqualToModel(task);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"double precision", "int", "numeric"})
+    void insertsAreCopiedWithTheTypeThatAMigrationGivesTheColumn(String type) throws IOException {
+        try (SinkTaskHarness task = properties("insert").start()) {
+            assertThat(serverLogOf(() -> task.write(batch(i -> newRow())))).contains("(FORMAT binary)");
+            postgres.run("ALTER TABLE orders ALTER amount TYPE " + type);
+            task.write(batch(i -> newRow()));
+
+            assertEqualToModel(task);
+        }
+    }
+
+    @Test
+    void aTriggerThatAMigrationAddsSeesTheEventsInTheirOrder() {
+        try (SinkTaskHarness task = properties("upsert").start()) {
+            task.write(batch(i -> newRow()));
+            postgres.run("CREATE TABLE audit (place serial, amount bigint);"
+                    + "CREATE FUNCTION note() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN INSERT INTO audit (amount) VALUES (new.amount); RETURN new; END';"
+                    + "CREATE TRIGGER note AFTER UPDATE ON orders FOR EACH ROW EXECUTE FUNCTION note()");
+            task.write(batch(i -> change(random.nextInt(BATCH), offset, i)));
+        }
+        assertThat(postgres.rows("SELECT amount FROM audit ORDER BY place"))
+                .isEqualTo(IntStream.range(0, BATCH).mapToObj(Integer::toString).toList());
+    }
+}
