@@ -38,7 +38,8 @@ public final class BatchOptions {
                 ChoiceValidator.of("event", "statement"),
                 Importance.MEDIUM,
                 "Order in which the statements of a transaction run. event: all statements of an event before those of the"
-                        + " next. statement: the first statement for all events, then the second, and so on, each in event"
+                        + " next, unless the catalog proves that another order has the same result."
+                        + " statement: the first statement for all events, then the second, and so on, each in event"
                         + " order or sorted by its order.by. That needs fewer round trips. It also prevents deadlocks"
                         + " between tasks if every statement that changes rows which events share has an order.by. Use it"
                         + " only if the effect of a statement doesn't depend on other statements of earlier events, as"

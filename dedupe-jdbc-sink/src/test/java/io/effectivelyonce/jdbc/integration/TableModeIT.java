@@ -109,7 +109,7 @@ class TableModeIT {
                 .isEqualTo(model.entrySet().stream()
                         .map(row -> row.getKey() + " " + row.getValue())
                         .toList());
-        assertThat(postgres.server().log()).content().contains("FROM (SELECT unnest($1::text[], $2::text[])");
+        assertThat(postgres.server().log()).content().contains("FROM (SELECT unnest($1::text[]) AS c0, ");
     }
 
     @Test
