@@ -192,8 +192,7 @@ public final class ClaimsTable {
     private String claimed() {
         String ids = "?::" + config.type().columnType() + "[]";
         return config.retention().isEmpty()
-                ? "INSERT INTO " + config.table().sql() + " (consumer, event_id) SELECT ?::text, id FROM unnest(" + ids
-                        + ") AS id"
+                ? "INSERT INTO " + config.table().sql() + " (consumer, event_id) SELECT ?::text, unnest(" + ids + ")"
                 : "INSERT INTO " + config.table().sql()
                         + " (consumer, event_id, event_day) SELECT ?::text, id, " + DAY + " FROM unnest(" + ids
                         + ", ?::int[]) AS claimed (id, day)";

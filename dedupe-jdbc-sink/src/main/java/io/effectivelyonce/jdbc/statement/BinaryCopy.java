@@ -114,18 +114,19 @@ final class BinaryCopy {
     /** The next rows, up to the size of a block, in the order in which they are inserted. */
     private List<BinaryRow> block(List<? extends RowToInsert> rows) {
         List<BinaryRow> block = new ArrayList<>();
+        // rows that keep their order are sent at once, so that the server works while the next ones are encoded
+        int limit = format.order().isPresent() ? BLOCK : CHUNK;
         int size = 0;
         for (RowToInsert row : rows) {
             Optional<BinaryRow> encoded =
-                    size < BLOCK ? row.preEncoded().or(() -> format.row(row.textValues())) : Optional.empty();
+                    size < limit ? row.preEncoded().or(() -> format.row(row.textValues())) : Optional.empty();
             if (encoded.isEmpty()) {
                 break;
             }
             block.add(encoded.get());
             size += encoded.get().size();
         }
-        format.sort(block);
-        return block;
+        return format.sorted(block);
     }
 
     private static void send(List<BinaryRow> block, GrowableBuffer buffer, CopyIn copy) throws SQLException {

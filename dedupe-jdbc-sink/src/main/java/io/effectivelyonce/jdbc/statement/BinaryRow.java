@@ -40,10 +40,8 @@ public final class BinaryRow {
         }
 
         /** Sorts rows if there is an order. */
-        void sort(List<BinaryRow> rows) {
-            if (order.isPresent()) {
-                rows.sort((one, other) -> KeyOrder.compare(one.key, other.key));
-            }
+        List<BinaryRow> sorted(List<BinaryRow> rows) {
+            return order.isPresent() ? KeySort.sorted(rows, row -> row.key) : rows;
         }
     }
 

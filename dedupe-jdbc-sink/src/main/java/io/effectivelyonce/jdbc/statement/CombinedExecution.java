@@ -6,8 +6,6 @@ import io.effectivelyonce.postgres.DatabaseException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -51,10 +49,10 @@ final class CombinedExecution {
         Optional<List<List<String>>> summed = plan.sums()
                 .filter(sums -> key.isPresent())
                 .flatMap(sums -> sums.aggregator().aggregate(rows));
-        List<List<String>> executions = new ArrayList<>(summed.orElse(rows));
+        List<List<String>> executions = summed.orElse(rows);
         if (key.isPresent() && plan.maySort()) {
             // tasks that lock rows in the same order don't deadlock, and adjacent keys share pages of the index
-            executions.sort(Comparator.comparing(key.get()::of));
+            executions = KeySort.sorted(executions, key.get()::of);
         }
         Optional<UnnestInsert> arrays =
                 summed.isPresent() ? plan.sums().orElseThrow().arrays() : plan.arrays();

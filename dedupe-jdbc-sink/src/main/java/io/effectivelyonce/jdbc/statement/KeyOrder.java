@@ -1,6 +1,5 @@
 package io.effectivelyonce.jdbc.statement;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -28,20 +27,11 @@ record KeyOrder(int place) {
 
     /** The rows in this order. */
     List<List<String>> sorted(List<List<String>> rows) {
-        List<List<String>> sorted = new ArrayList<>(rows);
-        sorted.sort((one, other) -> compare(key(one), key(other)));
-        return sorted;
+        return KeySort.sorted(rows, this::key);
     }
 
     /** The value that a row is sorted by; may be null. */
     String key(List<String> row) {
         return row.get(place);
-    }
-
-    static int compare(String one, String other) {
-        if (one == null || other == null) {
-            return Boolean.compare(one != null, other != null);
-        }
-        return one.compareTo(other);
     }
 }

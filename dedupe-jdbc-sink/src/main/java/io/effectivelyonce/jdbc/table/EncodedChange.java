@@ -47,15 +47,19 @@ record EncodedChange(
                 textValues.add(text(column, definition, encoder));
             }
         }
+        List<String> keyNames = new ArrayList<>(change.key().size());
+        List<String> key = new ArrayList<>(change.key().size());
+        for (ColumnValue column : change.key()) {
+            keyNames.add(column.name());
+            key.add(text(column, definition, encoder));
+        }
         return new EncodedChange(
                 index,
                 definition,
                 change.deletion(),
                 change.version(),
-                change.key().stream().map(ColumnValue::name).toList(),
-                change.key().stream()
-                        .map(column -> text(column, definition, encoder))
-                        .toList(),
+                keyNames,
+                key,
                 names,
                 textValues,
                 kept,

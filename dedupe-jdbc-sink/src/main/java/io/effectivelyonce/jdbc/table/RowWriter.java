@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc.table;
 
 import io.effectivelyonce.jdbc.sql.SqlFragments;
 import io.effectivelyonce.jdbc.statement.DistinctKeyBatches;
+import io.effectivelyonce.jdbc.statement.KeySort;
 import io.effectivelyonce.jdbc.statement.TextCopy;
 import io.effectivelyonce.jdbc.table.RowWrite.Form;
 import io.effectivelyonce.jdbc.table.RowWrite.Kind;
@@ -131,22 +132,14 @@ final class RowWriter {
         batch.forEach(step -> byForm.computeIfAbsent(step.write().form(), first -> new ArrayList<>())
                 .add(step.write()));
         for (List<RowWrite> writes : byForm.values()) {
-            if (writes.get(0).kind() != Kind.INSERT) {
-                writes.sort(RowWriter::compareKeys);
-            }
-            writeAsOne(writes, locked);
+            writeAsOne(writes.get(0).kind() == Kind.INSERT ? writes : sorted(writes), locked);
         }
     }
 
     /** Inserts the rows of upserts of one form, and fails if one exists. */
     void insertNew(List<WritePlanner.Step> steps) throws SQLException, DatabaseException {
         target = "table " + steps.get(0).write().definition().sql();
-        writeAsOne(
-                steps.stream()
-                        .map(step -> step.write().asInsert())
-                        .sorted(RowWriter::compareKeys)
-                        .toList(),
-                false);
+        writeAsOne(sorted(steps.stream().map(step -> step.write().asInsert()).toList()), false);
     }
 
     /** Drops what was prepared for tables, because they may have been altered. */
@@ -179,15 +172,12 @@ final class RowWriter {
     }
 
     /** The same order in every task, so that two of them can't deadlock on shared rows. */
-    private static int compareKeys(RowWrite one, RowWrite other) {
-        for (int i = 0; i < one.keyColumns(); i++) {
-            int difference =
-                    one.textValues().get(i).compareTo(other.textValues().get(i));
-            if (difference != 0) {
-                return difference;
-            }
-        }
-        return 0;
+    private static List<RowWrite> sorted(List<RowWrite> writes) {
+        return KeySort.sorted(
+                writes,
+                write -> write.keyColumns() == 1
+                        ? write.textValues().get(0)
+                        : String.join("\0", write.textValues().subList(0, write.keyColumns())));
     }
 
     private void oneByOne(List<RowWrite> writes, boolean locked) throws SQLException, DatabaseException {

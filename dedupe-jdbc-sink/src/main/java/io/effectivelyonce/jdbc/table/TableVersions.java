@@ -6,6 +6,7 @@ import io.effectivelyonce.postgres.TableName;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -65,6 +66,15 @@ final class TableVersions {
     }
 
     private static Set<TableName> tables(List<RowChange> changes) {
-        return changes.stream().map(RowChange::table).collect(Collectors.toSet());
+        Set<TableName> tables = new HashSet<>();
+        TableName last = null;
+        for (RowChange change : changes) {
+            // comparing is cheaper than hashing, and most changes have the table of the one before
+            if (!change.table().equals(last)) {
+                last = change.table();
+                tables.add(last);
+            }
+        }
+        return tables;
     }
 }

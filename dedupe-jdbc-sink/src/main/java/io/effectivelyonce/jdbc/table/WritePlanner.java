@@ -147,12 +147,15 @@ final class WritePlanner {
     }
 
     private void write(EncodedChange row, Object key, Kind kind) {
+        Optional<String> flag = config.deletes().flatMap(TableConfig.Deletes::flag);
+        if (flag.isEmpty()) {
+            step(row, key, kind, row.names(), row.textValues());
+            return;
+        }
         List<String> names = new ArrayList<>(row.names());
         List<String> textValues = new ArrayList<>(row.textValues());
-        config.deletes().flatMap(TableConfig.Deletes::flag).ifPresent(flag -> {
-            names.add(flag);
-            textValues.add(Boolean.toString(row.deletion()));
-        });
+        names.add(flag.get());
+        textValues.add(Boolean.toString(row.deletion()));
         step(row, key, kind, names, textValues);
     }
 

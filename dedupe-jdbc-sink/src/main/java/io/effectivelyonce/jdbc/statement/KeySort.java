@@ -1,0 +1,36 @@
+package io.effectivelyonce.jdbc.statement;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+
+/** Sorts rows by the text of their keys. The server waits meanwhile, so most comparisons don't have to load the texts from memory. */
+public final class KeySort {
+    private static final int PREFIX = Long.SIZE / Character.SIZE;
+
+    private KeySort() {}
+
+    /** @param prefix the first characters of the key */
+    private record Keyed<R>(long prefix, String key, R row) {
+        static <R> Keyed<R> of(String key, R row) {
+            long prefix = 0;
+            for (int i = 0; i < PREFIX; i++) {
+                prefix = (prefix << Character.SIZE) | (i < key.length() ? key.charAt(i) : 0);
+            }
+            return new Keyed<>(prefix, key, row);
+        }
+
+        int compare(Keyed<R> other) {
+            return prefix == other.prefix ? key.compareTo(other.key) : Long.compareUnsigned(prefix, other.prefix);
+        }
+    }
+
+    /** The rows in the order of their keys. Rows with equal keys keep their order; null counts as the empty text. */
+    public static <R> List<R> sorted(List<R> rows, Function<R, String> key) {
+        return rows.stream()
+                .map(row -> Keyed.of(Objects.requireNonNullElse(key.apply(row), ""), row))
+                .sorted(Keyed::compare)
+                .map(Keyed::row)
+                .toList();
+    }
+}
