@@ -24,10 +24,12 @@ public final class Outage {
     private long timeoutStart;
     private int attempts;
     private boolean logged;
+    private boolean warnsAlone;
 
     /** The activity is the subject of the messages, such as "Writing to the database". */
     public Outage(String activity, RetryConfig retry) {
         this(activity, retry, new RepeatedWarning(InstantSource.system()), InstantSource.system());
+        this.warnsAlone = true;
     }
 
     /** For threads that use the same server and share a warning, so that only one of them logs it. */
@@ -82,6 +84,9 @@ public final class Outage {
         attempts = 0;
         logged = false;
         backoff.reset();
+        if (warnsAlone) { // otherwise another thread may still wait
+            warning.over();
+        }
     }
 
     /** To be called when the server has shown this long ago that it works, although the caller still waits. */

@@ -194,6 +194,6 @@ class TaskShutdownIT {
 
     /** Each outage is logged at its first attempt, and then once a minute. */
     private static void awaitOutages(LogCapture log, int count) {
-        await().until(() -> log.text().split("\\(1 try\\)", -1).length > count);
+        await().until(() -> log.text().split("\\(attempt 1\\)", -1).length > count);
     }
 }
