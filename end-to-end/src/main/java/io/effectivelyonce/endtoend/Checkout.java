@@ -37,13 +37,18 @@ public record Checkout(Path root) {
 
     /** The configuration in a connector's file. The caller may change the map. */
     public Map<String, String> config(Connector connector) {
+        return config(connector.title());
+    }
+
+    /** The same for any sample, by its path below {@link #configs()} without the extension. */
+    public Map<String, String> config(String sample) {
         try {
             ObjectMapper json = new ObjectMapper();
             return json.convertValue(
-                    json.readTree(connector(connector)).path("config"),
+                    json.readTree(read(configs().resolve(sample + ".json"))).path("config"),
                     new TypeReference<LinkedHashMap<String, String>>() {});
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException(connector.title() + ".json is not valid JSON", e);
+            throw new IllegalStateException(sample + ".json is not valid JSON", e);
         }
     }
 

@@ -3,6 +3,8 @@ package io.effectivelyonce.endtoend.chaos;
 import io.effectivelyonce.endtoend.Checkout;
 import io.effectivelyonce.endtoend.CliErrorHandler;
 import io.effectivelyonce.endtoend.Folder;
+import io.effectivelyonce.endtoend.scenario.ScenarioResult;
+import io.effectivelyonce.endtoend.scenario.ScenarioRun;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -27,7 +29,7 @@ import picocli.CommandLine.Spec;
                         + " topic, index, claim and dead letter with the shop's own database.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:every count is 0, no sink has failed, every kind of fault had an effect, and the control has doubled invoices",
+            "0:every count is 0, no sink has failed, every kind of fault had an effect, and every control has come to harm",
             "1:a guarantee was broken, or the run failed",
             "2:the command line is wrong"
         })
@@ -58,6 +60,11 @@ public final class Chaos implements Callable<Integer> {
             defaultValue = "1",
             description = "Number of rounds, each on new servers and with the next seed (default: ${DEFAULT-VALUE}).")
     private int rounds;
+
+    @Option(
+            names = "--scenarios",
+            description = "Plays only the scenarios with time and the operator, which otherwise follow the rounds.")
+    private boolean onlyScenarios;
 
     @Option(names = "--plan", description = "Prints the schedule of the seed and starts nothing.")
     private boolean plan;
@@ -96,8 +103,9 @@ public final class Chaos implements Callable<Integer> {
         Checkout checkout = Checkout.find();
         Path folder = Folder.emptied(checkout.target().resolve("chaos"));
         List<Round.Result> results = new ArrayList<>();
+        List<ScenarioResult> scenarios;
         try (RunLog log = new RunLog(screen, folder)) {
-            for (int i = 0; i < rounds; i++) {
+            for (int i = 0; i < rounds && !onlyScenarios; i++) {
                 Path servers = folder.resolve("round-" + (first + i));
                 log.tell("Logs in " + servers.resolve("logs"));
                 Round.Result result = new Round(checkout, servers, first + i, 0, number(), limit()).run(log);
@@ -106,13 +114,15 @@ public final class Chaos implements Callable<Integer> {
                 ChaosReport.of(result).forEach(log::tell);
                 screen.println();
             }
+            log.tell("Time and the operator: starting PostgreSQL, Kafka and a worker");
+            scenarios = new ScenarioRun(checkout, log::tell).all(folder.resolve("scenarios"));
         }
-        ChaosSummary summary = new ChaosSummary(results);
+        ChaosSummary summary = new ChaosSummary(results, scenarios);
         Path file = folder.resolve("summary.json");
         summary.write(file);
         summary.neverStruck().forEach(kind -> screen.println("Has never met anything, so it proves nothing: " + kind));
         screen.println((summary.holds() ? "Every guarantee held" : "BROKEN") + " under " + summary.faults()
-                + " faults. Summary: " + file);
+                + " faults and in " + scenarios.size() + " scenarios. Summary: " + file);
         return summary.holds() ? 0 : 1;
     }
 

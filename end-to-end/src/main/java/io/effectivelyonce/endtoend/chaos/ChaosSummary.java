@@ -3,6 +3,7 @@ package io.effectivelyonce.endtoend.chaos;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.effectivelyonce.endtoend.audit.ViolationKind;
+import io.effectivelyonce.endtoend.scenario.ScenarioResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,14 +14,17 @@ import java.util.TreeMap;
 /** The results of all rounds together, as JSON for other programs. */
 final class ChaosSummary {
     private final List<Round.Result> rounds;
+    private final List<ScenarioResult> scenarios;
 
-    ChaosSummary(List<Round.Result> rounds) {
+    ChaosSummary(List<Round.Result> rounds, List<ScenarioResult> scenarios) {
+        this.scenarios = List.copyOf(scenarios);
         this.rounds = List.copyOf(rounds);
     }
 
-    /** Whether every round kept the guarantees, and each kind of fault that was tried had an effect at least once. */
+    /** Whether every round and scenario kept the guarantees, and each kind of fault that was tried had an effect at least once. */
     boolean holds() {
         return rounds.stream().allMatch(round -> round.result().holds())
+                && scenarios.stream().allMatch(ScenarioResult::holds)
                 && neverStruck().isEmpty();
     }
 
@@ -72,6 +76,7 @@ final class ChaosSummary {
         summary.put("seconds", rounds.stream().mapToLong(Round.Result::seconds).sum());
         summary.put("faults", faults());
         summary.set("faults_by_kind", json.valueToTree(faultsByKind()));
+        summary.set("scenarios", json.valueToTree(scenarios));
         summary.set("never_struck", json.valueToTree(neverStruck()));
         summary.set(
                 "rounds",

@@ -9,6 +9,7 @@ import io.effectivelyonce.endtoend.audit.AuditResult;
 import io.effectivelyonce.endtoend.audit.AuditSection;
 import io.effectivelyonce.endtoend.audit.Violation;
 import io.effectivelyonce.endtoend.audit.ViolationKind;
+import io.effectivelyonce.endtoend.scenario.ScenarioResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -27,7 +28,7 @@ class ChaosSummaryTest {
 
     @Test
     void aRunHoldsWithoutViolationsIfTheControlHasDoubledRows() throws IOException {
-        ChaosSummary summary = new ChaosSummary(List.of(round(7, STRUCK, 5), round(8, STRUCK, 1)));
+        ChaosSummary summary = new ChaosSummary(List.of(round(7, STRUCK, 5), round(8, STRUCK, 1)), List.of());
 
         assertThat(summary.holds()).isTrue();
         JsonNode written = written(summary);
@@ -42,7 +43,8 @@ class ChaosSummaryTest {
     @EnumSource(ViolationKind.class)
     void oneViolationOfAnyKindBreaksItAndIsCountedByName(ViolationKind kind) throws IOException {
         ChaosSummary summary = new ChaosSummary(
-                List.of(round(7, STRUCK, 5), round(8, STRUCK, 5, new Violation(kind, "table invoices", "order-1"))));
+                List.of(round(7, STRUCK, 5), round(8, STRUCK, 5, new Violation(kind, "table invoices", "order-1"))),
+                List.of());
 
         assertThat(summary.holds()).isFalse();
         JsonNode written = written(summary);
@@ -67,7 +69,8 @@ class ChaosSummaryTest {
 
     @Test
     void aKindOfFaultWithoutAnEffectProvesNothing() {
-        ChaosSummary summary = new ChaosSummary(List.of(round(7, Map.of("broker killed", 1, "worker killed", 0), 5)));
+        ChaosSummary summary =
+                new ChaosSummary(List.of(round(7, Map.of("broker killed", 1, "worker killed", 0), 5)), List.of());
 
         assertThat(summary.holds()).isFalse();
         assertThat(summary.neverStruck()).containsExactly("worker killed");
@@ -75,14 +78,15 @@ class ChaosSummaryTest {
 
     @Test
     void aControlWithoutDoublesProvesNothing() {
-        assertThat(new ChaosSummary(List.of(round(7, STRUCK, 0))).holds()).isFalse();
+        assertThat(new ChaosSummary(List.of(round(7, STRUCK, 0)), List.of()).holds())
+                .isFalse();
     }
 
     @Test
     void aSinkThatHasFailedBreaksIt() {
         ChaosResult result = new ChaosResult(report(5), List.of("sink-business: no trace"), 1, 0, 10, 0);
 
-        assertThat(new ChaosSummary(List.of(new Round.Result(7, STRUCK, result, 60))).holds())
+        assertThat(new ChaosSummary(List.of(new Round.Result(7, STRUCK, result, 60)), List.of()).holds())
                 .isFalse();
     }
 
@@ -101,5 +105,19 @@ class ChaosSummaryTest {
         Path file = folder.resolve("summary.json");
         summary.write(file);
         return new ObjectMapper().readTree(file.toFile());
+    }
+
+    @Test
+    void aScenarioHoldsOnlyIfTheControlAloneComesToHarm() {
+        ScenarioResult.Counts exact = new ScenarioResult.Counts(20, 0, 0);
+        ScenarioResult.Counts lost = new ScenarioResult.Counts(20, 1, 0);
+        ScenarioResult.Counts doubled = new ScenarioResult.Counts(20, 0, 1);
+        assertThat(List.of(
+                        new ScenarioResult("", exact, lost),
+                        new ScenarioResult("", exact, exact),
+                        new ScenarioResult("", lost, doubled),
+                        new ScenarioResult("", doubled, lost)))
+                .map(result -> new ChaosSummary(List.of(), List.of(result)).holds())
+                .containsExactly(true, false, false, false);
     }
 }
