@@ -21,7 +21,7 @@ public final class DocumentOptions {
     static final String DATE_FORMAT = "date.format";
     public static final String UNAVAILABLE = "unavailable.value.placeholder";
     public static final String ROUTING_FROM = "routing.from";
-    public static final String PIPELINE = "pipeline";
+    public static final String PIPELINE = IndexOptions.PIPELINE;
 
     public static final String ON_NULL = "behavior.on.null.values";
     static final String DELETE_WHEN_FROM = "delete.when.from";

@@ -16,6 +16,9 @@ public final class IndexOptions {
     /** Defined with the options for documents, because it is used for each document. */
     public static final String INDEX = "index.name.format";
 
+    /** Defined there as well. */
+    public static final String PIPELINE = "pipeline";
+
     /** The end of a message that refuses a data stream or an alias that rolls over. */
     public static final String WRITE_ONCE_REMEDY =
             ". For events that never change set write.method=create; a record that comes again after a rollover is then written twice";
@@ -112,7 +115,8 @@ public final class IndexOptions {
                 gcDeletes < 0 ? Optional.empty() : Optional.of(Duration.ofMillis(gcDeletes)),
                 values.getBoolean(CREATE) ? Optional.of(creation) : Optional.empty(),
                 derivedFields(values, likeSchema && creation.mapping().isEmpty()),
-                target);
+                target,
+                !values.getString(PIPELINE).isEmpty());
     }
 
     private static DerivedFields derivedFields(AbstractConfig values, boolean all) {

@@ -148,8 +148,8 @@ public final class IndexRegistry {
         if (writeIndex(index).isEmpty()) {
             return Optional.empty();
         }
-        Map<String, Object> missing =
-                rules.derivedFields().missing(SchemaMapping.of(schema, compactMaps), mapping(index));
+        Map<String, Object> missing = rules.derivedFields(writeIndex(index).orElseThrow())
+                .missing(SchemaMapping.of(schema, compactMaps), mapping(index));
         return missing.isEmpty()
                 ? Optional.empty()
                 : changeMapping(index, missing, "its new fields are left to dynamic mapping", Duration.ZERO);

@@ -24,7 +24,16 @@ public record IndexRequirements(
         Optional<Duration> gcDeletes,
         Optional<CreateIndexRequest> creation,
         DerivedFields derivedFields,
-        WriteTarget target) {
+        WriteTarget target,
+        boolean usesPipeline) {
+
+    /** A pipeline may change the types of values, so behind one only an index without fields gets those of a schema. */
+    DerivedFields derivedFields(IndexState.Concrete index) {
+        return (usesPipeline || index.hasPipeline())
+                        && !index.mapping().properties().isEmpty()
+                ? DerivedFields.NONE
+                : derivedFields;
+    }
 
     /** Why an index can't be written to as it is, by the option that causes the problem. */
     Map<String, String> problems(IndexState state) {

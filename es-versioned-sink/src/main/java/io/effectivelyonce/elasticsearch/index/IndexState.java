@@ -28,6 +28,7 @@ record IndexState(String name, List<Concrete> indices) {
      * @param rollsOver whether a lifecycle policy rolls the alias over to new indices
      * @param spreadsRouting whether documents with the same routing value may be in several shards
      * @param syncsLogLater whether it acknowledges writes before its translog is on disk
+     * @param hasPipeline whether its settings name an ingest pipeline
      * @param gcDeletes how long it keeps the versions of deleted documents, as written in its settings; empty for the server's default
      * @param meta the {@code _meta} of its mapping, which other programs use as well
      * @param mapping the types of its fields, and its rules for new ones
@@ -40,6 +41,7 @@ record IndexState(String name, List<Concrete> indices) {
             boolean rollsOver,
             boolean spreadsRouting,
             boolean syncsLogLater,
+            boolean hasPipeline,
             Optional<String> gcDeletes,
             Map<String, Object> meta,
             MappedField mapping) {}
@@ -84,6 +86,7 @@ record IndexState(String name, List<Concrete> indices) {
                 policies.anyMatch(policy -> text(policy, "rollover_alias").equals(name)),
                 !Set.of("", "1").contains(text(settings, "routing_partition_size")),
                 text(child(settings, "translog"), "durability").equalsIgnoreCase("async"),
+                settings.containsKey("default_pipeline") || settings.containsKey("final_pipeline"),
                 Optional.of(text(settings, "gc_deletes")).filter(value -> !value.isEmpty()),
                 members(child(mapping, "_meta")),
                 new MappedField(mapping));

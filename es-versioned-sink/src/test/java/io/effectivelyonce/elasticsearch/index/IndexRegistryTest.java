@@ -301,7 +301,8 @@ class IndexRegistryTest {
                 Optional.of(Duration.ofHours(1)),
                 creates ? Optional.of(new CreateIndexRequest(Map.of(), Map.of())) : Optional.empty(),
                 DerivedFields.ALL,
-                WriteTarget.SINGLE_INDEX);
+                WriteTarget.SINGLE_INDEX,
+                false);
     }
 
     private static String mark(String source) {

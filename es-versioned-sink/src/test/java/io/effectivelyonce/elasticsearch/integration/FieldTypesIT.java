@@ -103,6 +103,17 @@ class FieldTypesIT {
     }
 
     @Test
+    void behindAPipelineNewFieldsAreLeftToTheServer() {
+        create("{\"name\":{\"type\":\"text\"}}");
+        server.ask("PUT", "/_ingest/pipeline/" + index, "{\"processors\":[]}");
+        write(Map.of("pipeline", index), row("byOption", Schema.FLOAT64_SCHEMA, 0.5));
+        server.ask("PUT", "/" + index + "/_settings", "{\"default_pipeline\":\"" + index + "\"}");
+        write(Map.of(), row("bySetting", Schema.FLOAT64_SCHEMA, 0.5));
+        assertThat(server.ask("GET", "/" + index + "/_mapping", "").findValuesAsText("type"))
+                .containsExactly("float", "float", "text");
+    }
+
+    @Test
     void aValueThatTheOldTypeOfItsFieldChangesIsKeptInTheDocumentAndWarnedOf() {
         create("{\"weight\":{\"type\":\"float\"}}");
         String fitting = write(
