@@ -50,7 +50,7 @@ class SearchTest {
 
     @Test
     void anOptionFindsItsReference() throws Exception {
-        assertThat(firstFor("behavior.on.too.old")).contains("dedupe-jdbc-sink");
+        assertThat(firstFor("dedupe.table.name")).contains("dedupe-jdbc-sink");
         assertThat(firstFor("delete.when.in soft")).isNotEmpty();
         assertThat(firstFor("xyzzy")).isEqualTo("nothing");
     }
