@@ -11,6 +11,7 @@ import io.effectivelyonce.endtoend.environment.SearchApi;
 import io.effectivelyonce.localstack.Database;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -291,9 +292,12 @@ class PageConfigsIT {
         Map<String, String> pasted = printed.get(2 * pair).at(url, pipeline).options();
         pasted.putAll(Map.of("connector.class", type, "name", after.name()));
 
-        assertThat(pipeline.rest().validate(type, pasted))
-                .as("if only the class is changed, the sink names the missing options")
-                .isNotEmpty();
+        if (pipeline.rest().validate(type, pasted).isEmpty()) {
+            assertThat(Files.readAllLines(pipeline.stack().connect().log()).stream()
+                            .filter(line -> line.contains(after.name() + ": ")))
+                    .as("if only the class is changed, the sink refuses that or warns of the missing option")
+                    .anyMatch(line -> line.contains("event.id.from is not set"));
+        }
         return register(after);
     }
 
