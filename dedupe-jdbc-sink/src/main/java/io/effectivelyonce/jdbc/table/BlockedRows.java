@@ -1,6 +1,7 @@
 package io.effectivelyonce.jdbc.table;
 
 import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.postgres.ConnectionFactory;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

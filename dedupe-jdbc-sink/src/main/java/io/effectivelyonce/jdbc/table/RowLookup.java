@@ -2,6 +2,8 @@ package io.effectivelyonce.jdbc.table;
 
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.encoding.ValueEncoder;
+import io.effectivelyonce.jdbc.row.ColumnValue;
+import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.sql.SqlFragments;
 import io.effectivelyonce.postgres.ConnectionFactory;
 import io.effectivelyonce.postgres.SqlIdentifier;

@@ -1,6 +1,8 @@
 package io.effectivelyonce.jdbc.table;
 
 import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.jdbc.row.ColumnValue;
+import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.sql.SqlFragments;
 import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
 import io.effectivelyonce.postgres.AdvisoryLock;

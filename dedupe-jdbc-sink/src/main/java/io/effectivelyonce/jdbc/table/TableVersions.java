@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.table;
 
+import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.sql.CatalogVersion;
 import io.effectivelyonce.postgres.DatabaseException;
 import io.effectivelyonce.postgres.TableName;

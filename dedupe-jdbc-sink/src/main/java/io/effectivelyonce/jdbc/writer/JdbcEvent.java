@@ -1,7 +1,7 @@
 package io.effectivelyonce.jdbc.writer;
 
+import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.statement.StatementRun;
-import io.effectivelyonce.jdbc.table.RowChange;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.event.EventId;
 import java.time.Instant;

@@ -6,7 +6,7 @@ import io.effectivelyonce.jdbc.config.BatchOptions;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.TableConfig.InsertMode;
 import io.effectivelyonce.jdbc.offsets.JdbcOffsetStore;
-import io.effectivelyonce.jdbc.table.RowChange;
+import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.postgres.DatabaseException;
 import io.effectivelyonce.postgres.FailureTable;
 import io.effectivelyonce.sink.Coordinates;

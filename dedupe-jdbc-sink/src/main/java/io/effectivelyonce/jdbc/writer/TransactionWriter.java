@@ -2,9 +2,9 @@ package io.effectivelyonce.jdbc.writer;
 
 import io.effectivelyonce.jdbc.config.BatchOrder;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
+import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.statement.StatementBatcher;
 import io.effectivelyonce.jdbc.statement.StatementRun;
-import io.effectivelyonce.jdbc.table.RowChange;
 import io.effectivelyonce.jdbc.table.RowOutcome;
 import io.effectivelyonce.postgres.DatabaseException;
 import io.effectivelyonce.postgres.DatabaseException.Kind;

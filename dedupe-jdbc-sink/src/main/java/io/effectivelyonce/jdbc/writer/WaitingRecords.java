@@ -1,6 +1,6 @@
 package io.effectivelyonce.jdbc.writer;
 
-import io.effectivelyonce.jdbc.table.RowChange;
+import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PendingRecord;
 import java.time.Instant;

@@ -1,4 +1,4 @@
-package io.effectivelyonce.jdbc.table;
+package io.effectivelyonce.jdbc.row;
 
 import io.effectivelyonce.postgres.TableName;
 import java.nio.ByteBuffer;
@@ -60,35 +60,35 @@ public final class RowChange {
         return table.sql().equals(other.table.sql());
     }
 
-    TableName table() {
+    public TableName table() {
         return table;
     }
 
-    boolean deletion() {
+    public boolean deletion() {
         return deletion;
     }
 
-    List<ColumnValue> key() {
+    public List<ColumnValue> key() {
         return key;
     }
 
-    List<ColumnValue> others() {
+    public List<ColumnValue> others() {
         return others;
     }
 
-    OptionalLong version() {
+    public OptionalLong version() {
         return version;
     }
 
-    boolean described() {
+    public boolean described() {
         return described;
     }
 
-    boolean moved() {
+    public boolean moved() {
         return moved;
     }
 
-    boolean followed() {
+    public boolean followed() {
         return followed;
     }
 
@@ -122,7 +122,7 @@ public final class RowChange {
         return next;
     }
 
-    Optional<ColumnValue> column(String name) {
+    public Optional<ColumnValue> column(String name) {
         return Stream.concat(key.stream(), others.stream())
                 .filter(column -> column.name().equals(name))
                 .findFirst();

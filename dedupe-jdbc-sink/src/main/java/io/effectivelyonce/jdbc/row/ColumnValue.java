@@ -1,4 +1,4 @@
-package io.effectivelyonce.jdbc.table;
+package io.effectivelyonce.jdbc.row;
 
 import io.effectivelyonce.sink.selector.SelectedValue;
 
@@ -7,4 +7,4 @@ import io.effectivelyonce.sink.selector.SelectedValue;
  *
  * @param name the column's name in the database
  */
-record ColumnValue(String name, SelectedValue value) {}
+public record ColumnValue(String name, SelectedValue value) {}

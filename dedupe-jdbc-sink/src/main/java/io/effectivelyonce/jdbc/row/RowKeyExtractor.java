@@ -1,4 +1,4 @@
-package io.effectivelyonce.jdbc.table;
+package io.effectivelyonce.jdbc.row;
 
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.config.TableConfig.KeyMode;
@@ -17,9 +17,10 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /** Extracts the key of a row from its record. */
-final class RowKeyExtractor {
+public final class RowKeyExtractor {
     /** The default names of the columns for topic, partition and offset, as in other JDBC sinks. */
-    static final List<String> COORDINATES = List.of("__connect_topic", "__connect_partition", "__connect_offset");
+    public static final List<String> COORDINATES =
+            List.of("__connect_topic", "__connect_partition", "__connect_offset");
 
     private final TableConfig config;
     private final List<Selector> headers;

@@ -1,4 +1,4 @@
-package io.effectivelyonce.jdbc.table;
+package io.effectivelyonce.jdbc.row;
 
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.config.TableModeOptions;

@@ -1,4 +1,4 @@
-package io.effectivelyonce.jdbc.table;
+package io.effectivelyonce.jdbc.row;
 
 import java.util.HashMap;
 import java.util.HashSet;
