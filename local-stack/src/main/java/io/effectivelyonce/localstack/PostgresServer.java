@@ -9,7 +9,9 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -132,6 +134,19 @@ public final class PostgresServer extends AbstractServer {
             throw new ServerFailedException("The data of " + name() + " could not be copied", standby.log(), e);
         }
         return standby;
+    }
+
+    /** Gives another database of this server the schema of one, with {@code pg_dump --schema-only}. The role owns what is created. */
+    public void copySchema(Database from, Database to, String role) throws IOException {
+        Map<String, String> environment = new HashMap<>(programs.environment());
+        environment.putAll(
+                Map.of("PGHOST", host(), "PGPORT", Integer.toString(port), "PGUSER", USER, "PGPASSWORD", password()));
+        String dump = folder().resolve(to.name() + ".dump").toString();
+        for (List<String> command : List.of(
+                List.of(programs.program("pg_dump"), "--schema-only", "--format=custom", "--file", dump, from.name()),
+                List.of(programs.program("pg_restore"), "--no-owner", "--role", role, "--dbname", to.name(), dump))) {
+            ServerProcess.run(command, environment, folder(), folder().resolve("pg_dump.log"), Duration.ofMinutes(1));
+        }
     }
 
     /** Ends all sessions at once, so that the next start has to run recovery ({@code immediate} shutdown). */

@@ -1,6 +1,8 @@
 package io.effectivelyonce.localstack;
 
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryMXBean;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,6 +62,15 @@ public final class WorkerMetrics {
      */
     public Map<ObjectName, Set<String>> attributes(String pattern) throws IOException {
         return query(beans -> attributes(beans, pattern));
+    }
+
+    /** The bytes of heap that the worker uses after a garbage collection. */
+    public long liveHeap() throws IOException {
+        return query(beans -> {
+            MemoryMXBean memory = ManagementFactory.getPlatformMXBean(beans, MemoryMXBean.class);
+            memory.gc();
+            return memory.getHeapMemoryUsage().getUsed();
+        });
     }
 
     @FunctionalInterface

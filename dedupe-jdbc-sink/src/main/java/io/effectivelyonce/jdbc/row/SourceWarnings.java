@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.row;
 
+import io.effectivelyonce.core.data.LogicalType;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -31,11 +32,12 @@ final class SourceWarnings {
             return;
         }
         for (Field field : schema.fields()) {
-            if ("io.debezium.time.MicroDuration".equals(field.schema().name())) {
+            if (LogicalType.of(field.schema()) == LogicalType.INTERVAL
+                    && field.schema().type() == Schema.Type.INT64) {
                 warn(
                         record,
                         field.name(),
-                        "is an interval in microseconds, so months and days become hours. Set"
+                        "is an interval sent as a number, so months and days become hours. Set"
                                 + " interval.handling.mode=string in the source connector");
             }
         }

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.data.Timestamp;
 
 /**
  * Finds out whether a column would change or refuse a value of the table that it follows. The value decides and not its type, because a
@@ -71,9 +72,11 @@ final class ColumnFit {
 
     /** Whether the column may store values of this field in another form. */
     static boolean converts(Schema field, ColumnShape column) {
-        return CONVERTING
-                .getOrDefault(ColumnTypeMapper.of(field), Set.of())
-                .contains(column.type().name());
+        // Connect's own timestamp doesn't tell whether its source has a zone
+        return !Timestamp.LOGICAL_NAME.equals(field.name())
+                && CONVERTING
+                        .getOrDefault(ColumnTypeMapper.of(field), Set.of())
+                        .contains(column.type().name());
     }
 
     private static boolean holds(PostgresType type, int modifier, Schema schema, Object value) {

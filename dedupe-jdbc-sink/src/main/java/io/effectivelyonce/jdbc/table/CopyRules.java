@@ -25,7 +25,10 @@ public final class CopyRules {
     private static final String TRY_REPLICA =
             "DO $$ BEGIN " + REPLICA + "; EXCEPTION WHEN insufficient_privilege THEN NULL; END $$";
 
-    /** Each circle has a foreign key to a table with a higher name, so dropping those opens all circles. */
+    /**
+     * Each circle has a foreign key to a table with a higher name, so dropping those opens all circles. A parent with a second unique key
+     * forms one when its primary key changes: the new row waits for the old one, that for its children, and they for the new row.
+     */
     private static final String ACTIVE = """
             WITH RECURSIVE named AS (SELECT to_regclass(name) AS id FROM unnest(?::text[]) AS name),
             own AS (SELECT oid AS id, coalesce(pg_partition_root(oid), oid) AS root FROM pg_class
@@ -42,7 +45,9 @@ public final class CopyRules {
                 confdeltype IN ('c', 'n', 'd') OR confupdtype IN ('c', 'n', 'd')
                     AND conindid NOT IN (SELECT indexrelid FROM pg_index WHERE indisprimary) AS cascades,
                 contype IN ('u', 'x') AND condeferrable OR root::regclass::text < confrelid::regclass::text
-                    AND (confrelid, root) IN (TABLE paths) AS together) AS kinds
+                    AND (confrelid, root) IN (TABLE paths)
+                    OR confrelid IN (SELECT id FROM own JOIN pg_index ON indrelid = id AND indisunique
+                                     GROUP BY id HAVING count(*) > 1) AS together) AS kinds
             WHERE cascades OR together
             UNION ALL
             SELECT false, format('ALTER TABLE %s DISABLE TRIGGER %I', tgrelid::regclass, tgname) FROM pg_trigger JOIN own ON id = tgrelid
@@ -120,7 +125,7 @@ public final class CopyRules {
                         + " SET session_replication_role = replica) and restart it"
                 : "If the tables are a copy, set " + TableModeOptions.REPLICATION_ROLE + "=replica";
         return Optional.of(
-                "Cascades, circles of keys or triggers act on the tables, so a copy can lose rows or differ from its source. "
+                "Cascades, triggers, or keys that can block each other act on the tables, so a copy can lose rows or differ from its source. "
                         + (off ? "" : switchOff + ", or remove them. ") + "For all tables, run: "
                         + String.join("; ", remedies));
     }

@@ -285,6 +285,7 @@ final class BatchWriter {
             return true;
         }
         pauseBeforeRetry(part, error);
+        references.restart();
         return true;
     }
 

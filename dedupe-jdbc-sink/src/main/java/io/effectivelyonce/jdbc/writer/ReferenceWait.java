@@ -48,6 +48,7 @@ final class ReferenceWait {
     private volatile List<PendingRecord<JdbcEvent>> heldUp = List.of();
     private volatile long since;
     private Instant nextRetry = Instant.EPOCH;
+    private Instant lastOutage = Instant.EPOCH;
     private Instant anyProgress = Instant.EPOCH;
     private Instant backlogProgress = Instant.EPOCH;
     private Optional<String> storedOffsets = Optional.empty();
@@ -95,6 +96,11 @@ final class ReferenceWait {
         }
     }
 
+    /** Called during an outage. The other row can't be written either, so all waits begin again. */
+    void restart() {
+        lastOutage = Instant.now();
+    }
+
     /** Keeps the records of a failed transaction that are known to wait for another row, and returns the others. */
     List<PendingRecord<JdbcEvent>> keepWaiting(List<PendingRecord<JdbcEvent>> part, DatabaseException error) {
         boolean replacesRows = config.table()
@@ -131,11 +137,15 @@ final class ReferenceWait {
     }
 
     private boolean mayWait(PendingRecord<JdbcEvent> record) {
-        Instant begin = records.since(record);
+        Instant begin = later(records.since(record), lastOutage);
         Instant progress = WaitingRecords.waitsAlone(record) ? anyProgress : backlogProgress;
         Instant now = Instant.now();
-        return now.isBefore((progress.isAfter(begin) ? progress : begin).plus(config.referenceWait()))
+        return now.isBefore(later(progress, begin).plus(config.referenceWait()))
                 && now.isBefore(begin.plus(config.referenceWait().multipliedBy(LONGEST_WAIT)));
+    }
+
+    private static Instant later(Instant one, Instant other) {
+        return one.isAfter(other) ? one : other;
     }
 
     private void keep(PendingRecord<JdbcEvent> record, String reason) {
@@ -146,7 +156,7 @@ final class ReferenceWait {
         if (warning.isDue("")) {
             LOG.warn(
                     "{} waits for the change of another row, since {}: {}. Other partitions continue. It is rejected once there has"
-                            + " been no progress for {} ({} ms).",
+                            + " been no progress for {} ({} ms). If the table is a copy and the wait lasts, drop the constraint there.",
                     Coordinates.of(record.record()),
                     records.since(record).truncatedTo(ChronoUnit.SECONDS),
                     reason,

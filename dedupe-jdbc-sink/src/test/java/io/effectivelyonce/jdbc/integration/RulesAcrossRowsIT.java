@@ -64,12 +64,12 @@ class RulesAcrossRowsIT {
 
     @Test
     void aRowIsNotRejectedWhileAnotherTaskProgressesButOnceNoneDoes() {
-        JdbcSinkProperties sink = sink().set("foreign.key.wait.ms", "700");
+        JdbcSinkProperties sink = sink().set("foreign.key.wait.ms", "1500");
         try (SinkTaskHarness children = sink.start();
                 SinkTaskHarness parents = sink.start()) {
             parents.write(orders.put(0, "code", "busy"));
             children.put(lines.put(1, "parent", 1), lines.put(2, "parent", 404)).awaitWaiting();
-            Waiting.awaitDuring(Duration.ofMillis(1_500)).until(() -> {
+            Waiting.awaitDuring(Duration.ofMillis(2_500)).until(() -> {
                 parents.write(orders.put(0, "code", "busy"));
                 return children.poll().deadLetters().isEmpty();
             });
@@ -98,6 +98,21 @@ class RulesAcrossRowsIT {
     }
 
     @Test
+    void anOutageDoesNotUseUpTheWait() {
+        try (SinkTaskHarness task = sink().without("version.from")
+                .without("version.column")
+                .set("foreign.key.wait.ms", "1500")
+                .start()) {
+            task.write(orders.put(0, "code", "first"));
+            task.put(lines.put(1, "parent", 1)).awaitWaiting();
+            postgres.run("ALTER TABLE lines RENAME TO away");
+            task.staysPending(Duration.ofMillis(1_600)).put(orders.put(1, "code", "late"));
+            postgres.run("ALTER TABLE away RENAME TO lines");
+            assertThat(task.awaitOutcomes().deadLetters()).isEmpty();
+        }
+    }
+
+    @Test
     void laterChangesEndTheWaitForAParentThatIsGoneAndKeepALargeValue() {
         try (SinkTaskHarness task = sink().start()) {
             task.write(orders.put(1, "code", "gone"), orders.put(2, "code", "stays"), orders.delete(1));
@@ -107,6 +122,23 @@ class RulesAcrossRowsIT {
             assertThat(task.deadLetters()).isEmpty();
         }
         assertThat(postgres.rows("SELECT id, parent, note FROM lines")).containsExactly("1 2 long");
+    }
+
+    @Test
+    void keysThatCanBlockEachOtherAreNamedBeforeAndDroppingOneEndsTheWait() {
+        String remedy = "ALTER TABLE lines DROP CONSTRAINT of_order";
+        postgres.run("CREATE UNIQUE INDEX ON orders (code)");
+        try (LogCapture log = new LogCapture();
+                SinkTaskHarness task = sink().start()) {
+            task.write(orders.put(1, "code", "a"), lines.put(1, "parent", 1));
+            assertThat(log.text()).contains(remedy);
+            task.put(orders.delete(1), orders.put(2, "code", "a"), lines.put(1, "parent", 2))
+                    .awaitWaiting();
+            postgres.run(remedy);
+            assertThat(task.awaitOutcomes().deadLetters()).isEmpty();
+        }
+        assertThat(postgres.rows("SELECT parent FROM lines JOIN orders ON orders.id = parent"))
+                .containsExactly("2");
     }
 
     @Test

@@ -38,9 +38,14 @@ public final class FieldFacts {
 
     /** The documents of an index, at most 10,000. */
     public static List<Fact> ofDocuments(SearchApi search, String index) throws IOException {
+        return ofDocuments(search, index, "");
+    }
+
+    /** The documents that a search with this body finds, at most 10,000. */
+    public static List<Fact> ofDocuments(SearchApi search, String index, String body) throws IOException {
         search.request("POST", "/" + index + "/_refresh");
         List<Fact> facts = new ArrayList<>();
-        for (JsonNode hit : search.request("GET", "/" + index + "/_search?size=10000")
+        for (JsonNode hit : search.request("GET", "/" + index + "/_search?size=10000", body)
                 .path("hits")
                 .path("hits")) {
             facts.add(new Fact(hit.path("_id").asText(), text(hit.path("_source"))));
