@@ -43,10 +43,11 @@ final class LocalDateText {
     /** Whether a date with slashes or hyphens, which may well be meant month first, can be read in two ways. */
     static boolean dependsOnDateStyle(Object value, PostgresType type) {
         if (value instanceof String text) {
-            Matcher date = type.time() ? find(text) : null;
+            Matcher date = mayEndWithYear(text) && type.time() ? find(text) : null;
             return date != null && !date.group(2).equals(".") && isAmbiguous(date);
         }
-        return type.array()
+        return !(value instanceof Number)
+                && type.array()
                 && value instanceof List<?> list
                 && type.element().time()
                 && list.stream().anyMatch(element -> dependsOnDateStyle(element, type.element()));
@@ -54,12 +55,18 @@ final class LocalDateText {
 
     /** Null if the text doesn't begin with such a date. */
     private static Matcher find(String text) {
-        if (text.length() < 6
-                || (text.charAt(4) == '-' && Character.isDigit(text.charAt(1)) && Character.isDigit(text.charAt(2)))) {
-            return null; // ISO 8601, the usual case
+        if (!mayEndWithYear(text)) {
+            return null;
         }
         Matcher date = YEAR_LAST.matcher(text);
         return date.lookingAt() ? date : null;
+    }
+
+    /** Rules out ISO 8601 and most other text without the pattern, because every string is checked. */
+    private static boolean mayEndWithYear(String text) {
+        return text.length() > 5
+                && text.charAt(0) <= '9'
+                && (text.charAt(0) == ' ' || text.charAt(1) < '0' || text.charAt(2) < '0');
     }
 
     /** A year of two digits may also be the first number. */

@@ -63,8 +63,8 @@ final class LogicalTypeEncoder {
         boolean decoded;
         if (value instanceof String text) {
             // the server reads all strings except dates with a zone, and years with a sign
-            decoded = type.time()
-                    && (logical == LogicalType.DATE || (logical.isTimestamp() && TimeValues.isUnusual(text)));
+            decoded = (logical == LogicalType.DATE || (logical.isTimestamp() && TimeValues.isUnusual(text)))
+                    && type.time();
         } else if (value instanceof Number && logical == LogicalType.TIME && type.interval()) {
             // a time in MySQL may be negative or longer than a day
             return Optional.of(TimeEncoder.duration(schema, value));

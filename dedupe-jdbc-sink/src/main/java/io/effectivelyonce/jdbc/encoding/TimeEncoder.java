@@ -21,6 +21,9 @@ import org.apache.kafka.connect.data.Struct;
 final class TimeEncoder {
     private static final long DAY = 86_400_000_000_000L;
 
+    private static final Instant YEAR_1 = Instant.parse("0001-01-01T00:00:00Z");
+    private static final Instant YEAR_10000 = Instant.parse("+10000-01-01T00:00:00Z");
+
     private TimeEncoder() {}
 
     /** The text of a date, time or interval in any of its forms. One of Connect's dates without a schema is a timestamp. */
@@ -49,12 +52,15 @@ final class TimeEncoder {
 
     /** Includes the offset of UTC. A column without time zone ignores it; others would apply the session's zone without it. */
     static String moment(Instant instant) {
+        if (!instant.isBefore(YEAR_1) && instant.isBefore(YEAR_10000)) {
+            return instant.toString();
+        }
         if (instant.equals(Instant.MAX) || instant.equals(Instant.MIN)) {
             return instant.equals(Instant.MAX) ? "infinity" : "-infinity";
         }
         LocalDateTime utc = LocalDateTime.ofInstant(instant, ZoneOffset.UTC);
         LocalDate date = utc.toLocalDate();
-        return ordinary(date) ? instant.toString() : day(date) + ' ' + utc.toLocalTime() + "+00" + era(date);
+        return day(date) + ' ' + utc.toLocalTime() + "+00" + era(date);
     }
 
     /** A time of day. The end of the day is 24:00:00, not 00:00:00. */

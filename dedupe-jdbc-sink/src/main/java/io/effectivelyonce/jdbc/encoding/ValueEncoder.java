@@ -45,6 +45,9 @@ public final class ValueEncoder {
         if (value instanceof String text) {
             return TextEncoder.of(storable(text), type);
         }
+        if (value instanceof Number number && !type.json()) {
+            return NumberEncoder.of(schema, number, type);
+        }
         if (value instanceof List<?> list && type.array()) {
             return array(schema, list, type.element(), decodesJson);
         }
@@ -60,10 +63,7 @@ public final class ValueEncoder {
         if (value instanceof Boolean bit && type.bits()) {
             return bit ? "1" : "0";
         }
-        if (value instanceof Date) {
-            return TimeEncoder.of(schema, value);
-        }
-        return value instanceof Number number ? NumberEncoder.of(schema, number, type) : value.toString();
+        return value instanceof Date ? TimeEncoder.of(schema, value) : value.toString();
     }
 
     /** The record's timestamp, which Connect provides in milliseconds, as a time if the column holds times. */

@@ -9,6 +9,7 @@ import java.time.OffsetTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Date;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -31,16 +32,27 @@ public final class TimeValues {
     /** Up to Debezium 3.6, positive infinity is negative too: one number in changes, and one of two, by time zone, in snapshots. */
     private static final Set<Long> OVERFLOWN_DAYS = Set.of(-2_147_472_692L, -622_191_234L, -622_191_233L);
 
+    private static final Map<String, TimeUnit> FINE_UNITS = Map.of(
+            "io.debezium.time.MicroTime",
+            TimeUnit.MICROSECONDS,
+            "io.debezium.time.MicroTimestamp",
+            TimeUnit.MICROSECONDS,
+            "io.debezium.time.MicroDuration",
+            TimeUnit.MICROSECONDS,
+            "io.debezium.time.NanoTime",
+            TimeUnit.NANOSECONDS,
+            "io.debezium.time.NanoTimestamp",
+            TimeUnit.NANOSECONDS,
+            "io.debezium.time.NanoDuration",
+            TimeUnit.NANOSECONDS);
+
     private TimeValues() {}
 
     /** What a number with this schema counts; milliseconds unless the schema names another unit. */
     public static TimeUnit unit(Schema schema) {
-        String name = schema == null || schema.name() == null ? "" : schema.name();
-        if (name.startsWith("io.debezium.time.Micro")) {
-            return TimeUnit.MICROSECONDS;
-        }
-        if (name.startsWith("io.debezium.time.Nano")) {
-            return TimeUnit.NANOSECONDS;
+        TimeUnit fine = schema == null || schema.name() == null ? null : FINE_UNITS.get(schema.name());
+        if (fine != null) {
+            return fine;
         }
         return LogicalType.of(schema) == LogicalType.DATE ? TimeUnit.DAYS : TimeUnit.MILLISECONDS;
     }
@@ -76,11 +88,11 @@ public final class TimeValues {
             return infinity(parts, Instant.MAX, Instant.MIN)
                     .orElseGet(() -> date(schema, parts).atTime(time(parts)).toInstant());
         }
-        if (value.equals("infinity") || value.equals(Long.MAX_VALUE)) {
-            return Instant.MAX;
+        if (value instanceof Long count && (count == Long.MAX_VALUE || count == Long.MIN_VALUE)) {
+            return count > 0 ? Instant.MAX : Instant.MIN;
         }
-        if (value.equals("-infinity") || value.equals(Long.MIN_VALUE)) {
-            return Instant.MIN;
+        if (value.equals("infinity") || value.equals("-infinity")) {
+            return value.equals("infinity") ? Instant.MAX : Instant.MIN;
         }
         Instant at = value instanceof String text
                 ? OffsetDateTime.parse(text).toInstant()
@@ -100,7 +112,8 @@ public final class TimeValues {
 
     /** Whether an ISO 8601 text has a sign, which it needs outside of the years 0 to 9999, or is infinite. */
     public static boolean isUnusual(String text) {
-        return text.startsWith("+") || text.startsWith("-") || text.equals("infinity");
+        char first = text.isEmpty() ? '0' : text.charAt(0);
+        return first == '+' || first == '-' || text.equals("infinity");
     }
 
     private static <T> Optional<T> infinity(Struct parts, T positive, T negative) {

@@ -5,11 +5,9 @@ import io.effectivelyonce.core.data.TimeValues;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
-import java.time.format.DateTimeFormatterBuilder;
-import java.time.temporal.ChronoField;
 import java.time.temporal.Temporal;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -30,21 +28,8 @@ final class TemporalText {
             Instant.MIN,
             "0001-01-01T00:00:00.000Z");
 
-    private static final int MILLIS = 3;
-    private static final int NANOS = 9;
+    private static final String MIDNIGHT = "00:00:00.000";
     private static final long NANOS_OF_A_DAY = Duration.ofDays(1).toNanos();
-
-    private static final DateTimeFormatter TIME = new DateTimeFormatterBuilder()
-            .appendPattern("HH:mm:ss")
-            .appendFraction(ChronoField.NANO_OF_SECOND, MILLIS, NANOS, true)
-            .toFormatter();
-    private static final DateTimeFormatter TIMESTAMP = new DateTimeFormatterBuilder()
-            .append(DateTimeFormatter.ISO_LOCAL_DATE)
-            .appendLiteral('T')
-            .append(TIME)
-            .appendLiteral('Z')
-            .toFormatter()
-            .withZone(ZoneOffset.UTC);
 
     private TemporalText() {}
 
@@ -80,15 +65,26 @@ final class TemporalText {
         return INFINITE.containsKey(date) ? INFINITE.get(date) : date.toString();
     }
 
-    /** With milliseconds, and with more digits only if they aren't zero. */
     private static String timestamp(Instant at) {
-        return INFINITE.containsKey(at) ? INFINITE.get(at) : TIMESTAMP.format(at);
+        if (INFINITE.containsKey(at)) {
+            return INFINITE.get(at);
+        }
+        LocalDateTime utc = LocalDateTime.ofEpochSecond(at.getEpochSecond(), at.getNano(), ZoneOffset.UTC);
+        return utc.toLocalDate() + "T" + clock(utc.toLocalTime()) + "Z";
+    }
+
+    /** With milliseconds, and with more digits only if they aren't zero. A formatter takes much longer. */
+    private static String clock(LocalTime time) {
+        String text = time.toString();
+        int end = text.length();
+        while (end > MIDNIGHT.length() && text.charAt(end - 1) == '0') {
+            end--;
+        }
+        return end < MIDNIGHT.length() ? text + MIDNIGHT.substring(end) : text.substring(0, end);
     }
 
     /** A time of day. PostgreSQL also has 24:00, which Java can't represent. */
     private static String time(long nanosSinceMidnight) {
-        return nanosSinceMidnight == NANOS_OF_A_DAY
-                ? "24:00:00.000"
-                : TIME.format(LocalTime.ofNanoOfDay(nanosSinceMidnight));
+        return nanosSinceMidnight == NANOS_OF_A_DAY ? "24:00:00.000" : clock(LocalTime.ofNanoOfDay(nanosSinceMidnight));
     }
 }

@@ -1,5 +1,6 @@
 package io.effectivelyonce.sink.json;
 
+import java.util.Date;
 import org.apache.kafka.connect.data.Schema;
 
 /**
@@ -26,6 +27,7 @@ public record ValueFormat(
 
     /** What is written for a value, which may have a logical type. */
     public Object form(Schema schema, Object value) {
-        return LogicalValue.of(schema, value, this);
+        boolean plain = (schema == null || schema.name() == null) && !(value instanceof Date);
+        return plain ? value : LogicalValue.of(schema, value, this);
     }
 }
