@@ -14,9 +14,14 @@ build() {
     return 1
   fi
   echo "Building (the first time, this also downloads the servers) ..."
+  local goals=(package)
+  # The top POM has all versions, and the jars of earlier ones would stay beside the new ones.
+  if [ -f "$built" ] && [ "$root/pom.xml" -nt "$built" ]; then
+    goals=(clean package)
+  fi
   local log
   log=$(mktemp)
-  if ! mvn --quiet --batch-mode -Pquick --file "$root/pom.xml" --projects "$module" --also-make package >"$log" 2>&1; then
+  if ! mvn --quiet --batch-mode -Pquick --file "$root/pom.xml" --projects "$module" --also-make "${goals[@]}" >"$log" 2>&1; then
     cat "$log" >&2
     rm -f "$log"
     return 1
