@@ -1,5 +1,6 @@
 package io.effectivelyonce.site;
 
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
@@ -31,6 +32,14 @@ class PackageDependenciesTest {
         slices().matching("io.effectivelyonce.(outbox|jdbc|elasticsearch|http)..")
                 .should()
                 .notDependOnEachOther()
+                .check(SHIPPED);
+    }
+
+    @Test
+    void noPluginSetsPropertiesOfTheWholeWorker() {
+        noClasses()
+                .should()
+                .callMethod(System.class, "setProperty", String.class, String.class)
                 .check(SHIPPED);
     }
 
