@@ -4,7 +4,7 @@
 #   echo POSTGRES_PASSWORD=choose-one >.env
 #   docker compose up
 #
-# docs/contributing.md has the addresses, and what to do about error messages.
+# docs/contributing/README.md has the addresses, and what to do about error messages.
 #
 # The worker is Kafka's own image, with the plugins from the build and the properties in connect-configs. Data are kept when a container is
 # recreated. This removes the containers and their data. Do it after changing the password too: PostgreSQL keeps the one of its first start.
@@ -97,7 +97,7 @@ services:
 
   connect:
     image: apache/kafka:4.3.1
-    # one broker: transactions must outlast its restart, see docs/worker-configuration.md
+    # one broker: transactions must outlast its restart, see docs/operating/worker-configuration.md
     command:
       - sh
       - -c

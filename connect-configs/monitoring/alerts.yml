@@ -1,4 +1,4 @@
-# Alerts for the sinks and their workers. What each one says and what to do: docs/monitoring.md.
+# Alerts for the sinks and their workers. What each one says and what to do: docs/operating/monitoring.md.
 # Names of metrics as jmx-exporter.yml makes them.
 groups:
   - name: effectively-once

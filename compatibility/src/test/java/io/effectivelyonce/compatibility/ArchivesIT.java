@@ -71,9 +71,9 @@ class ArchivesIT {
 
         assertThat(archive.files())
                 .containsKeys(
-                        folder + "doc/guide/install.md",
-                        folder + "doc/guide/errors.md",
-                        folder + "doc/guide/metrics.md",
+                        folder + "doc/guide/getting-started/install.md",
+                        folder + "doc/guide/operating/errors.md",
+                        folder + "doc/guide/reference/metrics.md",
                         folder + "doc/guide/runbook/README.md",
                         folder + "etc/worker.properties",
                         folder + "etc/worker-secured.properties",

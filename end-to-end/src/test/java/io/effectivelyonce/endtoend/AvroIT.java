@@ -29,7 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Runs the pipeline with events in Avro and the settings of docs/avro.md. */
+/** Runs the pipeline with events in Avro and the settings of docs/guides/avro.md. */
 @ExtendWith(SharedPipeline.class)
 class AvroIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
@@ -170,7 +170,7 @@ class AvroIT {
 
     /** Adds the page's settings for this side, the source or the sinks, to a configuration. */
     private Map<String, String> inAvro(Map<String, String> config, String end) throws IOException {
-        Matcher blocks = BLOCK.matcher(Files.readString(checkout.root().resolve("docs/avro.md")));
+        Matcher blocks = BLOCK.matcher(Files.readString(checkout.root().resolve("docs/guides/avro.md")));
         boolean found = false;
         while (blocks.find()) {
             if (blocks.group(1).equals(end)) {
@@ -179,7 +179,7 @@ class AvroIT {
             }
         }
         assertThat(found)
-                .as("docs/avro.md has a JSON block below 'On the %s'", end)
+                .as("docs/guides/avro.md has a JSON block below 'On the %s'", end)
                 .isTrue();
         assertThat(config).containsKey("value.converter.apicurio.registry.url");
         config.put("value.converter.apicurio.registry.url", registry.url());

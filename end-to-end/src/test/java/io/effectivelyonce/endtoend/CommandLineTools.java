@@ -9,7 +9,7 @@ import java.util.Map;
 
 /**
  * The programs that the commands of the manual need. Kafka's scripts are only in Kafka's archive, so these scripts start the same classes.
- * And curl repeats a request that a worker answers with 409, as docs/errors.md says.
+ * And curl repeats a request that a worker answers with 409, as docs/operating/errors.md says.
  */
 final class CommandLineTools {
     private static final Map<String, String> CLASSES =

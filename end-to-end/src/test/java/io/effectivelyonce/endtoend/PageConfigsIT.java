@@ -56,13 +56,14 @@ class PageConfigsIT {
 
     @Test
     void statementsWriteAnInvoiceAndTakeFromTheStockOnce() throws Exception {
-        Database shop = database("page_statements", sql("jdbc-statements.md").get(0));
+        Database shop =
+                database("page_statements", sql("guides/jdbc-statements.md").get(0));
         pipeline.stack().kafka().createTopic("orders", 1);
         String order = "{\"orderId\": \"%s\", \"customer\": \"ann\", \"totalCents\": 3980,"
                 + " \"lines\": [{\"sku\": \"lamp\", \"quantity\": 2}]}";
         send("orders", "o-1", order.formatted("o-1"), id());
 
-        String sink = register(PageConfig.of("jdbc-statements.md").get(0).at(shop.jdbcUrl(), pipeline));
+        String sink = register(PageConfig.of("guides/jdbc-statements.md").get(0).at(shop.jdbcUrl(), pipeline));
         awaitRows(shop, "select quantity from stock", "8");
         readAgain(sink);
         send("orders", "o-2", order.formatted("o-2"), id());
@@ -73,13 +74,13 @@ class PageConfigsIT {
 
     @Test
     void tableModeKeepsTheNewestRow() throws Exception {
-        Database shop = database("page_rows", sql("jdbc-table-mode.md").get(0));
+        Database shop = database("page_rows", sql("guides/jdbc-table-mode.md").get(0));
         pipeline.stack().kafka().createTopic("customers", 1);
         send("customers", "c-1", "{\"name\": \"Ann\", \"city\": \"Bern\"}", id(), version(1));
         send("customers", "c-1", "{\"city\": \"Basel\"}", id(), version(3));
         send("customers", "c-1", "{\"city\": \"Chur\"}", id(), version(2));
 
-        String sink = register(PageConfig.of("jdbc-table-mode.md").get(0).at(shop.jdbcUrl(), pipeline));
+        String sink = register(PageConfig.of("guides/jdbc-table-mode.md").get(0).at(shop.jdbcUrl(), pipeline));
         awaitRows(shop, "select concat_ws(' ', name, city, version) from customers", "Ann Basel 3");
         readAgain(sink);
         send("customers", "c-2", "{\"name\": \"Bob\"}", id(), version(1));
@@ -97,7 +98,7 @@ class PageConfigsIT {
         send("books", "emma", "{\"title\": \"Emma\", \"cents\": 1490}", version(3));
         send("books", "emma", "{\"title\": \"Emma\", \"cents\": 1790}", version(2));
 
-        String sink = register(PageConfig.of("elasticsearch-sink.md")
+        String sink = register(PageConfig.of("guides/elasticsearch-sink.md")
                 .get(0)
                 .at(pipeline.stack().elasticsearch().url(), pipeline));
         awaitCents("books", "emma", 1490);
@@ -112,9 +113,9 @@ class PageConfigsIT {
 
     @Test
     void aRowOfTheOutboxBecomesARecord() throws Exception {
-        List<String> sql = sql("outbox-recipe.md");
+        List<String> sql = sql("guides/outbox-recipe.md");
         Database shop = database("page_outbox", sql.get(0));
-        PageConfig source = PageConfig.of("from-eventrouter.md").get(0).at("", pipeline);
+        PageConfig source = PageConfig.of("guides/from-eventrouter.md").get(0).at("", pipeline);
         source.options().put("database.dbname", shop.name());
         // the prefix must be unique on the worker, because Debezium names its metrics after it and otherwise waits for
         // a minute
@@ -140,7 +141,7 @@ class PageConfigsIT {
         pipeline.stack().kafka().createTopic("payments", 1);
         send("payments", null, PAYMENT.formatted("p-1"));
 
-        String sink = replace("from-jdbc-sinks.md", 0, shop.jdbcUrl());
+        String sink = replace("guides/from-jdbc-sinks.md", 0, shop.jdbcUrl());
         awaitRows(shop, "select payment || ' ' || cents from payments", "p-1 1990");
         readAgain(sink);
         send("payments", null, PAYMENT.formatted("p-2"));
@@ -163,7 +164,7 @@ class PageConfigsIT {
                 "topic.creation.default.partitions", "1"));
         register(new PageConfig("crm-source", source));
 
-        String sink = replace("from-jdbc-sinks.md", 1, copies.jdbcUrl());
+        String sink = replace("guides/from-jdbc-sinks.md", 1, copies.jdbcUrl());
         awaitRows(copies, "select id || name from customers order by id", "1Ann", "2Bob");
         crm.run("update customers set name = 'Ann B.' where id = 1", "delete from customers where id = 2");
         awaitRows(copies, "select id || name from customers order by id", "1Ann B.");
@@ -182,7 +183,7 @@ class PageConfigsIT {
         send("catalogue", "desk", null);
 
         String sink = replace(
-                "from-confluent-elasticsearch.md",
+                "guides/from-confluent-elasticsearch.md",
                 0,
                 pipeline.stack().elasticsearch().url());
         awaitCents("catalogue", "lamp", 1490);
@@ -199,7 +200,7 @@ class PageConfigsIT {
         pipeline.stack().kafka().createTopic("emails", 1);
         String email = "{\"to\": \"ann@example.com\", \"orderId\": \"%s\"}";
         try (MailProvider provider = MailProvider.withKeys()) {
-            PageConfig config = PageConfig.of("effects-outside.md").get(0);
+            PageConfig config = PageConfig.of("guides/effects-outside.md").get(0);
             config.options().replace("http.api.url", provider.url() + "/emails");
             config.options().replace("bearer.token", provider.apiKey());
             config.options()
@@ -231,7 +232,7 @@ class PageConfigsIT {
     void confluentsHttpSinkBecomesOneThatRepeatsARequestUnderItsKey() throws Exception {
         pipeline.stack().kafka().createTopic("crm-orders", 1);
         try (KeyedRequests service = new KeyedRequests()) {
-            PageConfig config = PageConfig.of("from-http-sinks.md").get(0);
+            PageConfig config = PageConfig.of("guides/from-http-sinks.md").get(0);
             config.options().replace("http.api.url", service.url() + "/orders");
             config.options().replace("topics", "crm-orders"); // another test uses the topic orders
             String first = "{\"orderId\": \"o-1\"}";
@@ -274,8 +275,8 @@ class PageConfigsIT {
 
     /** The statement on the page that adds a column to a table of Debezium's sink. */
     private static String addedColumn() throws IOException {
-        Matcher statement =
-                Pattern.compile("`(alter table customers [^`]*)`").matcher(PageConfig.text("from-jdbc-sinks.md"));
+        Matcher statement = Pattern.compile("`(alter table customers [^`]*)`")
+                .matcher(PageConfig.text("guides/from-jdbc-sinks.md"));
         assertThat(statement.find()).isTrue();
         return statement.group(1);
     }

@@ -43,7 +43,8 @@ record SpareCluster(List<Member> members) {
                         .set("config.storage.topic", "spare-configs")
                         .set("offset.storage.topic", "spare-offsets")
                         .set("status.storage.topic", "spare-status")
-                        // the new consumer protocol doesn't allow these options, as docs/worker-configuration.md says
+                        // the new consumer protocol doesn't allow these options, as
+                        // docs/operating/worker-configuration.md says
                         .without("consumer.session.timeout.ms", "consumer.heartbeat.interval.ms")
                         .set("scheduled.rebalance.max.delay.ms", "0")
                         .set("offset.flush.interval.ms", "500")

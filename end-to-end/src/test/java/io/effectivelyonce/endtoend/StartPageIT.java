@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Runs the commands of each section of docs/start.md unchanged, and the configuration of the README, on a worker with the settings of
+ * Runs the commands of each section of docs/getting-started/start.md unchanged, and the configuration of the README, on a worker with the settings of
  * Kafka's connect-distributed.properties. Skipped if psql or curl isn't installed.
  */
 @Execution(ExecutionMode.CONCURRENT)
@@ -87,7 +87,7 @@ class StartPageIT {
                 "I come from another connector"
             })
     void theReaderSeesTheRowThatThePagePrints(String way) throws Exception {
-        List<Block> blocks = blocks("docs/start.md", way);
+        List<Block> blocks = blocks("docs/getting-started/start.md", way);
         assertThat(blocks).extracting(Block::language).contains("text");
 
         for (int at = 0; at < blocks.size(); at++) {

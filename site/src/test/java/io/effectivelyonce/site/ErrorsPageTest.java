@@ -55,8 +55,9 @@ class ErrorsPageTest {
     }
 
     private static List<String> messagesOnPages() throws IOException {
-        List<Path> pages = new ArrayList<>(files(DOCS.resolve("errors"), ".md"));
-        pages.add(DOCS.resolve("errors.md"));
+        List<Path> pages = files(DOCS.resolve("operating"), ".md").stream()
+                .filter(page -> page.getFileName().toString().startsWith("errors"))
+                .toList();
         List<String> messages = new ArrayList<>();
         for (Path page : pages) {
             CELL.matcher(Files.readString(page))

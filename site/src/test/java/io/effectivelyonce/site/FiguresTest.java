@@ -21,7 +21,7 @@ class FiguresTest {
 
     @Test
     void everyImageMatchesTheText() throws IOException {
-        Map<String, String> drawn = bars("performance.md");
+        Map<String, String> drawn = bars("operating/performance.md");
         assertThat(drawn).isNotEmpty();
         drawn.put(
                 "event-path.svg",
@@ -43,7 +43,7 @@ class FiguresTest {
     void theFiguresOfTheReadmeAreThoseOfThePage() throws IOException {
         String readme = Files.readString(Sources.ROOT.resolve("README.md"));
         String figures = readme.substring(readme.indexOf("\n## Figures\n"), readme.indexOf("\n## Pages\n"));
-        String page = Sources.page("performance.md");
+        String page = Sources.page("operating/performance.md");
 
         assertThat(FIGURE.matcher(figures).results())
                 .hasSizeGreaterThan(5)
@@ -58,7 +58,7 @@ class FiguresTest {
                     && part.getFirstChild() instanceof Image image
                     && part.getNext() instanceof TableBlock table) {
                 drawn.put(
-                        image.getDestination(),
+                        Path.of(page).resolveSibling(image.getDestination()).toString(),
                         BarChart.of(Markdown.text(image), table).svg());
             }
         }

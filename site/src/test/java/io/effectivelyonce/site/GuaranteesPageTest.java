@@ -18,7 +18,7 @@ class GuaranteesPageTest {
     @Test
     void eachGuaranteeHasATestThatExists() throws IOException {
         Map<String, String> tests = Sources.of("test");
-        String page = Sources.page("guarantees.md");
+        String page = Sources.page("getting-started/guarantees.md");
         List<String> guarantees =
                 GUARANTEE.matcher(page).results().map(each -> each.group(1)).toList();
 

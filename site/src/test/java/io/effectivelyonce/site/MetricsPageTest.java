@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that the tables of the metrics page match the code. {@code -Ddocs.write} writes them. */
 class MetricsPageTest {
-    private static final Path PAGE = Path.of(System.getProperty("project.root"), "docs", "metrics.md");
+    private static final Path PAGE = Path.of(System.getProperty("project.root"), "docs", "reference/metrics.md");
 
     @Test
     void itsTablesMatchTheDefinitions() throws Exception {

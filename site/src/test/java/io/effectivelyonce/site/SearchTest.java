@@ -29,11 +29,11 @@ class SearchTest {
                         "ConnectException: topic orders, partition 0, offset 7: the event id is not a UUID (it has 3"
                                 + " characters): have the producer"
                                 + " write one, or set event.id.type=text"))
-                .startsWith("errors/dedupe-jdbc-sink.html#invalid-records");
+                .startsWith("operating/errors-dedupe-jdbc-sink.html#invalid-records");
         assertThat(firstFor(
                         "ConnectException: topic orders, partition 0, offset 7: header.id is int64 7, not text: the header"
                                 + " converter has converted it, so two ids could have become one."))
-                .startsWith("errors.html#about-a-record");
+                .startsWith("operating/errors.html#about-a-record");
     }
 
     @Test
@@ -41,11 +41,11 @@ class SearchTest {
         assertThat(firstFor(
                         "org.apache.kafka.connect.errors.DataException: Converting byte[] to Kafka Connect data failed due to"
                                 + " serialization error: "))
-                .startsWith("errors.html#records-that-cant-be-read");
+                .startsWith("operating/errors.html#records-that-cant-be-read");
         assertThat(firstFor(
                         "org.apache.kafka.common.errors.TimeoutException: Topic outbox.event.order not present in metadata after"
                                 + " 60000 ms."))
-                .startsWith("errors.html#records-that-cant-be-written");
+                .startsWith("operating/errors.html#records-that-cant-be-written");
     }
 
     @Test

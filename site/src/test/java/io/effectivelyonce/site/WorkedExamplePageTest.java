@@ -18,7 +18,7 @@ class WorkedExamplePageTest {
     @Test
     void everyOptionOnThePageIsOneOfConnectConfigs() throws IOException {
         String configs = configurations();
-        List<String> options = JSON.matcher(Sources.page("worked-example.md"))
+        List<String> options = JSON.matcher(Sources.page("getting-started/worked-example.md"))
                 .results()
                 .flatMap(block -> block.group(1).lines())
                 .map(option -> option.replaceFirst(",$", ""))
@@ -33,7 +33,7 @@ class WorkedExamplePageTest {
     void everyStatementOnThePageIsOneOfConnectConfigs() throws IOException {
         String configs = configurations();
         List<String> statements = STATEMENT
-                .matcher(Sources.page("worked-example.md"))
+                .matcher(Sources.page("getting-started/worked-example.md"))
                 .results()
                 .map(block ->
                         block.group(1).strip().replaceAll("(?<=\\()\n", "").replace('\n', ' '))

@@ -60,7 +60,7 @@ class RulesIT {
 
     @Test
     void thePageHasASectionForEachAlert() throws IOException {
-        String page = Files.readString(Path.of(System.getProperty("project.root"), "docs", "monitoring.md"));
+        String page = Files.readString(Path.of(System.getProperty("project.root"), "docs", "operating/monitoring.md"));
 
         assertThat(alerts()).allSatisfy(alert -> assertThat(page).contains("\n### " + alert + "\n"));
     }

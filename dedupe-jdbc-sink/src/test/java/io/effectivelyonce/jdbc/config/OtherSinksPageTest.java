@@ -151,7 +151,7 @@ class OtherSinksPageTest {
     }
 
     private static String page() throws IOException {
-        return Files.readString(Path.of(System.getProperty("project.root"), "docs", "from-jdbc-sinks.md"));
+        return Files.readString(Path.of(System.getProperty("project.root"), "docs", "guides/from-jdbc-sinks.md"));
     }
 
     private static Set<String> listedKeys() throws IOException {

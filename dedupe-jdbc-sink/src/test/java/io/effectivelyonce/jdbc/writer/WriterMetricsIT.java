@@ -72,7 +72,7 @@ class WriterMetricsIT {
 
     @Test
     void thePageNamesEveryMetricWithItsTagAndDescription() throws IOException {
-        String page = Files.readString(Path.of(System.getProperty("project.root"), "docs", "metrics.md"));
+        String page = Files.readString(Path.of(System.getProperty("project.root"), "docs", "reference/metrics.md"));
         List<Metric> metrics = Stream.concat(OutcomeMetrics.METRICS.stream(), WriterMetrics.METRICS.stream())
                 .toList();
         for (Metric metric : metrics) {

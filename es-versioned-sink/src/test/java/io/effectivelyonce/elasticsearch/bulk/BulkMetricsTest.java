@@ -120,7 +120,7 @@ class BulkMetricsTest {
 
     @Test
     void thePageHasEachMetricWithItsDescription() throws IOException {
-        String page = Files.readString(Path.of("..", "docs", "metrics.md"));
+        String page = Files.readString(Path.of("..", "docs", "reference/metrics.md"));
         assertThat(BulkMetrics.METRICS)
                 .allSatisfy(metric -> assertThat(page)
                         .contains("| `" + metric.name() + "` | "

@@ -125,7 +125,7 @@ class ConfluentPageTest {
 
     private static List<String> told() throws IOException {
         String page = Files.readString(
-                Path.of(System.getProperty("project.root"), "docs", "from-confluent-elasticsearch.md"));
+                Path.of(System.getProperty("project.root"), "docs", "guides/from-confluent-elasticsearch.md"));
         List<String> told = new ArrayList<>();
         Matcher key = KEY.matcher(page);
         while (key.find()) {

@@ -18,9 +18,9 @@ class ElasticsearchReferencePageTest {
 
             `connector.class` is `CLASS`.
 
-            Connect's own options, such as `topics`, `tasks.max`, the converters and the [dead letter queue](../errors.md#the-dead-letter-queue), work as
-            with any sink. [The guide](../elasticsearch-sink.md) has a complete configuration, and
-            [another page](../from-confluent-elasticsearch.md) lists the options of Confluent's sink.
+            Connect's own options, such as `topics`, `tasks.max`, the converters and the [dead letter queue](../operating/errors.md#the-dead-letter-queue), work as
+            with any sink. [The guide](../guides/elasticsearch-sink.md) has a complete configuration, and
+            [another page](../guides/from-confluent-elasticsearch.md) lists the options of Confluent's sink.
             """.replace("CLASS", VersionedElasticsearchSinkConnector.class.getName());
 
     private final ConfigDef options = ElasticsearchSinkOptions.INSTANCE.definitions(Map.of());

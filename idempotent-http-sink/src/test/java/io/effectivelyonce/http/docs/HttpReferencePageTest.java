@@ -18,9 +18,9 @@ class HttpReferencePageTest {
 
             `connector.class` is `CLASS`.
 
-            Connect's own options, such as `topics`, `tasks.max`, the converters and the [dead letter queue](../errors.md#the-dead-letter-queue), work as
-            with any sink. [The guide](../effects-outside.md) has a complete configuration, and
-            [another page](../from-http-sinks.md) lists the options of other HTTP sinks.
+            Connect's own options, such as `topics`, `tasks.max`, the converters and the [dead letter queue](../operating/errors.md#the-dead-letter-queue), work as
+            with any sink. [The guide](../guides/effects-outside.md) has a complete configuration, and
+            [another page](../guides/from-http-sinks.md) lists the options of other HTTP sinks.
             """.replace("CLASS", IdempotentHttpSinkConnector.class.getName());
 
     private final ConfigDef options = HttpSinkOptions.INSTANCE.definitions(Map.of());

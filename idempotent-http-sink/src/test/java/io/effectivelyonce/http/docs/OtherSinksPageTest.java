@@ -171,7 +171,8 @@ class OtherSinksPageTest {
     }
 
     private static Set<String> told() throws IOException {
-        String page = Files.readString(Path.of(System.getProperty("project.root"), "docs", "from-http-sinks.md"));
+        String page =
+                Files.readString(Path.of(System.getProperty("project.root"), "docs", "guides/from-http-sinks.md"));
         Set<String> told =
                 KEY.matcher(page).results().map(found -> found.group(1)).collect(Collectors.toCollection(TreeSet::new));
         told.add("headers"); // a single word

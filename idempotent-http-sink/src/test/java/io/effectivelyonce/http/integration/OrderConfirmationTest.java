@@ -23,7 +23,7 @@ class OrderConfirmationTest {
 
     @Test
     void onlyAPlacedOrderGetsTheMailOnThePage() throws IOException {
-        String page = Files.readString(Path.of(System.getProperty("project.root"), "docs", "http-requests.md"));
+        String page = Files.readString(Path.of(System.getProperty("project.root"), "docs", "guides/http-requests.md"));
         List<String> blocks = Pattern.compile("(?s)```\\w+\n(.*?)```")
                 .matcher(page)
                 .results()

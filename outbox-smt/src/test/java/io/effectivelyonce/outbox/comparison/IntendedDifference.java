@@ -11,7 +11,7 @@ import org.apache.kafka.connect.data.Struct;
 
 /**
  * The cases in which this transform deliberately differs from EventRouter, each with a predicate for the two results. The reasons are in
- * docs/eventrouter-differences.md.
+ * docs/reference/eventrouter-differences.md.
  */
 public record IntendedDifference(String name, BiPredicate<TransformResult, TransformResult> shape) {
     public static final List<IntendedDifference> ALL = List.of(

@@ -15,8 +15,8 @@ class OutboxReferencePageTest {
 
             `transforms.NAME.type` is `%s`, and each option starts with `transforms.NAME.`.
 
-            [Running an outbox](../outbox-recipe.md) has a configuration. Most options are those of Debezium's EventRouter;
-            [the differences](../eventrouter-differences.md#additional-options) list the additional ones.
+            [Running an outbox](../guides/outbox-recipe.md) has a configuration. Most options are those of Debezium's EventRouter;
+            [the differences](eventrouter-differences.md#additional-options) list the additional ones.
             """.formatted(OutboxEventRouter.class.getName());
 
     @Test
