@@ -23,6 +23,7 @@ public final class DeliveryOptions {
     public static final String RECONCILE_URL = "reconcile.url";
     static final String RECONCILE_STATUSES = "reconcile.delivered.status.codes";
     public static final String RESPONSE_FIELDS = "delivery.response.fields";
+    public static final String RESEND_REJECTED = "delivery.resend.rejected";
     public static final String RECONCILE_SETTLE = "reconcile.settle.ms";
     public static final String RECONCILE_TEXT = "reconcile.delivered.text";
 
@@ -104,6 +105,14 @@ public final class DeliveryOptions {
                         Importance.MEDIUM,
                         "What is kept of the response to a successful request, in the column response of the delivery table: fields of its JSON,"
                                 + " such as id or messages.0.id, and headers, such as header.X-Message-Id. Each is stored as text of up to 1024 characters.")
+                .add(
+                        RESEND_REJECTED,
+                        ConfigDef.Type.BOOLEAN,
+                        true,
+                        null,
+                        Importance.MEDIUM,
+                        "Whether a replay sends requests again that the delivery table has as rejected. With false they become dead letters again, and"
+                                + " only a re-drive sends them. Set false for payments: a card that was declined weeks ago may be accepted today.")
                 .add(
                         ON_UNKNOWN,
                         ConfigDef.Type.STRING,

@@ -16,6 +16,7 @@ import org.apache.kafka.common.config.types.Password;
  * @param user empty for the driver's default
  * @param password empty if there is none
  * @param responseFields what is kept of the response to a successful request
+ * @param resendsRejected whether a rejected request is sent again when its record is read again
  */
 public record DeliveryTableConfig(
         String name,
@@ -24,7 +25,8 @@ public record DeliveryTableConfig(
         String url,
         String user,
         String password,
-        List<String> responseFields) {
+        List<String> responseFields,
+        boolean resendsRejected) {
 
     /** How to connect to its database. */
     public ConnectionConfig connection(String application) {

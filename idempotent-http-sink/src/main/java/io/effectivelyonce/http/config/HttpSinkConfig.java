@@ -84,7 +84,8 @@ public final class HttpSinkConfig {
                 values.getString(DeliveryOptions.URL),
                 values.getString(DeliveryOptions.USER),
                 values.getPassword(DeliveryOptions.PASSWORD).value(),
-                values.getList(DeliveryOptions.RESPONSE_FIELDS)));
+                values.getList(DeliveryOptions.RESPONSE_FIELDS),
+                redrives() || values.getBoolean(DeliveryOptions.RESEND_REJECTED)));
     }
 
     public boolean namesConsumer() {

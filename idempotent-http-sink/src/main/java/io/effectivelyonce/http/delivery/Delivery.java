@@ -85,6 +85,10 @@ final class Delivery {
             clearDoubt();
             request = pending.event();
         }
+        if (given.wasRejected()) {
+            // A replay sends nothing but such records, and their failures would look like an outage.
+            happened.add(Once.FAILURE);
+        }
         attempt = given.attempt();
     }
 

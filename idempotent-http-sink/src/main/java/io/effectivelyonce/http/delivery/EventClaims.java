@@ -1,5 +1,6 @@
 package io.effectivelyonce.http.delivery;
 
+import io.effectivelyonce.http.config.DeliveryOptions;
 import io.effectivelyonce.http.config.DeliveryTableConfig;
 import io.effectivelyonce.http.config.HttpSinkConfig;
 import io.effectivelyonce.http.table.Claim;
@@ -61,6 +62,12 @@ final class EventClaims {
         if (answer instanceof ClaimAnswer.Sent sent && idsAreOffsets && !redrive) {
             return claim.recordTime()
                     .flatMap(time -> reusedOffset(delivery.pending().record(), time, sent));
+        }
+        if (answer instanceof ClaimAnswer.Rejected) {
+            return Optional.of(
+                    new RecordException(
+                            "the request was rejected before, and " + DeliveryOptions.RESEND_REJECTED
+                                    + " is false; to send it again, re-drive it or set its status in the delivery table to not_done"));
         }
         return answer instanceof ClaimAnswer.Unwritable refused
                 ? Optional.of(new RecordException("the delivery table can't store its event id: " + refused.message()))

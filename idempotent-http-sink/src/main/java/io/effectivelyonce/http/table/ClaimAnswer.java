@@ -14,7 +14,8 @@ public sealed interface ClaimAnswer {
      * @param attempt its number in the table; 0 without a table
      * @param tooOld present if the record is sent although it is too old
      */
-    record Given(int attempt, Optional<Doubt> doubt, Optional<TooOld> tooOld) implements ClaimAnswer {}
+    record Given(int attempt, Optional<Doubt> doubt, Optional<TooOld> tooOld, boolean wasRejected)
+            implements ClaimAnswer {}
 
     /**
      * An earlier attempt may have been processed.
@@ -31,6 +32,9 @@ public sealed interface ClaimAnswer {
      * @param recordTime the timestamp of the record for which it was sent, if that is stored
      */
     record Sent(Instant at, Optional<Instant> recordTime) implements ClaimAnswer {}
+
+    /** The request was rejected, and only a re-drive may send it again. */
+    record Rejected() implements ClaimAnswer {}
 
     /** Another task has claimed the request. */
     record Taken() implements ClaimAnswer {}

@@ -23,6 +23,7 @@ final class ClaimStatement {
     /**
      * Sorted, so that tasks that claim the same events can't cause a deadlock. A record that is too old gets no new row, by which it would
      * pass as known the next time. The stored body stays only while an attempt is in doubt, so that a corrected template takes effect.
+     * Subqueries see the rows as they were before the statement.
      */
     private static final String CLAIM = """
             INSERT INTO %1$s AS known (consumer, event_id, status, attempt, claim, lease_until, request)
@@ -36,24 +37,28 @@ final class ClaimStatement {
               attempt = known.attempt + CASE WHEN known.claim = excluded.claim THEN 0 ELSE 1 END,
               request = coalesce(CASE WHEN %2$s IS NOT NULL THEN known.request END, excluded.request),
               in_doubt_since = %2$s
-            WHERE known.status <> 'sent'
+            WHERE known.status <> 'sent' AND (known.status <> 'rejected' OR %3$s)
               AND (known.status <> 'sending' OR known.lease_until < now() OR known.claim = excluded.claim)
             RETURNING event_id, attempt, (extract(epoch FROM now() - in_doubt_since) * 1000)::bigint,
               CASE WHEN in_doubt_since IS NOT NULL THEN request END,
               CASE WHEN in_doubt_since IS NOT NULL THEN (SELECT event_id FROM %1$s
-                WHERE consumer = known.consumer AND status = 'sent' ORDER BY event_id DESC LIMIT 1) END""";
+                WHERE consumer = known.consumer AND status = 'sent' ORDER BY event_id DESC LIMIT 1) END,
+                CASE WHEN attempt > 1 THEN (SELECT status = 'rejected' FROM %1$s
+                    WHERE consumer = known.consumer AND event_id = known.event_id) END""";
 
     private static final String FIND =
-            "SELECT event_id, status = 'sent', updated_at, claim FROM %s WHERE consumer = ? AND event_id = ANY (?::text[]); COMMIT";
+            "SELECT event_id, status, updated_at, claim FROM %s WHERE consumer = ? AND event_id = ANY (?::text[]); COMMIT";
 
     private final String sql;
     private final String find;
     private final Duration lease;
+    private final boolean resendsRejected;
 
-    ClaimStatement(TableName table, Duration lease) {
-        this.sql = CLAIM.formatted(table.sql(), IN_DOUBT);
+    ClaimStatement(TableName table, Duration lease, boolean resendsRejected) {
+        this.sql = CLAIM.formatted(table.sql(), IN_DOUBT, resendsRejected);
         this.find = FIND.formatted(table.sql());
         this.lease = lease;
+        this.resendsRejected = resendsRejected;
     }
 
     String sql() {
@@ -97,7 +102,8 @@ final class ClaimStatement {
                             attempt,
                             doubt(rows),
                             Optional.ofNullable(tooOld.get(event))
-                                    .filter(found -> hadNoRow && !found.preventsSending())));
+                                    .filter(found -> hadNoRow && !found.preventsSending()),
+                            rows.getBoolean(6)));
         }
         if (answers.size() < work.requests().size()) {
             find(statement.getConnection(), work).forEach(answers::putIfAbsent);
@@ -126,15 +132,18 @@ final class ClaimStatement {
             Map<String, ClaimAnswer> answers = new HashMap<>();
             ResultSet rows = statement.getResultSet();
             while (rows.next()) {
-                answers.put(
-                        rows.getString(1),
-                        rows.getBoolean(2)
-                                ? new ClaimAnswer.Sent(
-                                        rows.getTimestamp(3).toInstant(),
-                                        Claim.recordTime(rows.getObject(4, UUID.class)))
-                                : new ClaimAnswer.Taken());
+                answers.put(rows.getString(1), whyNotGiven(rows));
             }
             return answers;
         }
+    }
+
+    private ClaimAnswer whyNotGiven(ResultSet row) throws SQLException {
+        return switch (row.getString(2)) {
+            case "sent" ->
+                new ClaimAnswer.Sent(row.getTimestamp(3).toInstant(), Claim.recordTime(row.getObject(4, UUID.class)));
+            case "rejected" -> resendsRejected ? new ClaimAnswer.Taken() : new ClaimAnswer.Rejected();
+            default -> new ClaimAnswer.Taken();
+        };
     }
 }

@@ -19,7 +19,7 @@ public final class NoRequestLog implements RequestLog {
         then.accept(
                 tooOld.filter(ClaimAnswer.TooOld::preventsSending).isPresent()
                         ? tooOld.get()
-                        : new ClaimAnswer.Given(0, Optional.empty(), tooOld));
+                        : new ClaimAnswer.Given(0, Optional.empty(), tooOld, false));
     }
 
     @Override

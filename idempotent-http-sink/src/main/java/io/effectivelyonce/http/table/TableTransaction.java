@@ -29,7 +29,7 @@ final class TableTransaction {
     TableTransaction(DeliveryTableConfig config, Duration lease) {
         TableName table = TableName.parse(config.name());
         this.results = new ResultStatement(table, !config.responseFields().isEmpty());
-        this.claims = new ClaimStatement(table, lease);
+        this.claims = new ClaimStatement(table, lease, config.resendsRejected());
         // the results first, because a claim may depend on one of them
         this.sql = String.join("; ", DURABLE, results.sql(), claims.sql(), "COMMIT");
     }

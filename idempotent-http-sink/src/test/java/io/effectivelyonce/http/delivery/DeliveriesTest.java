@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class DeliveriesTest {
     private static final TopicPartition PARTITION = new TopicPartition("mails", 0);
     private static final long SECOND = Duration.ofSeconds(1).toNanos();
-    private static final ClaimAnswer GIVEN = new ClaimAnswer.Given(1, Optional.empty(), Optional.empty());
+    private static final ClaimAnswer GIVEN = new ClaimAnswer.Given(1, Optional.empty(), Optional.empty(), false);
     private static final AttemptResult OK = AttemptResult.of(AttemptOutcome.DELIVERED, "200", "");
     private static final DeliveryRequest REQUEST = new DeliveryRequest(
             "POST",
@@ -203,7 +203,8 @@ class DeliveriesTest {
                 .accept(new ClaimAnswer.Given(
                         2,
                         Optional.of(new ClaimAnswer.Doubt(Duration.ZERO, Optional.empty(), Optional.empty())),
-                        Optional.empty()));
+                        Optional.empty(),
+                        false));
 
         assertThat(inFlight).isEmpty();
         assertThat(results).containsExactly(RequestStatus.NOT_DONE, RequestStatus.UNKNOWN);

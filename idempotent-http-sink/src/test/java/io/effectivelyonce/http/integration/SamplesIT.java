@@ -37,11 +37,15 @@ class SamplesIT {
     }
 
     private SinkTaskHarness start(String sample, String name) throws IOException {
+        return start(sample, Map.of("name", name));
+    }
+
+    private SinkTaskHarness start(String sample, Map<String, String> changes) throws IOException {
         Map<String, String> config = Samples.config(sample);
         Map<String, String> database = TestConfigs.deliveryTable(postgres, "");
         config.replaceAll((option, value) -> option.startsWith("delivery.connection.") ? database.get(option) : value);
         config.put("http.api.url", receiver.url());
-        config.put("name", name);
+        config.putAll(changes);
         return SinkTaskHarness.start(IdempotentHttpSinkTask::new, config);
     }
 
@@ -102,5 +106,43 @@ class SamplesIT {
             assertThat(replay.put(payment).awaitFailure()).hasMessageContaining("it is unknown");
         }
         assertThat(receiver.done()).hasSize(1);
+    }
+
+    @Test
+    void aDeclinedPaymentIsChargedByARedriveButNotByAReplay() throws IOException {
+        receiver.treating(request -> Reply.refused(402));
+        SinkRecord payment = order(1);
+        try (SinkTaskHarness task = start(STRIPE, "payments")) {
+            task.write(payment);
+        }
+        receiver.treating(request -> Reply.ok());
+        try (SinkTaskHarness replay = start(STRIPE, "payments")) {
+            assertThat(replay.write(payment).deadLetters())
+                    .singleElement()
+                    .satisfies(again -> assertThat(again.reason()).contains("rejected before"));
+        }
+        assertThat(receiver.done()).isEmpty();
+        SinkRecord letter =
+                payment.newRecord("dead", 0, null, payment.key(), null, payment.value(), payment.timestamp());
+        letter.headers()
+                .addString("__connect.errors.topic", topic.name())
+                .addString("__connect.errors.partition", "0")
+                .addString("__connect.errors.offset", "0");
+        try (SinkTaskHarness redrive = start(STRIPE, Map.of("redrive.dead.letters", "true"))) {
+            redrive.write(letter);
+        }
+        assertThat(receiver.done()).hasSize(1);
+    }
+
+    @Test
+    void aReplayGetsPastAnyNumberOfAddressesThatWereRejectedBefore() throws IOException {
+        receiver.treating(request -> Reply.refused(422));
+        List<SinkRecord> orders = IntStream.range(0, 8).mapToObj(this::order).toList();
+        try (SinkTaskHarness task = start("sink-emails.json", Map.of("response.rules", "reject:422"))) {
+            task.write(orders);
+        }
+        try (SinkTaskHarness replay = start("sink-emails.json", "emails")) {
+            assertThat(replay.write(orders).deadLetters()).hasSize(8);
+        }
     }
 }
