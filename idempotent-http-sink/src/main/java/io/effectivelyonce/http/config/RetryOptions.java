@@ -36,7 +36,7 @@ public final class RetryOptions {
                         StatusCodes.VALIDATOR,
                         Importance.LOW,
                         "Statuses after which the same request is sent again, as codes and ranges such as 404,408,500-. Those of an"
-                                + " outage (401, 403, 407, 408, 429, and a gateway's 502 to 504 and 520 to 530) or of a wrong address are repeated in any case. Any other status"
+                                + " outage (401, 403, 407, 408, 429, and a gateway's 502 to 504 and 520 to 530) or of a wrong address are repeated in any case while no other request succeeds. Any other status"
                                 + " rejects the record at its third refusal, unless the last five different records have all failed.")
                 .add(
                         RULES,
@@ -73,6 +73,6 @@ public final class RetryOptions {
                         Importance.MEDIUM,
                         "How long the receiver may respond to one record with errors before it is rejected, in milliseconds; -1 retries forever."
                                 + " The time doesn't run while the receiver is unreachable, asks for a pause, refuses the credentials or is answered for by its"
-                                + " gateway, nor while the last five different records have all failed.");
+                                + " gateway, unless other requests succeed meanwhile; nor while the last five different records have all failed.");
     }
 }

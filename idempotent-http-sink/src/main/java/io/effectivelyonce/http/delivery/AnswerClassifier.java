@@ -81,6 +81,9 @@ final class AnswerClassifier {
     }
 
     private AttemptOutcome byStatus(String method, int status) {
+        if (CREDENTIALS.contains(status) && !rules.retry().contains(status)) {
+            return AttemptOutcome.FORBIDDEN;
+        }
         AttemptOutcome retried = whenRetried(status);
         if (retried.isOutage() || rules.retry().contains(status)) {
             return retried;
@@ -88,7 +91,7 @@ final class AnswerClassifier {
         if (addressOfRecord && NOT_FOUND.contains(status)) {
             return method.equals("DELETE") && status != 405 ? AttemptOutcome.DUPLICATE : AttemptOutcome.REFUSED;
         }
-        return CONFIGURATION.contains(status) ? AttemptOutcome.FAILED : AttemptOutcome.REFUSED;
+        return CONFIGURATION.contains(status) ? AttemptOutcome.MISCONFIGURED : AttemptOutcome.REFUSED;
     }
 
     /** The outcome of a status after which the request is sent again. */

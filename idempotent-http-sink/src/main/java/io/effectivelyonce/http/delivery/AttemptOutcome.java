@@ -14,9 +14,13 @@ enum AttemptOutcome {
     FAILED,
     /** The same, but it says nothing about the receiver's health: a conflict, or a "not found" that can't be trusted yet. */
     UNRESOLVED,
+    /** The receiver refuses the account, the address or the method. That is rarely the fault of one record. */
+    MISCONFIGURED,
+    /** An outage in which the receiver refuses the credentials, unless it does so for only one record. */
+    FORBIDDEN,
     /** Records with this key have to wait, and nothing is wrong. */
     DELAYED,
-    /** An outage: the receiver can't be reached, its gateway responds for it, or it refuses the credentials. */
+    /** An outage: the receiver can't be reached, its gateway responds for it, or a refusal of the credentials is to be retried. */
     UNAVAILABLE,
     /** An outage for which all records wait at once. */
     PAUSED;
@@ -27,10 +31,10 @@ enum AttemptOutcome {
 
     /** Whether the receiver itself has responded with an error, so that the record may be the cause. */
     boolean isError() {
-        return this == REFUSED || this == FAILED || this == UNRESOLVED;
+        return this == REFUSED || this == FAILED || this == UNRESOLVED || this == MISCONFIGURED;
     }
 
     boolean isOutage() {
-        return this == UNAVAILABLE || this == PAUSED;
+        return this == UNAVAILABLE || this == PAUSED || this == FORBIDDEN;
     }
 }

@@ -256,7 +256,7 @@ final class Deliveries {
             return;
         }
         health.failed(delivery, result, sent, now);
-        Optional<RecordException> fault = policy.fault(delivery, result, health.allFail(), now);
+        Optional<RecordException> fault = policy.fault(delivery, result, health, now);
         if (fault.isPresent()) {
             settleFailure(delivery, RequestStatus.REJECTED, () -> reject(delivery, fault.get()));
         } else if (!isStopped() && unknownRequests.endsAttempts() && !policy.isHarmlessToSend(delivery, now)) {

@@ -47,6 +47,7 @@ final class Delivery {
     private Optional<Doubt> doubt = Optional.empty();
     private OptionalLong goneSince = OptionalLong.empty();
     private OptionalLong lastError = OptionalLong.empty();
+    private OptionalLong lastFailure = OptionalLong.empty();
     private long errorNanos;
     private int refusals;
 
@@ -128,6 +129,13 @@ final class Delivery {
     long goneSince(long now) {
         goneSince = OptionalLong.of(goneSince.orElse(now));
         return goneSince.getAsLong();
+    }
+
+    /** To be called at each failure. Returns the time of the previous one; for the first, {@code now}. */
+    long previousFailure(long now) {
+        long previous = lastFailure.orElse(now);
+        lastFailure = OptionalLong.of(now);
+        return previous;
     }
 
     /** Counts a refusal, and returns their number. */

@@ -65,6 +65,11 @@ final class ReceiverHealth {
         return failedInRow >= OUTAGE;
     }
 
+    /** Whether a request that was sent after this time has succeeded. */
+    boolean succeededAfter(long time) {
+        return lastSuccess - time > 0;
+    }
+
     boolean refusesAll() {
         return allFail() && lastWasRefused;
     }

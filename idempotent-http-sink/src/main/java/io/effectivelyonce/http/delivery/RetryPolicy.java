@@ -12,7 +12,7 @@ import java.util.Optional;
 final class RetryPolicy {
     private static final int REFUSALS = 3;
 
-    /** A server may not know an address yet while a new version is being rolled out. */
+    /** A server may not know an address or a credential yet while a new version is being rolled out. */
     private static final int REFUSALS_OF_ADDRESS = 8;
 
     private final RetryConfig retry;
@@ -55,19 +55,18 @@ final class RetryPolicy {
 
     /** Advice for the log about a record that waits: the committed offset can't pass it. */
     String advice(AttemptResult result) {
-        return !recorded && recordTimeout.isEmpty() && result.outcome() == AttemptOutcome.FAILED
+        return !recorded
+                        && recordTimeout.isEmpty()
+                        && (result.outcome() == AttemptOutcome.FAILED
+                                || result.outcome() == AttemptOutcome.MISCONFIGURED)
                 ? ". If this lasts, set " + RetryOptions.RECORD_TIMEOUT
                         + ", because a restart sends the records after this one again"
                 : "";
     }
 
-    /**
-     * Counts a failure. Returns the error if the record is now invalid.
-     *
-     * @param allFail whether the last different records have all failed, so that this one is probably not the cause
-     */
-    Optional<RecordException> fault(Delivery delivery, AttemptResult result, boolean allFail, long now) {
-        return whyInvalid(delivery, result, allFail, now)
+    /** Counts a failure. Returns the error if the record is now invalid. */
+    Optional<RecordException> fault(Delivery delivery, AttemptResult result, ReceiverHealth health, long now) {
+        return whyInvalid(delivery, result, health, now)
                 .map(why -> why + (delivery.doubt().isPresent() ? "; the receiver may have processed it anyway" : ""))
                 .map(why -> new RecordException(why)
                         .withReason(result.cause())
@@ -76,16 +75,26 @@ final class RetryPolicy {
                                 .orElse("")));
     }
 
-    private Optional<String> whyInvalid(Delivery delivery, AttemptResult result, boolean allFail, long now) {
+    private Optional<String> whyInvalid(Delivery delivery, AttemptResult result, ReceiverHealth health, long now) {
         if (result.outcome() == AttemptOutcome.INVALID) {
             return Optional.of(result.message());
         }
-        if (!allFail && result.outcome() == AttemptOutcome.REFUSED && delivery.refused() >= maxRefusals(result)) {
+        // What would be an outage is none while other requests succeed between the attempts of this one.
+        boolean failsAlone = health.succeededAfter(delivery.previousFailure(now));
+        boolean refused = switch (result.outcome()) {
+            case REFUSED -> true;
+            case MISCONFIGURED, FORBIDDEN -> failsAlone;
+            default -> false;
+        };
+        if (!health.allFail() && refused && delivery.refused() >= maxRefusals(result)) {
             return Optional.of("the receiver refuses the request repeatedly (" + result.message()
                     + "); compare the record with what the receiver's API expects");
         }
-        boolean isError =
-                !allFail && result.outcome().isError() && result.pause().isEmpty();
+        boolean isError = !health.allFail()
+                && (refused
+                        || result.outcome().isError()
+                        || (failsAlone && result.outcome() == AttemptOutcome.UNAVAILABLE))
+                && result.pause().isEmpty();
         Duration failing = delivery.errorTime(isError, now);
         if (isError && recordTimeout.filter(most -> failing.compareTo(most) > 0).isPresent()) {
             return Optional.of("the request has failed for " + failing.toMillis() + " ms, which is more than "
@@ -99,6 +108,9 @@ final class RetryPolicy {
     }
 
     private static int maxRefusals(AttemptResult refusal) {
-        return AnswerClassifier.NOT_FOUND.contains(Integer.parseInt(refusal.cause())) ? REFUSALS_OF_ADDRESS : REFUSALS;
+        return refusal.outcome() != AttemptOutcome.REFUSED
+                        || AnswerClassifier.NOT_FOUND.contains(Integer.parseInt(refusal.cause()))
+                ? REFUSALS_OF_ADDRESS
+                : REFUSALS;
     }
 }

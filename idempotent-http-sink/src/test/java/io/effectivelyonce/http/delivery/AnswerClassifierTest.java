@@ -34,10 +34,12 @@ class AnswerClassifierTest {
     @ParameterizedTest
     @CsvSource({
         "200 201 202 204, DELIVERED, false",
-        "301 304 307 308 402 404 405 410 421 423 425 426 501 505, FAILED, false",
-        "302 303 500 507, FAILED, true",
+        "301 304 307 308 402 404 405 410 426 501 505, MISCONFIGURED, false",
+        "421 423 425, FAILED, false",
+        "302 303, MISCONFIGURED, true",
+        "500 507, FAILED, true",
         "400 413 414 415 422 431 451, REFUSED, false",
-        "401 403 407, UNAVAILABLE, false",
+        "401 403 407, FORBIDDEN, false",
         "408 502 504 520 524, UNAVAILABLE, true",
         "409, UNRESOLVED, false",
         "429, PAUSED, false",
@@ -78,7 +80,7 @@ class AnswerClassifierTest {
         "${key}, 429, 404, DUPLICATE",
         "${key}, 429, 410, DUPLICATE",
         "${key}, '404,429', 404, FAILED",
-        "all, 429, 404, FAILED"
+        "all, 429, 404, MISCONFIGURED"
     })
     void aDeletionThatFindsNothingIsRepeatedIfTheConfigurationSaysSo(
             String place, String retried, int status, AttemptOutcome outcome) {

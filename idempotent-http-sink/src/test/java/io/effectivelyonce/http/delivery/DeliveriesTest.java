@@ -156,7 +156,7 @@ class DeliveriesTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"UNAVAILABLE", "PAUSED", "DELAYED"})
+    @EnumSource(names = {"UNAVAILABLE", "FORBIDDEN", "PAUSED", "DELAYED"})
     void theTimeoutOfARecordStandsStillDuringAnOutageOrAPause(AttemptOutcome outage) {
         start(1, Map.of("record.retry.timeout.ms", "90000"));
         answerAll(AttemptOutcome.FAILED, 500);

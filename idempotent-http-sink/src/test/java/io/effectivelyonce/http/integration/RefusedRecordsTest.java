@@ -13,6 +13,7 @@ import java.util.Map;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A refusal ends without further records. */
@@ -93,6 +94,22 @@ class RefusedRecordsTest {
             assertThat(task.put(records).awaitFailure()).hasMessageContaining("the task stops here");
             assertThat(receiver.done()).isEmpty();
             assertThat(task.count(Outcome.APPLIED)).isZero();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"402, -1", "403, -1", "404, -1", "504, 50"})
+    void aRecordThatAloneFailsWhileOthersSucceedIsNoOutage(int status, String timeout) {
+        try (Receiver receiver = Receiver.start()
+                        .treating(mail -> mail.body().equals("bad") ? Reply.refused(status) : Reply.ok());
+                SinkTaskHarness task = TestConfigs.start(
+                        receiver.url(), Map.of("record.retry.timeout.ms", timeout, "retry.backoff.max.ms", "50"))) {
+            task.put(mails.mail("a", "bad"));
+            await().until(() -> !task.put(mails.mails(1)).deadLetters().isEmpty());
+
+            assertThat(task.awaitOutcomes().deadLetters())
+                    .singleElement()
+                    .satisfies(letter -> assertThat(letter.reason()).contains("status " + status));
         }
     }
 }
