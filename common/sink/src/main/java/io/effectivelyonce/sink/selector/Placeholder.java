@@ -10,7 +10,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 /**
  * What a template takes from a record: a selector, {@code name} as short for {@code value.name}, {@code topic.table} for what follows the
  * last dot of the topic, or {@code timestamp.} and a pattern of {@link DateTimeFormatter}. After it may come {@code ?} if there may be no
- * value, or {@code ??} and a default.
+ * value, or a space, {@code ??} and a default.
  */
 public final class Placeholder implements RecordTemplate.Part {
     private static final String TIME = "timestamp.";
@@ -36,13 +36,13 @@ public final class Placeholder implements RecordTemplate.Part {
      * @throws IllegalArgumentException if it isn't a placeholder
      */
     public static Placeholder parse(String text) {
-        int marks = text.indexOf("??", text.lastIndexOf('`'));
-        // at the end, the marks mean an optional field whose name is a question
-        if (marks >= 0 && marks + 2 < text.length()) {
+        int marks = text.indexOf(" ??", text.lastIndexOf('`'));
+        // without a space before them, or at the end, the marks belong to a field's name
+        if (marks >= 0 && marks + 3 < text.length()) {
             return new Placeholder(
                     text.substring(0, marks).strip(),
                     false,
-                    Optional.of(text.substring(marks + 2).strip()));
+                    Optional.of(text.substring(marks + 3).strip()));
         }
         boolean optional = text.endsWith("?");
         return new Placeholder(optional ? text.substring(0, text.length() - 1) : text, optional, Optional.empty());

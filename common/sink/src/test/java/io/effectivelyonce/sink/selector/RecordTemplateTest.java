@@ -18,7 +18,7 @@ class RecordTemplateTest {
             null,
             "k",
             null,
-            Map.of("id", "a/b", "part", 7),
+            Map.of("id", "a/b", "part", 7, "why??not", "because"),
             0,
             1_796_083_199_999L,
             TimestampType.CREATE_TIME);
@@ -29,7 +29,8 @@ class RecordTemplateTest {
         "${key} of ${topic.table}, k of orders",
         "${timestamp.yyyy-MM-dd HH:mm}, 2026-11-30 23:59",
         "${name ?? dear customer}, dear customer",
-        "${part??1}, 7",
+        "${part ?? 1}, 7",
+        "${why??not}, because",
         "${name?}, none",
         "${paid??}, none",
         "${`a??b`}, none",
