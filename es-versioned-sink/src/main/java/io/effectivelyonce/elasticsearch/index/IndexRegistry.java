@@ -148,8 +148,9 @@ public final class IndexRegistry {
         if (writeIndex(index).isEmpty()) {
             return Optional.empty();
         }
+        boolean hasFields = !mapping(index).properties().isEmpty();
         Map<String, Object> missing = rules.derivedFields(writeIndex(index).orElseThrow())
-                .missing(SchemaMapping.of(schema, compactMaps), mapping(index));
+                .missing(SchemaMapping.of(schema, compactMaps, hasFields), mapping(index));
         return missing.isEmpty()
                 ? Optional.empty()
                 : changeMapping(index, missing, "its new fields are left to dynamic mapping", Duration.ZERO);

@@ -17,9 +17,11 @@ final class SchemaMapping {
     private static final int KEYWORD_LENGTH = 256;
 
     private final boolean compactMaps;
+    private final boolean hasFields;
 
-    private SchemaMapping(boolean compactMaps) {
+    private SchemaMapping(boolean compactMaps, boolean hasFields) {
         this.compactMaps = compactMaps;
+        this.hasFields = hasFields;
     }
 
     /**
@@ -27,9 +29,10 @@ final class SchemaMapping {
      *
      * @param schema the schema of a struct
      * @param compactMaps whether maps with text keys are written as objects
+     * @param hasFields whether the index has fields already
      */
-    static MappedField of(Schema schema, boolean compactMaps) {
-        return new MappedField(Map.of("properties", new SchemaMapping(compactMaps).properties(schema)));
+    static MappedField of(Schema schema, boolean compactMaps, boolean hasFields) {
+        return new MappedField(Map.of("properties", new SchemaMapping(compactMaps, hasFields).properties(schema)));
     }
 
     private Map<String, Object> properties(Schema struct) {
@@ -53,7 +56,7 @@ final class SchemaMapping {
             case DECIMAL -> Optional.of(type("double"));
             case DATE, TIMESTAMP, ZONED_TIMESTAMP -> Optional.of(type("date"));
             // a date field needs a day
-            case TIME, ZONED_TIME, INTERVAL, BITS, ENUM, ENUM_SET, LTREE, UUID -> Optional.of(type("keyword"));
+            case TIME, ZONED_TIME, INTERVAL, BITS, ENUM, ENUM_SET, LTREE, UUID -> Optional.of(textOr("keyword"));
             default -> plain(schema);
         };
     }
@@ -64,7 +67,7 @@ final class SchemaMapping {
             case INT8, INT16, INT32, INT64 -> Optional.of(type("long"));
             case FLOAT32, FLOAT64 -> Optional.of(type("double"));
             case BOOLEAN -> Optional.of(type("boolean"));
-            case BYTES -> Optional.of(type("binary"));
+            case BYTES -> Optional.of(textOr("binary"));
             case STRING -> Optional.of(text());
             case STRUCT -> Optional.of(Map.of("properties", properties(schema)));
             case ARRAY -> field(schema.valueSchema()); // any field may have several values
@@ -80,6 +83,11 @@ final class SchemaMapping {
         add(entry, "key", schema.keySchema());
         add(entry, "value", schema.valueSchema());
         return Map.of("properties", entry);
+    }
+
+    /** Beside existing fields, such as those of a template, a string keeps the type of dynamic mapping, because queries use its {@code .keyword}. */
+    private Map<String, Object> textOr(String name) {
+        return hasFields ? text() : type(name);
     }
 
     private static Map<String, Object> type(String name) {

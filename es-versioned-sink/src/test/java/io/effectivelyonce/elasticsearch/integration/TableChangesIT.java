@@ -100,6 +100,16 @@ class TableChangesIT {
     }
 
     @Test
+    void fieldsThatATemplateLeavesOutKeepTheKeywordOfDynamicMapping() {
+        server.ask("PUT", "/_index_template/" + table.name(), """
+                {"index_patterns": ["%s"], "template": {"mappings": {"properties": {"title": {"type": "text"}}}}}""".formatted(table.name()));
+        try (SinkTaskHarness task = TestConfigs.start(server.url(), CONFIG)) {
+            task.write(change(0, 1, new Struct(ROW).put("title", "lamp").put("Enum", "new")));
+        }
+        assertThat(hits("Enum.keyword:new")).isEqualTo(1);
+    }
+
+    @Test
     void theIndexEndsLikeTheTableWhateverIsReplayedOrLate() {
         Struct first = new Struct(ROW).put("title", "first").put("Date", 1L);
         Struct second = new Struct(ROW).put("title", "second").put("Date", 2L);
