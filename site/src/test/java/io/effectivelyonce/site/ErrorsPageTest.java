@@ -16,10 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Tests that an operator who searches the pages about errors for a message finds it as the code writes it. */
+/** Tests that an operator who searches the page about errors for a message finds it as the code writes it. */
 class ErrorsPageTest {
-    private static final Path DOCS = Sources.ROOT.resolve("docs");
-
     /** The first cell of a row: one message, or several that mean the same. */
     private static final Pattern CELL = Pattern.compile("(?m)^\\| (`.*?`) \\| ");
 
@@ -55,20 +53,10 @@ class ErrorsPageTest {
     }
 
     private static List<String> messagesOnPages() throws IOException {
-        List<Path> pages = files(DOCS.resolve("operating"), ".md").stream()
-                .filter(page -> page.getFileName().toString().startsWith("errors"))
-                .toList();
-        List<String> messages = new ArrayList<>();
-        for (Path page : pages) {
-            CELL.matcher(Files.readString(page))
-                    .results()
-                    .forEach(cell -> CODE.matcher(cell.group(1))
-                            .results()
-                            .forEach(code -> messages.add(page.getFileName() + ": " + code.group(1))));
-        }
-        return messages.stream()
-                .distinct()
-                .map(each -> each.substring(each.indexOf(": ") + 2))
+        return CELL.matcher(Sources.page("operating/errors.md"))
+                .results()
+                .flatMap(cell -> CODE.matcher(cell.group(1)).results())
+                .map(code -> code.group(1))
                 .toList();
     }
 

@@ -18,9 +18,12 @@ class GuaranteesPageTest {
     @Test
     void eachGuaranteeHasATestThatExists() throws IOException {
         Map<String, String> tests = Sources.of("test");
-        String page = Sources.page("getting-started/guarantees.md");
-        List<String> guarantees =
-                GUARANTEE.matcher(page).results().map(each -> each.group(1)).toList();
+        String page = Sources.page("contributing/guarantee-tests.md");
+        List<String> guarantees = GUARANTEE
+                .matcher(Sources.page("getting-started/guarantees.md"))
+                .results()
+                .map(each -> each.group(1))
+                .toList();
 
         assertThat(guarantees).hasSize(11);
         for (String guarantee : guarantees) {

@@ -29,7 +29,7 @@ class SearchTest {
                         "ConnectException: topic orders, partition 0, offset 7: the event id is not a UUID (it has 3"
                                 + " characters): have the producer"
                                 + " write one, or set event.id.type=text"))
-                .startsWith("operating/errors-dedupe-jdbc-sink.html#invalid-records");
+                .startsWith("operating/errors.html#about-a-record");
         assertThat(firstFor(
                         "ConnectException: topic orders, partition 0, offset 7: header.id is int64 7, not text: the header"
                                 + " converter has converted it, so two ids could have become one."))
@@ -53,6 +53,13 @@ class SearchTest {
         assertThat(firstFor("dedupe.table.name")).contains("dedupe-jdbc-sink");
         assertThat(firstFor("delete.when.in soft")).isNotEmpty();
         assertThat(firstFor("xyzzy")).isEqualTo("nothing");
+    }
+
+    @Test
+    void theUsualWordsOfTheFieldFindAPage() throws Exception {
+        for (String word : List.of("DLQ", "CDC", "TOAST", "backfill", "sslmode", "Spring", "JPA")) {
+            assertThat(firstFor(word)).as(word).contains(".html");
+        }
     }
 
     private static String firstFor(String query) throws IOException, InterruptedException {

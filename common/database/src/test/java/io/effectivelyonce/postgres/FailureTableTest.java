@@ -18,7 +18,7 @@ import org.postgresql.util.ServerErrorMessage;
 
 /** Tests each row of the table, and the page that shows it. {@code -Ddocs.write} rewrites the page. */
 class FailureTableTest {
-    private static final Path PAGE = Path.of(System.getProperty("project.root"), "docs", "operating/jdbc-outages.md");
+    private static final Path PAGE = Path.of(System.getProperty("project.root"), "docs", "reference/sqlstates.md");
 
     /** The fields of the server's error have the protocol's names: R is the routine, n the constraint, q a function's query. */
     @ParameterizedTest

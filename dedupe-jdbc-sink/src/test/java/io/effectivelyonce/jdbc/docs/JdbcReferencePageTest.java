@@ -19,7 +19,7 @@ class JdbcReferencePageTest {
             `connector.class` is `CLASS`.
 
             Connect's own options, such as `topics`, `tasks.max`, the converters and the [dead letter queue](../operating/errors.md#the-dead-letter-queue), work as
-            with any sink. [Writing statements](../guides/jdbc-statements.md) and [rows without SQL](../guides/jdbc-table-mode.md) have complete
+            with any sink. [Writing statements](../guides/jdbc-statements.md) and [table mode](../guides/jdbc-table-mode.md) have complete
             configurations. `connection.NAME` hands any other option of the PostgreSQL driver to it as its property NAME.
             """.replace("CLASS", DedupeJdbcSinkConnector.class.getName());
 

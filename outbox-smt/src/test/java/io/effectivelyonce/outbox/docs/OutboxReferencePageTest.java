@@ -16,7 +16,7 @@ class OutboxReferencePageTest {
             `transforms.NAME.type` is `%s`, and each option starts with `transforms.NAME.`.
 
             [Running an outbox](../guides/outbox-recipe.md) has a configuration. Most options are those of Debezium's EventRouter;
-            [the differences](eventrouter-differences.md#additional-options) list the additional ones.
+            [another page](eventrouter-differences.md) lists the differences.
             """.formatted(OutboxEventRouter.class.getName());
 
     @Test
