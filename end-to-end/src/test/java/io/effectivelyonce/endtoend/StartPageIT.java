@@ -3,6 +3,8 @@ package io.effectivelyonce.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.effectivelyonce.endtoend.environment.Mail;
+import io.effectivelyonce.endtoend.environment.MailProvider;
 import io.effectivelyonce.localstack.LocalStack;
 import io.effectivelyonce.localstack.PostgresServer;
 import io.effectivelyonce.localstack.Prerequisites;
@@ -122,6 +124,22 @@ class StartPageIT {
         await().atMost(LIMIT)
                 .untilAsserted(() -> assertThat(typed("psql -At -c 'select * from payments'"))
                         .isEqualTo("order-1|42.50\n"));
+    }
+
+    @Test
+    void theFirstEmailReachesTheProvider() throws Exception {
+        try (MailProvider provider = MailProvider.withKeys()) {
+            String variables = "MAIL_API_URL='" + provider.url() + "' MAIL_API_KEY='" + provider.apiKey() + "'\n";
+            typed(variables
+                    + blocks("docs/getting-started/start.md", "I want to send an e-mail")
+                            .get(0)
+                            .text());
+
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(provider.accepted())
+                            .extracting(Mail::html)
+                            .containsExactly("<p>Hello Ada</p>"));
+        }
     }
 
     /** The code blocks below a heading, or of the whole page if the heading is empty. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.ConfigKey;
@@ -23,6 +24,7 @@ public final class OptionPage extends OptionFile {
     private static String text(String plugin, String introduction, ConfigDef options) {
         StringBuilder page = new StringBuilder(introduction);
         page.append("[%1$s.json](%1$s.json) has the same in machine-readable form.\n".formatted(plugin));
+        page.append(mainOptions(options));
         page.append(contents(options));
         String group = "";
         for (ConfigKey key : inOrder(options)) {
@@ -32,9 +34,35 @@ public final class OptionPage extends OptionFile {
             }
             page.append("\n### `").append(key.name).append("`\n\n");
             page.append(String.join(" · ", facts(key))).append("\n\n");
-            page.append(key.documentation).append("\n");
+            page.append(description(key)).append("\n");
         }
         return page.toString();
+    }
+
+    /** The options of high importance, each with its choices or else its first sentence. */
+    private static String mainOptions(ConfigDef options) {
+        StringBuilder table =
+                new StringBuilder("\n## Options that most people set\n\n| option | in short |\n| --- | --- |\n");
+        for (ConfigKey key : inOrder(options)) {
+            if (key.importance == ConfigDef.Importance.HIGH) {
+                List<String> words = words(key);
+                String summary = words.isEmpty()
+                        ? key.documentation.split("[.;] |\\.$", 2)[0].replace("|", "\\|")
+                        : "One of `" + String.join("`, `", words) + "`";
+                table.append("| %s | %s. |\n".formatted(link("`" + key.name + "`"), summary));
+            }
+        }
+        return table.toString();
+    }
+
+    /** The documentation, in which each sentence that begins with a value and a colon begins a paragraph. */
+    private static String description(ConfigKey key) {
+        String text = key.documentation;
+        for (String word : words(key)) {
+            text = text.replaceFirst("(?:^|(?<=\\.) )(" + Pattern.quote(word) + "): ", "\n\n`$1`: ");
+        }
+        // what follows the last value's sentence is often about all values
+        return text.replaceFirst("(\n`.*?\\.) (.*)$", "$1\n\n$2").strip();
     }
 
     /** A table of the groups with their options, so that a reader finds an option without scrolling. */
@@ -44,7 +72,7 @@ public final class OptionPage extends OptionFile {
                         key -> key.group,
                         LinkedHashMap::new,
                         Collectors.mapping(key -> link("`" + key.name + "`"), Collectors.joining(" · "))));
-        StringBuilder table = new StringBuilder("\n| group | options |\n| --- | --- |\n");
+        StringBuilder table = new StringBuilder("\n## All options\n\n| group | options |\n| --- | --- |\n");
         rows.forEach((group, links) -> table.append("| %s | %s |\n".formatted(link(group), links)));
         return table.toString();
     }
@@ -61,7 +89,7 @@ public final class OptionPage extends OptionFile {
         return List.of(
                         key.type.name().toLowerCase(Locale.ROOT),
                         key.hasDefault() ? "default " + shown(key.defaultValue) : "required",
-                        key.validator instanceof ConfigDef.Recommender words ? choices(key, words) : "",
+                        words(key).isEmpty() ? "" : "one of " + words(key),
                         key.validator instanceof ConfigDef.Range ? key.validator.toString() : "",
                         "importance " + key.importance.name().toLowerCase(Locale.ROOT))
                 .stream()
@@ -69,13 +97,14 @@ public final class OptionPage extends OptionFile {
                 .toList();
     }
 
-    private static String choices(ConfigKey key, ConfigDef.Recommender words) {
-        List<Object> values = words.validValues(key.name, Map.of());
-        return values.isEmpty()
-                ? ""
-                : values.stream()
-                        .map(word -> word.equals("") ? "nothing" : word.toString())
-                        .collect(Collectors.joining(", ", "one of [", "]"));
+    private static List<String> words(ConfigKey key) {
+        if (!(key.validator instanceof ConfigDef.Recommender choices)) {
+            return List.of();
+        }
+        return choices.validValues(key.name, Map.of()).stream()
+                .map(Object::toString)
+                .filter(word -> !word.isEmpty())
+                .toList();
     }
 
     private static String shown(Object value) {
