@@ -79,6 +79,7 @@ public final class ConfiguredCredentials implements RequestCredentials {
             String id = request.idempotencyKey().orElseThrow();
             headers.add(Map.entry(prefix + "timestamp", Long.toString(now)));
             headers.add(Map.entry(prefix + "signature", signature().of(id, now, request.body())));
+            headers.add(Map.entry(prefix + "id", id));
         }
         if (config.hmac().isPresent()) {
             headers.add(Hmac.header(config.hmac().get(), secret(HmacConfig.SECRET), request.body()));

@@ -95,7 +95,7 @@ final class ReceiverClient {
             return builder;
         };
         if (isReady()) {
-            exchange(about.withBody(new byte[0]), true, question, answered, notSent);
+            exchange(about.asQuestion(), true, question, answered, notSent);
         } else {
             notSent.accept(AttemptResult.of(AttemptOutcome.DELAYED, "credentials", "a new token is needed"));
         }

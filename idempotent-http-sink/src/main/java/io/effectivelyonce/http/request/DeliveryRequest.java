@@ -5,6 +5,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 
 /**
  * The request for a record. It is the same for every attempt, because it depends only on the record and the configuration. Tokens and
@@ -88,6 +89,12 @@ public final class DeliveryRequest {
     /** The same request with the body of an earlier attempt, which may have been created with a different configuration. */
     public DeliveryRequest withBody(byte[] sent) {
         return new DeliveryRequest(method, uri, headers, sent, eventId, idempotencyKey, recordKey, outcomeQuery);
+    }
+
+    /** What is signed for a look-up or a probe: no body, and a new id, because the receiver might remember the event's as delivered. */
+    public DeliveryRequest asQuestion() {
+        Optional<String> id = idempotencyKey.map(key -> UUID.randomUUID().toString());
+        return new DeliveryRequest(method, uri, headers, new byte[0], eventId, id, recordKey, outcomeQuery);
     }
 
     /** Doesn't show the content, which has values of the record. */

@@ -286,7 +286,9 @@ class ConfiguredCredentialsTest {
         var first = headers(credentials, request);
         now = now.plusSeconds(60);
         var second = headers(credentials, request);
-        assertThat(first).extracting(Map.Entry::getKey).containsExactly("webhook-timestamp", "webhook-signature");
+        assertThat(first)
+                .extracting(Map.Entry::getKey)
+                .containsExactly("webhook-timestamp", "webhook-signature", "webhook-id");
         assertThat(first.get(0).getValue()).isEqualTo("1767225600");
         assertThat(second.get(0).getValue()).isEqualTo("1767225660");
         assertThat(second.get(1)).isNotEqualTo(first.get(1));

@@ -41,6 +41,7 @@ final class Receiver implements AutoCloseable {
     private volatile Function<Arrival, Reply> habit = arrival -> Reply.ok();
     private volatile String allowed = "";
     private volatile UnaryOperator<Reply> questions = usual -> usual;
+    private volatile Map<String, List<String>> lookUpHeaders = Map.of();
     private int inParallel;
     private int mostInParallel;
 
@@ -95,6 +96,7 @@ final class Receiver implements AutoCloseable {
 
     private void handle(HttpExchange exchange) throws IOException {
         if (exchange.getRequestMethod().equals("GET")) {
+            lookUpHeaders = Map.copyOf(exchange.getRequestHeaders());
             answer(
                     exchange,
                     questions.apply(
@@ -187,6 +189,11 @@ final class Receiver implements AutoCloseable {
 
     synchronized List<Arrival> arrivals() {
         return List.copyOf(arrivals);
+    }
+
+    /** A header of the last GET request; empty if it had none. */
+    String lookUpHeader(String name) {
+        return String.join(",", lookUpHeaders.getOrDefault(name, List.of()));
     }
 
     synchronized boolean isIdle() {

@@ -8,9 +8,14 @@ import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -200,5 +205,31 @@ class UnknownOutcomesIT {
 
             assertThat(receiver.arrivals()).hasSize(2);
         }
+    }
+
+    @Test
+    void theSignatureOfALookUpCanBeVerifiedAndHasAnIdOfItsOwn() throws GeneralSecurityException {
+        byte[] secret = new byte[32];
+        replyOnce(Reply.done(500));
+        try (SinkTaskHarness task = start(
+                "reconcile",
+                Map.of(
+                        "reconcile.url",
+                        receiver.url() + "?text=${value}",
+                        "webhook.secrets",
+                        "whsec_" + Base64.getEncoder().encodeToString(secret)))) {
+            task.write(mails.mail("a", "Hello"));
+        }
+        String id = receiver.lookUpHeader("Webhook-id");
+        Mac mac = Mac.getInstance("HmacSHA256");
+        mac.init(new SecretKeySpec(secret, "HmacSHA256"));
+        byte[] signature = mac.doFinal(
+                (id + "." + receiver.lookUpHeader("Webhook-timestamp") + ".").getBytes(StandardCharsets.UTF_8));
+
+        assertThat(receiver.lookUpHeader("Webhook-signature"))
+                .isEqualTo("v1," + Base64.getEncoder().encodeToString(signature));
+        assertThat(receiver.arrivals().get(0).headers().get("Webhook-id"))
+                .hasSize(1)
+                .doesNotContain(id);
     }
 }
