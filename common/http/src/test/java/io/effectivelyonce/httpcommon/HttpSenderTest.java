@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -35,6 +36,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(300) // an answer that never comes fails the test and doesn't hold up the build
 class HttpSenderTest {
@@ -380,5 +383,26 @@ class HttpSenderTest {
                 .POST(BodyPublishers.ofString("{}"))
                 .build();
         return (HttpResult.NoResponse) sender.send(post, 100);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"401, true", "403, true", "500, false"})
+    void aPasswordIsReadAgainOnlyAfterItWasRefused(int status, boolean readAgain) throws Exception {
+        HttpClientConfig config = new HttpClientConfig(
+                new HttpSettings(OPTIONS, Map.of("http.username", "sink", "http.password", "old")), Map.of());
+        Set<String> seen = ConcurrentHashMap.newKeySet();
+        URI uri = request("/index", exchange -> {
+                    seen.add(exchange.getRequestHeaders().getFirst("Authorization"));
+                    respond(exchange, status);
+                })
+                .build()
+                .uri();
+        try (HttpSender rotating = new HttpSender(config, Duration.ofMinutes(1), Duration.ofMinutes(1))) {
+            rotating.send(rotating.newRequest(uri).build(), MEGABYTE);
+            config.refreshIfRefused(
+                    () -> new HttpSettings(OPTIONS, Map.of("http.username", "sink", "http.password", "new")));
+            rotating.send(rotating.newRequest(uri).build(), MEGABYTE);
+        }
+        assertThat(seen).hasSize(readAgain ? 2 : 1);
     }
 }

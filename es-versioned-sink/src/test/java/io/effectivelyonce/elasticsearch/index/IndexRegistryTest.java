@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.effectivelyonce.elasticsearch.client.ClusterClient;
 import io.effectivelyonce.elasticsearch.client.FakeClusterClient;
 import io.effectivelyonce.sink.testing.LogCapture;
+import io.effectivelyonce.sink.testing.SinkRecords;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -16,9 +17,11 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -278,6 +281,29 @@ class IndexRegistryTest {
     void theServersTimeUnitsAreParsed(String text, long millis) {
         assertThat(TimeValue.parse(text)).contains(Duration.ofMillis(millis));
         assertThat(TimeValue.parse("-" + text)).isEmpty();
+    }
+
+    @Test
+    void anOffsetMarkThatAnotherTaskOverwritesLateIsWrittenAgainAtTheNextCheck() throws InterruptedException {
+        String ofOtherTask = """
+                "_meta":{"effectively-once":{"version.from":"header.version","offsets":{"a-1":{}}}}""";
+        AtomicReference<String> meta = new AtomicReference<>(ofOtherTask);
+        IndexRegistry registry = registry(true, (method, path, json) -> {
+            if (method.equals("PUT")) {
+                meta.set(json.substring(1, json.length() - 1));
+            }
+            return FakeClusterClient.response(200, index(meta.get()));
+        });
+        SinkRecord record = SinkRecords.timestamped(1L, SinkRecords.topic("a").value("x"));
+        registry.offsets().read(record);
+        registry.offsets().writes("products", record);
+        assertThat(registry.ensureReady("products", List.of())).isEmpty();
+
+        meta.set(ofOtherTask);
+        registry.recheck("products");
+
+        assertThat(registry.ensureReady("products", List.of())).isEmpty();
+        assertThat(meta.get()).contains("a-0", "a-1");
     }
 
     private Optional<NotReady> admit() throws InterruptedException {

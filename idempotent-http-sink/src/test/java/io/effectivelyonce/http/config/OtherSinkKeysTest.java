@@ -174,4 +174,28 @@ class OtherSinkKeysTest {
         assertThat(LogCapture.during(() -> problems(config)))
                 .contains("max.retries has no effect", "may take effect twice without notice");
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "dedupe.consumer, mails, deliveries, set delivery.consumer",
+        "event.id.from, 'topic,partition,offset', '', recreated topic",
+        "delivery.response.fields, id, '', no effect without delivery.table"
+    })
+    void anOptionThatRemembersLessThanItSeemsCausesAWarning(String option, String value, String table, String warning) {
+        Map<String, String> config = new HashMap<>(Map.of(
+                "http.api.url",
+                "https://api.example.com/x",
+                "idempotency.key.header",
+                "Idempotency-Key",
+                option,
+                value));
+        if (!table.isEmpty()) {
+            config.putAll(
+                    Map.of("delivery.table", table, "delivery.connection.url", "jdbc:postgresql://127.0.0.1/unused"));
+        }
+        assertThat(ConfigWarnings.of(new HttpSinkConfig(config), config))
+                .singleElement()
+                .asString()
+                .contains(warning);
+    }
 }

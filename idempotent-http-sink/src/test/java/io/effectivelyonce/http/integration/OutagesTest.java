@@ -139,4 +139,22 @@ class OutagesTest {
             assertThat(task.count(Outcome.REJECTED)).isZero();
         }
     }
+
+    @Test
+    void aRateLimitThatIsUsedUpUntilAUnixTimeIsLoggedOnce() throws IOException {
+        String status =
+                "200 OK\r\nDate: Thu, 01 Jan 2026 00:00:00 GMT\r\nRateLimit-Remaining: 0\r\nRateLimit-Reset: 1767225660";
+        try (LogCapture log = new LogCapture();
+                RawServer receiver = new RawServer(client -> {
+                    client.getInputStream().skipNBytes(RawServer.readHeaders(client.getInputStream()));
+                    RawServer.answer(client, status);
+                });
+                SinkTaskHarness task = TestConfigs.start(receiver.url(), Map.of())) {
+            task.write(mails.mails(2));
+
+            assertThat(log.text())
+                    .containsOnlyOnce("rate limit is used up")
+                    .containsPattern("all records wait 6\\d{4} ms");
+        }
+    }
 }
