@@ -92,9 +92,9 @@ public final class RowChange {
         return followed;
     }
 
-    /** Whether later changes may be written first. The version then makes this one stale, and they describe the whole row. */
+    /** Whether later changes may be written first. The version then makes this one stale, so they have to be whole rows. */
     public boolean mayBeOvertaken() {
-        return version.isPresent() && (described || deletion);
+        return version.isPresent() && (followed || deletion);
     }
 
     /** Equal for all changes of one row. */
