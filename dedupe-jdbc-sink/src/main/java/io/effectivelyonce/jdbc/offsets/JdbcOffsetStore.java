@@ -12,8 +12,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -99,11 +99,6 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
         return partition != null && partition.isRewinding();
     }
 
-    /** Called before later records overtake a waiting one. The offset stands still then, so a marker has to show their loss. */
-    public synchronized void overtaken(PartitionAssignment assignment) {
-        Optional.ofNullable(partitions.get(assignment)).ifPresent(StoredPartition::useMarker);
-    }
-
     /** Whether there are offsets to store. */
     public synchronized boolean hasUpdates() {
         removeRevoked();
@@ -144,23 +139,33 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
             List<PendingRecord<E>> ofPartition = byPartition.getOrDefault(partition.assignment(), List.of());
             if (!partition.isRewinding() && partition.hasUpdate(ofPartition)) {
                 updates.addAll(partition.write(ofPartition));
-            } else if (!partition.isRewinding() && (all || !ofPartition.isEmpty())) {
-                updates.add(partition.check());
+            } else if (!partition.isRewinding() && all) {
+                updates.addAll(partition.check());
             }
         }
         return new OffsetUpdates(this, consumer, updates);
     }
 
-    /** The offsets that a transaction with these records checks while another writer stores them. */
+    /** The offsets that a transaction with these records checks if it won't be committed. */
     public synchronized OffsetUpdates checksFor(List<PendingRecord<E>> records) {
-        List<OffsetUpdate> checks = new ArrayList<>();
+        return forPartitionsOf(records, StoredPartition::check);
+    }
+
+    /** The markers that a transaction with these records raises while another writer stores the offsets. */
+    public synchronized OffsetUpdates markersFor(List<PendingRecord<E>> records, int writer) {
+        return forPartitionsOf(records, partition -> partition.mark(OffsetUpdate.markerOf(writer)));
+    }
+
+    private OffsetUpdates forPartitionsOf(
+            List<PendingRecord<E>> records, Function<StoredPartition<E>, List<OffsetUpdate>> rows) {
+        List<OffsetUpdate> updates = new ArrayList<>();
         for (PartitionAssignment assignment : byPartition(records).keySet()) {
             StoredPartition<E> partition = partitions.get(assignment);
             if (partition != null && !partition.isRewinding()) {
-                checks.add(partition.check());
+                updates.addAll(rows.apply(partition));
             }
         }
-        return new OffsetUpdates(this, consumer, checks);
+        return new OffsetUpdates(this, consumer, updates);
     }
 
     private static <E> Map<PartitionAssignment, List<PendingRecord<E>>> byPartition(
@@ -176,7 +181,7 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
             if (partition != null && partition.isRewinding()) {
                 intact = false;
             } else if (partition != null) {
-                OptionalLong target = rewindTarget(partition, update, updates.before(update));
+                OptionalLong target = rewindTarget(partition, update, updates);
                 target.ifPresent(offset -> {
                     partition.rewind();
                     rewinds.put(partition.assignment(), offset);
@@ -187,16 +192,18 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
         return intact;
     }
 
-    private OptionalLong rewindTarget(StoredPartition<E> partition, OffsetUpdate update, OptionalLong before) {
+    private OptionalLong rewindTarget(StoredPartition<E> partition, OffsetUpdate update, OffsetUpdates updates) {
+        OptionalLong before = updates.before(update);
         if (update.confirmed().isPresent()) {
+            if (before.orElse(-1) >= update.confirmed().getAsLong()) {
+                return OptionalLong.empty();
+            }
             // a marker doesn't show how much was lost
-            OptionalLong known = partition.alwaysInRow() ? before : OptionalLong.empty();
-            long confirmed = update.isMarker()
-                    ? partition.confirmed().orElse(partition.begin())
-                    : update.confirmed().getAsLong();
-            return before.orElse(-1) >= update.confirmed().getAsLong()
-                    ? OptionalLong.empty()
-                    : OptionalLong.of(lostCommits.lost(partition.assignment(), confirmed, known, partition.begin()));
+            OptionalLong known = partition.alwaysInRow()
+                    ? updates.before(partition.assignment().partition())
+                    : OptionalLong.empty();
+            long confirmed = partition.confirmed().orElse(partition.begin());
+            return OptionalLong.of(lostCommits.lost(partition.assignment(), confirmed, known, partition.begin()));
         }
         return update.isMarker()
                 ? OptionalLong.empty()
@@ -239,7 +246,9 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
             StoredPartition<E> partition = partitions.get(update.assignment());
             if (partition != null && update.next().isPresent()) {
                 partition.committed(update);
-                lostCommits.advanced(update.assignment().partition());
+                update.safe()
+                        .ifPresent(offset ->
+                                lostCommits.advanced(update.assignment().partition()));
             }
         }
     }

@@ -31,8 +31,8 @@ final class LostCommitDetector {
 
     /** Handles the loss of commits that were confirmed to this task. Returns the offset from which to read again. */
     long lost(PartitionAssignment assignment, long confirmed, OptionalLong now, long begin) {
-        // without a row, nothing is known about commits before this task
-        long to = now.orElse(begin);
+        // without a row, nothing is known about commits before this task; during a replay the row is ahead
+        long to = Math.min(now.orElse(begin), confirmed);
         logLoss(assignment.partition(), confirmed, to);
         rewinds.put(assignment.partition(), new Rewind(to, confirmed, true, false));
         return to;

@@ -8,13 +8,14 @@ import org.apache.kafka.common.TopicPartition;
  * A row of the offsets table that a transaction writes, or only checks.
  *
  * <p>Usually it is the row of the partition. If that row already has a higher offset than the new events, as after a topic was recreated,
- * it can't show that commits were lost. Then a second row contains a marker that increases with each transaction.
+ * it can't show that commits were lost. Then a second row contains a marker that increases with each transaction. A writer
+ * raises a marker of its own when the offset doesn't cover its records: an earlier one has no outcome yet, or another writer stores it.
  *
  * @param begin the offset at which the assignment began
  * @param next the value to write: the offset that is safe once the transaction is committed, or the marker; empty to only check the row
  * @param confirmed the last value of the row that the server has confirmed to this task; empty if there is none
- * @param safe the offset that is safe once the transaction is committed; empty to only check the row
- * @param isMarker whether it is the row with the marker
+ * @param safe the offset that is safe once the transaction is committed; empty if this row doesn't confirm one
+ * @param suffix what follows the topic's name in the row of a marker; empty for the row of the partition
  */
 record OffsetUpdate(
         PartitionAssignment assignment,
@@ -22,14 +23,26 @@ record OffsetUpdate(
         OptionalLong next,
         OptionalLong confirmed,
         OptionalLong safe,
-        boolean isMarker) {
+        String suffix) {
 
     /** Follows the topic's name in the row with the marker. No topic can have such a name. */
     static final String MARKER = " (read again)";
 
+    /** A regular expression for the suffixes of all markers. */
+    static final String ANY_MARKER = " [(](read again|writer [0-9]+)[)]";
+
+    /** @param writer its index, from 0 */
+    static String markerOf(int writer) {
+        return " (writer " + (writer + 1) + ")";
+    }
+
+    boolean isMarker() {
+        return !suffix.isEmpty();
+    }
+
     /** The topic and partition under which the row is stored. */
     TopicPartition row() {
         TopicPartition partition = assignment.partition();
-        return isMarker ? new TopicPartition(partition.topic() + MARKER, partition.partition()) : partition;
+        return isMarker() ? new TopicPartition(partition.topic() + suffix, partition.partition()) : partition;
     }
 }

@@ -90,7 +90,11 @@ public final class OffsetUpdates {
     }
 
     OptionalLong before(OffsetUpdate update) {
-        Row row = previous.get(update.row());
+        return before(update.row());
+    }
+
+    OptionalLong before(TopicPartition name) {
+        Row row = previous.get(name);
         return row == null ? OptionalLong.empty() : OptionalLong.of(row.next());
     }
 

@@ -217,8 +217,8 @@ public final class OffsetsTable {
     }
 
     private String remove() {
-        return "DELETE FROM " + config.table().sql() + " WHERE consumer = ? AND replace(topic, '" + OffsetUpdate.MARKER
-                + "', '') = ? AND partition = ?";
+        return "DELETE FROM " + config.table().sql() + " WHERE consumer = ? AND regexp_replace(topic, '"
+                + OffsetUpdate.ANY_MARKER + "', '') = ? AND partition = ?";
     }
 
     private String set() {

@@ -6,10 +6,14 @@ import io.effectivelyonce.sink.PendingRecord;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 
 /** The progress of one partition, and how much of it the database has confirmed. */
 final class StoredPartition<E> {
+    private static final String OWN_ROW = "";
+
     private final PartitionAssignment assignment;
 
     /** Records that are not committed, in offset order. An invalid one stays until the task reports its outcome. */
@@ -21,13 +25,12 @@ final class StoredPartition<E> {
 
     private long confirmed = -1;
 
-    /** The last offset in the partition's row that was confirmed to this task. */
-    private long inRow = -1;
+    /** The last value of each row that was confirmed to this task, by its suffix; -1 for none. */
+    private final Map<String, Long> inRows = new TreeMap<>(Map.of(OWN_ROW, -1L));
 
-    /** The offset in the row when an event below it was new, or 0 once a record was overtaken; -1 if no marker is needed. */
+    /** The offset in the row when an event below it was new; -1 if there was none. */
     private long rowAbove = -1;
 
-    private long marker = -1;
     private boolean rewinding;
 
     StoredPartition(PartitionAssignment assignment, long begin) {
@@ -59,38 +62,56 @@ final class StoredPartition<E> {
         return bound;
     }
 
-    /** Whether the confirmed offset is below the one that is safe once these records are committed, or the marker has to rise. */
+    /** Whether a transaction with these records has to raise the offset or a marker. */
     boolean hasUpdate(List<PendingRecord<E>> records) {
-        return safeAfter(records) > confirmed || (rowAbove >= 0 && !records.isEmpty());
+        return !records.isEmpty() || safeAfter(records) > confirmed;
     }
 
-    void useMarker() {
-        rowAbove = Math.max(rowAbove, 0);
-    }
-
-    /** The rows that a transaction with these records writes: the partition's if its offset increases, and the marker if needed. */
+    /**
+     * The rows that a transaction with these records writes: the partition's if its offset increases, and the marker if needed. It checks
+     * the other markers, so that no offset is stored which covers a lost commit.
+     */
     List<OffsetUpdate> write(List<PendingRecord<E>> records) {
-        long safe = safeAfter(records);
-        OptionalLong next = OptionalLong.of(safe);
-        OffsetUpdate row = new OffsetUpdate(assignment, begin, next, orEmpty(inRow), next, false);
-        if (rowAbove < 0) {
-            return List.of(row);
+        OptionalLong safe = OptionalLong.of(safeAfter(records));
+        Map<String, OffsetUpdate> rows = checks();
+        if (safe.getAsLong() > rowAbove) {
+            rows.put(OWN_ROW, row(OWN_ROW, safe, safe));
         }
-        OptionalLong nextMarker = OptionalLong.of(Math.max(marker + 1, System.currentTimeMillis()));
-        OffsetUpdate markerRow = new OffsetUpdate(assignment, begin, nextMarker, orEmpty(marker), next, true);
-        return safe > rowAbove || rowAbove == 0 ? List.of(markerRow, row) : List.of(markerRow);
+        if (rowAbove >= 0) {
+            rows.put(OffsetUpdate.MARKER, raised(OffsetUpdate.MARKER, safe));
+        } else if (!records.isEmpty() && records.get(records.size() - 1).offset() >= safe.getAsLong()) {
+            rows.put(OffsetUpdate.markerOf(0), raised(OffsetUpdate.markerOf(0), safe));
+        }
+        return List.copyOf(rows.values());
     }
 
-    /** The row that a transaction checks if it writes nothing for this partition. */
-    OffsetUpdate check() {
-        boolean hasMarker = marker >= 0;
-        return new OffsetUpdate(
-                assignment,
-                begin,
-                OptionalLong.empty(),
-                orEmpty(hasMarker ? marker : inRow),
-                OptionalLong.empty(),
-                hasMarker);
+    /** The rows of a transaction that raises only this marker. */
+    List<OffsetUpdate> mark(String marker) {
+        Map<String, OffsetUpdate> rows = checks();
+        rows.put(marker, raised(marker, OptionalLong.empty()));
+        return List.copyOf(rows.values());
+    }
+
+    /** The rows that a transaction checks if it writes nothing for this partition. */
+    List<OffsetUpdate> check() {
+        return List.copyOf(checks().values());
+    }
+
+    private Map<String, OffsetUpdate> checks() {
+        Map<String, OffsetUpdate> rows = new TreeMap<>();
+        inRows.keySet().forEach(suffix -> rows.put(suffix, row(suffix, OptionalLong.empty(), OptionalLong.empty())));
+        return rows;
+    }
+
+    private OffsetUpdate raised(String marker, OptionalLong safe) {
+        return row(
+                marker,
+                OptionalLong.of(Math.max(inRows.getOrDefault(marker, -1L) + 1, System.currentTimeMillis())),
+                safe);
+    }
+
+    private OffsetUpdate row(String suffix, OptionalLong next, OptionalLong safe) {
+        return new OffsetUpdate(assignment, begin, next, orEmpty(inRows.getOrDefault(suffix, -1L)), safe, suffix);
     }
 
     private static OptionalLong orEmpty(long number) {
@@ -107,7 +128,7 @@ final class StoredPartition<E> {
         return row > rowAbove;
     }
 
-    /** Whether the row of the partition, not a marker, shows everything that was confirmed to this task. */
+    /** Whether the row of the partition has had every offset that was confirmed to this task. */
     boolean alwaysInRow() {
         return rowAbove < 0;
     }
@@ -115,11 +136,7 @@ final class StoredPartition<E> {
     /** Called after the update was committed. */
     void committed(OffsetUpdate update) {
         confirmed = Math.max(confirmed, update.safe().orElse(-1));
-        if (update.isMarker()) {
-            marker = Math.max(marker, update.next().orElse(-1));
-        } else {
-            inRow = Math.max(inRow, update.next().orElse(-1));
-        }
+        inRows.merge(update.suffix(), update.next().orElse(-1), Math::max);
     }
 
     /** Removes committed records, which are in offset order and usually the first ones. */

@@ -52,7 +52,7 @@ final class BatchWriter {
     private final ReferenceWait references;
     private final WriterMetrics metrics;
     private final Optional<JdbcOffsetStore<JdbcEvent>> offsets;
-    private final boolean writesOffsets;
+    private final int index;
 
     /** The remaining parts of the batch, each of which becomes a transaction. */
     private final Deque<List<PendingRecord<JdbcEvent>>> parts = new ArrayDeque<>();
@@ -66,7 +66,7 @@ final class BatchWriter {
 
     /**
      * @param offsets the offsets stored in the database; empty if none are
-     * @param writesOffsets whether this writer stores them; the others only check them
+     * @param index the writer's number in its task; writer 0 stores the offsets
      */
     BatchWriter(
             BatchQueue queue,
@@ -77,7 +77,7 @@ final class BatchWriter {
             JdbcSinkConfig config,
             WriterMetrics metrics,
             Optional<JdbcOffsetStore<JdbcEvent>> offsets,
-            boolean writesOffsets) {
+            int index) {
         this.queue = queue;
         this.sessions = sessions;
         this.transactions = transactions;
@@ -85,11 +85,11 @@ final class BatchWriter {
         this.tolerance = tolerance;
         this.outage = new Outage("Writing to the database", config.retry());
         metrics.waiting().add(outage::since);
-        this.references = new ReferenceWait(config, sessions, offsets);
+        this.references = new ReferenceWait(config, sessions);
         metrics.waiting().add(references::since);
         this.metrics = metrics;
         this.offsets = offsets;
-        this.writesOffsets = writesOffsets;
+        this.index = index;
     }
 
     /**
@@ -137,7 +137,7 @@ final class BatchWriter {
     }
 
     private Duration nextOffsetWrite() {
-        return writesOffsets && offsets.isPresent() ? offsets.get().due() : NEVER;
+        return index == 0 && offsets.isPresent() ? offsets.get().due() : NEVER;
     }
 
     /** Writes offsets that have advanced without records, or checks unchanged ones. Returns false if the writer has to stop. */
@@ -177,7 +177,7 @@ final class BatchWriter {
         try {
             long begin = System.nanoTime();
             Optional<OffsetUpdates> updates =
-                    offsets.map(store -> writesOffsets ? store.updatesFor(part) : store.checksFor(part));
+                    offsets.map(store -> index == 0 ? store.updatesFor(part) : store.markersFor(part, index));
             Optional<TransactionWriter.Committed> committed = transactions.write(session, part, updates);
             if (committed.isPresent()) {
                 updates.ifPresent(stored -> offsets.orElseThrow().committed(stored, part));

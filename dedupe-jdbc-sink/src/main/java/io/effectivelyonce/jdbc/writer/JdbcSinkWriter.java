@@ -96,8 +96,8 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
             metrics.waiting().add(monitor::slowSince);
             TransactionWriter transactions = new TransactionWriter(
                     new NewEventFilter(config, tolerance, tooOld, recreatedTopics), config.runOrder(), fence, monitor);
-            BatchWriter batches = new BatchWriter(
-                    queue, sessions, transactions, results, tolerance, config, metrics, offsets, i == 0);
+            BatchWriter batches =
+                    new BatchWriter(queue, sessions, transactions, results, tolerance, config, metrics, offsets, i);
             String name = "dedupe-jdbc-sink-" + task + (i == 0 ? "" : "-" + (i + 1));
             writer.queues.add(queue);
             writer.monitors.add(monitor);

@@ -5,7 +5,6 @@ import io.effectivelyonce.core.RepeatedWarning;
 import io.effectivelyonce.jdbc.config.BatchOptions;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.TableConfig.InsertMode;
-import io.effectivelyonce.jdbc.offsets.JdbcOffsetStore;
 import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.postgres.DatabaseException;
 import io.effectivelyonce.postgres.FailureTable;
@@ -40,7 +39,6 @@ final class ReferenceWait {
 
     private final JdbcSinkConfig config;
     private final SessionProvider sessions;
-    private final Optional<JdbcOffsetStore<JdbcEvent>> offsets;
     private final Backoff backoff;
     private final WaitingRecords records = new WaitingRecords();
     private final RepeatedWarning warning = new RepeatedWarning(InstantSource.system());
@@ -53,10 +51,9 @@ final class ReferenceWait {
     private Instant backlogProgress = Instant.EPOCH;
     private Optional<String> storedOffsets = Optional.empty();
 
-    ReferenceWait(JdbcSinkConfig config, SessionProvider sessions, Optional<JdbcOffsetStore<JdbcEvent>> offsets) {
+    ReferenceWait(JdbcSinkConfig config, SessionProvider sessions) {
         this.config = config;
         this.sessions = sessions;
-        this.offsets = offsets;
         this.backoff = new Backoff(config.retry().first(), LONGEST_PAUSE);
     }
 
@@ -150,9 +147,6 @@ final class ReferenceWait {
 
     private void keep(PendingRecord<JdbcEvent> record, String reason) {
         records.add(record);
-        if (WaitingRecords.waitsAlone(record)) {
-            offsets.ifPresent(store -> store.overtaken(record.assignment()));
-        }
         if (warning.isDue("")) {
             LOG.warn(
                     "{} waits for the change of another row, since {}: {}. Other partitions continue. It is rejected once there has"

@@ -70,7 +70,8 @@ class AllFeaturesTogetherIT {
                 String.join(", ", postgres.rows("SELECT * FROM orders ORDER BY id")),
                 String.join(", ", postgres.rows("SELECT row_key, version FROM deleted_rows")),
                 postgres.rows("SELECT count(*) FROM processed_events").get(0) + " claims",
-                postgres.rows("SELECT next_offset FROM processed_offsets").get(0));
+                postgres.rows("SELECT next_offset FROM processed_offsets WHERE topic NOT LIKE '% (%'")
+                        .get(0));
     }
 
     private void redrive(SinkTaskHarness worker, FakeCluster cluster) {

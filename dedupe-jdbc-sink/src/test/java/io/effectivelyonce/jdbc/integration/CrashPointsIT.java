@@ -222,7 +222,8 @@ class CrashPointsIT {
                     .collect(Collectors.joining(","));
             List<String> questions = new ArrayList<>(kind.questions(number));
             questions.add("SELECT count(*) || ' claims' FROM processed_events WHERE event_id IN (" + ids + ")");
-            questions.add("SELECT next_offset FROM processed_offsets WHERE partition = " + number);
+            questions.add(
+                    "SELECT next_offset FROM processed_offsets WHERE topic NOT LIKE '% (%' AND partition = " + number);
             return questions.stream()
                     .map(question -> String.join(", ", postgres.rows(question)))
                     .toList();

@@ -101,7 +101,7 @@ public final class JdbcSinkProperties {
     }
 
     /** A task that has the usual partition in this cluster, and continues from this offset. */
-    SinkTaskHarness start(FakeCluster cluster, long committed) {
+    public SinkTaskHarness start(FakeCluster cluster, long committed) {
         cluster.commit(SinkRecords.PARTITION, committed);
         return SinkTaskHarness.start(DedupeJdbcSinkTask::new, new FakeSinkTaskContext(config(), cluster))
                 .assign(SinkRecords.PARTITION);

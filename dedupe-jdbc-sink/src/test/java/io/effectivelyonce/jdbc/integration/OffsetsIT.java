@@ -41,7 +41,8 @@ class OffsetsIT {
     }
 
     private static List<String> kept() {
-        return postgres.rows("SELECT consumer, topic, partition, next_offset FROM processed_offsets ORDER BY 1, 2, 3");
+        return postgres.rows(
+                "SELECT consumer, topic, partition, next_offset FROM processed_offsets WHERE topic NOT LIKE '% (writer %' ORDER BY 1, 2, 3");
     }
 
     private static void eachAppliedOnce(int events) {

@@ -125,6 +125,17 @@ class RulesAcrossRowsIT {
     }
 
     @Test
+    void anEventWithAPartOfARowDoesNotOvertakeTheRest() {
+        try (SinkTaskHarness task =
+                sink().set("version.from", "value.kafka_offset").start()) {
+            task.put(lines.put(1, "kafka_offset", 1, "parent", 1), lines.put(1, "kafka_offset", 2, "note", "shipped"));
+            task.put(orders.put(1, "kafka_offset", 1));
+            assertThat(task.awaitOutcomes().deadLetters()).isEmpty();
+        }
+        assertThat(postgres.rows("SELECT parent, note FROM lines")).containsExactly("1 shipped");
+    }
+
+    @Test
     void keysThatCanBlockEachOtherAreNamedBeforeAndDroppingOneEndsTheWait() {
         String remedy = "ALTER TABLE lines DROP CONSTRAINT of_order";
         postgres.run("CREATE UNIQUE INDEX ON orders (code)");
@@ -166,7 +177,9 @@ class RulesAcrossRowsIT {
             postgres.run(
                     "DELETE FROM orders WHERE id = 3; DELETE FROM processed_offsets; INSERT INTO processed_offsets TABLE standby");
             cluster.append(orders.delete(1));
-            task.awaitOutcomes();
+            assertThat(task.awaitOutcomes().count(Outcome.DUPLICATE))
+                    .as("offset 0 isn't read again")
+                    .isZero();
         }
         assertThat(postgres.rows("SELECT id FROM orders ORDER BY id")).containsExactly("2", "3");
     }

@@ -3,8 +3,11 @@ package io.effectivelyonce.jdbc.writer;
 import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.jdbc.DedupeJdbcSinkConnector;
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.sink.Outcome;
+import io.effectivelyonce.sink.testing.FakeCluster;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.nio.ByteBuffer;
@@ -12,6 +15,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -69,14 +73,45 @@ class ParallelWritersIT {
                 return balances().get(1).equals("2 4 5 6 7 8 ");
             });
             assertThat(task.committable()).isEqualTo(2);
-            assertThat(postgres.rows("SELECT next_offset FROM processed_offsets"))
+            assertThat(postgres.rows("SELECT next_offset FROM processed_offsets WHERE topic = 'orders'"))
                     .containsExactly("2");
             other.rollback();
             task.awaitOutcomes();
             assertThat(balances()).containsExactly("1 3 ", "2 4 5 6 7 8 ");
-            assertThat(postgres.rows("SELECT next_offset FROM processed_offsets"))
+            assertThat(postgres.rows("SELECT next_offset FROM processed_offsets WHERE topic = 'orders'"))
                     .containsExactly("8");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void aLostCommitAheadOfTheStoredOffsetIsWrittenAgainFromThatOffset(int waiting) {
+        postgres.run("CREATE TABLE known (id int PRIMARY KEY); INSERT INTO known VALUES (1), (2), (4);"
+                + "ALTER TABLE payments ADD FOREIGN KEY (amount) REFERENCES known");
+        FakeCluster cluster = new FakeCluster().append(payment(0, 2, 0), payment(1, 2, 1));
+        try (SinkTaskHarness task =
+                JdbcSinkProperties.payments(postgres).set("writers", "2").start(cluster, 0)) {
+            task.awaitOutcomes();
+            List<String> tables = List.of("payments", "processed_events", "processed_offsets");
+            tables.forEach(table -> postgres.run("CREATE TABLE standby_%1$s AS TABLE %1$s".formatted(table)));
+            cluster.append(payment(2, 1, waiting), payment(3, 2, 1 - waiting));
+            await().until(() -> task.poll().count(Outcome.APPLIED) == 3);
+
+            tables.forEach(
+                    table -> postgres.run("DELETE FROM %1$s; INSERT INTO %1$s TABLE standby_%1$s".formatted(table)));
+            postgres.run("INSERT INTO known VALUES (3)");
+            task.awaitOutcomes();
+
+            assertThat(postgres.rows("SELECT amount FROM payments ORDER BY 1")).containsExactly("1", "2", "3", "4");
+            assertThat(task.count(Outcome.DUPLICATE))
+                    .as("offsets 0 and 1 aren't read again")
+                    .isLessThan(2);
+        }
+        new DedupeJdbcSinkConnector()
+                .alterOffsets(
+                        JdbcSinkProperties.payments(postgres).config(),
+                        Collections.singletonMap(SinkRecords.PARTITION, null));
+        assertThat(postgres.rows("SELECT topic FROM processed_offsets")).containsExactly("orders (claims begin)");
     }
 
     @Test
