@@ -21,6 +21,7 @@ public final class RowChange {
     private final boolean described;
     private final boolean moved;
     private final boolean followed;
+    private final boolean whole;
 
     /**
      * @param key the columns of the key
@@ -29,6 +30,7 @@ public final class RowChange {
      * @param described whether the record has a schema that describes its fields
      * @param moved whether the row had another key before, and is new under this one
      * @param followed whether the record is a row of another table, whose schema shows the types of that table
+     * @param whole whether the source is known to send all columns with each change
      */
     RowChange(
             TableName table,
@@ -38,7 +40,8 @@ public final class RowChange {
             OptionalLong version,
             boolean described,
             boolean moved,
-            boolean followed) {
+            boolean followed,
+            boolean whole) {
         this.table = table;
         this.deletion = deletion;
         this.key = key;
@@ -47,6 +50,7 @@ public final class RowChange {
         this.described = described;
         this.moved = moved;
         this.followed = followed;
+        this.whole = whole;
     }
 
     /** The columns for which the record has a field. */
@@ -94,7 +98,7 @@ public final class RowChange {
 
     /** Whether later changes may be written first. The version then makes this one stale, so they have to be whole rows. */
     public boolean mayBeOvertaken() {
-        return version.isPresent() && (followed || deletion);
+        return version.isPresent() && (whole || deletion);
     }
 
     /** Equal for all changes of one row. */

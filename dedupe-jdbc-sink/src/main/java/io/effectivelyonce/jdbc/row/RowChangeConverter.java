@@ -79,16 +79,22 @@ public final class RowChangeConverter {
                 version,
                 record.value() instanceof Struct,
                 record.headers().lastWithName(OLD_KEY) != null,
-                followed));
+                followed,
+                isOfDebezium(record)));
     }
 
     /** Debezium names the schema of a row {@code prefix.schema.table.Value}. */
-    private boolean isFollowed(SinkRecord record) {
+    private static boolean isOfDebezium(SinkRecord record) {
         return record.value() instanceof Struct row
+                && String.valueOf(row.schema().name()).endsWith(".Value");
+    }
+
+    private boolean isFollowed(SinkRecord record) {
+        return record.value() instanceof Struct
                 && (config.guard()
                                 .filter(guard -> guard.from().root() == SelectorRoot.OFFSET)
                                 .isPresent()
-                        || String.valueOf(row.schema().name()).endsWith(".Value"));
+                        || isOfDebezium(record));
     }
 
     /**

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The records that wait for another row. A change of a followed row waits alone, because what it waits for may come later in its own
+ * The records that wait for another row. A whole row with a version waits alone, because what it waits for may come later in its own
  * partition. Any other record keeps its order, so the rest of its partition waits behind it.
  */
 final class WaitingRecords {

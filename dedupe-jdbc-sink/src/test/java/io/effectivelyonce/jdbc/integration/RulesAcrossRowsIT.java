@@ -126,10 +126,9 @@ class RulesAcrossRowsIT {
 
     @Test
     void anEventWithAPartOfARowDoesNotOvertakeTheRest() {
-        try (SinkTaskHarness task =
-                sink().set("version.from", "value.kafka_offset").start()) {
-            task.put(lines.put(1, "kafka_offset", 1, "parent", 1), lines.put(1, "kafka_offset", 2, "note", "shipped"));
-            task.put(orders.put(1, "kafka_offset", 1));
+        try (SinkTaskHarness task = sink().start()) {
+            task.put(lines.event("Ordered", 1, "parent", 1), lines.event("Shipped", 1, "note", "shipped"));
+            task.put(orders.put(1, "code", "late"));
             assertThat(task.awaitOutcomes().deadLetters()).isEmpty();
         }
         assertThat(postgres.rows("SELECT parent, note FROM lines")).containsExactly("1 shipped");

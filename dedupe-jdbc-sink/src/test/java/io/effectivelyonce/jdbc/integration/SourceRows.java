@@ -38,7 +38,12 @@ final class SourceRows {
 
     /** @param fields names and values; a value is a string, an integer or a {@link SchemaAndValue} */
     SinkRecord put(int id, Object... fields) {
-        SchemaBuilder schema = SchemaBuilder.struct();
+        return event("tables.public." + records.name() + ".Value", id, fields);
+    }
+
+    /** A record whose schema has this name. */
+    SinkRecord event(String name, int id, Object... fields) {
+        SchemaBuilder schema = SchemaBuilder.struct().name(name);
         for (int i = 0; i < fields.length; i += 2) {
             schema.field((String) fields[i], typed(fields[i + 1]).schema());
         }
