@@ -29,7 +29,7 @@ public final class DriverSettingsValidator {
                 "false",
                 "it merges the inserts of different events, so that an invalid event can't be told from the others"),
         new Rule(PGProperty.AUTOSAVE, "never", "a failed statement must undo the whole transaction"),
-        new Rule(PGProperty.READ_ONLY, "false", "the sink writes"),
+        new Rule(PGProperty.READ_ONLY, "false", "the connector writes"),
         new Rule(
                 PGProperty.DEFAULT_ROW_FETCH_SIZE,
                 "0",
@@ -50,7 +50,7 @@ public final class DriverSettingsValidator {
     public Optional<String> urlProblem(String url) {
         if (!url.startsWith(PREFIX)) {
             return Optional.of(options.url() + " must start with " + PREFIX
-                    + "; this sink writes only to PostgreSQL and databases that use its protocol");
+                    + "; this connector works only with PostgreSQL and databases that use its protocol");
         }
         if (url.indexOf('@') >= 0 && url.indexOf('@') < hostsEnd(url)) {
             return Optional.of(credentials());

@@ -3,10 +3,7 @@ package io.effectivelyonce.jdbc.config;
 import static org.apache.kafka.common.config.ConfigDef.NO_DEFAULT_VALUE;
 
 import io.effectivelyonce.core.config.OptionGroup;
-import io.effectivelyonce.core.connector.ServerCheck;
-import io.effectivelyonce.postgres.ConnectionOptionNames;
-import io.effectivelyonce.postgres.DriverSettingsValidator;
-import java.net.URL;
+import io.effectivelyonce.postgres.DatabaseOptions;
 import java.time.ZoneId;
 import java.util.Locale;
 import org.apache.kafka.common.config.ConfigDef;
@@ -14,53 +11,17 @@ import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigException;
 
 /** How to reach the database. */
-public final class ConnectionOptions {
-    public static final String URL = "connection.url";
-    public static final String USER = "connection.user";
-    public static final String PASSWORD = "connection.password";
+final class ConnectionOptions {
     static final String TIME_ZONE = "db.timezone";
-
-    /** Other options with this prefix are properties of the driver. */
-    public static final String PREFIX = "connection.";
-
-    /** The option names for messages of shared classes. */
-    public static final ConnectionOptionNames NAMES = new ConnectionOptionNames(URL, USER, PASSWORD, PREFIX);
 
     private ConnectionOptions() {}
 
     /** The options that are in every configuration. */
     static void define(OptionGroup group) {
-        group.add(
-                URL,
-                ConfigDef.Type.STRING,
-                NO_DEFAULT_VALUE,
-                DriverSettingsValidator.URL_SPELLINGS,
-                Importance.HIGH,
-                "JDBC URL of the PostgreSQL database, as in jdbc:postgresql://host:5432/database or postgres://host/database."
-                        + " It must not contain credentials, because the REST API shows it.");
-        group.add(
-                USER,
-                ConfigDef.Type.STRING,
-                null,
-                null,
-                Importance.HIGH,
-                "Role to connect as. It needs INSERT and SELECT on the claims table, and the privileges for the statements.");
-        group.add(
-                PASSWORD,
-                ConfigDef.Type.PASSWORD,
-                null,
-                null,
-                Importance.HIGH,
-                "Password of the role. Preferably a reference to a config provider.");
-        group.add(
-                ServerCheck.ENABLED,
-                ConfigDef.Type.BOOLEAN,
-                true,
-                null,
-                Importance.LOW,
-                "Whether validation connects to the database and checks each statement there, within 10 seconds. Set it to"
-                        + " false to apply a configuration before the database exists. Other connection.NAME options are"
-                        + " passed to the driver as its property NAME.");
+        DatabaseOptions.define(
+                group,
+                "INSERT and SELECT on the claims table, and the privileges for the statements",
+                "each statement");
         group.add(
                 TIME_ZONE,
                 ConfigDef.Type.STRING,
@@ -93,6 +54,6 @@ public final class ConnectionOptions {
                         NO_DEFAULT_VALUE,
                         null,
                         Importance.LOW,
-                        "Passed to the driver as its property " + key.substring(PREFIX.length()) + ".");
+                        "Passed to the driver as its property " + key.substring(DatabaseOptions.PREFIX.length()) + ".");
     }
 }

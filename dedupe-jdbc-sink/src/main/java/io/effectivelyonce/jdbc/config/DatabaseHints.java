@@ -1,12 +1,13 @@
 package io.effectivelyonce.jdbc.config;
 
+import io.effectivelyonce.postgres.DatabaseOptions;
 import io.effectivelyonce.postgres.SqlStateHints;
 import java.util.Map;
 
 /** What an operator of this sink can do about a failure of the database. */
 public final class DatabaseHints {
     public static final SqlStateHints BY_SQLSTATE = new SqlStateHints(
-            ConnectionOptions.NAMES,
+            DatabaseOptions.NAMES,
             Map.of(
                     "23502",
                     "give the column a default, or name it in the statement",

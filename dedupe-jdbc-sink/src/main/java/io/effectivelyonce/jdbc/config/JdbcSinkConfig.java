@@ -4,6 +4,7 @@ import io.effectivelyonce.core.RetryConfig;
 import io.effectivelyonce.jdbc.event.EventTimeExtractor;
 import io.effectivelyonce.jdbc.sql.ParsedSql;
 import io.effectivelyonce.postgres.ConnectionConfig;
+import io.effectivelyonce.postgres.DatabaseOptions;
 import io.effectivelyonce.postgres.TableName;
 import io.effectivelyonce.sink.RecordException.Reaction;
 import io.effectivelyonce.sink.config.RedriveOptions;
@@ -75,10 +76,8 @@ public record JdbcSinkConfig(
         EventIdType type = EventIdType.of(options.getString(DedupeOptions.ID_TYPE));
         String consumer = consumer(config, options);
         return new JdbcSinkConfig(
-                new ConnectionConfig(
-                        options.getString(ConnectionOptions.URL),
-                        Optional.ofNullable(options.getString(ConnectionOptions.USER)),
-                        Optional.ofNullable(options.getPassword(ConnectionOptions.PASSWORD)),
+                DatabaseOptions.connection(
+                        options,
                         DriverPropertyValidator.driverProperties(config),
                         applicationName(consumer, config.getOrDefault("name", consumer))),
                 options.getString(ConnectionOptions.TIME_ZONE),

@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc.config;
 
 import io.effectivelyonce.core.config.ForeignOptions;
 import io.effectivelyonce.core.config.OptionGroup;
+import io.effectivelyonce.postgres.DatabaseOptions;
 import io.effectivelyonce.sink.task.SinkOptions;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,7 @@ public final class JdbcSinkOptions extends SinkOptions {
         ConfigDef options = super.definitions(config);
         StatementOptions.names(config).forEach(name -> StatementOptions.define(options, name));
         config.keySet().stream()
-                .filter(key -> key.startsWith(ConnectionOptions.PREFIX)
+                .filter(key -> key.startsWith(DatabaseOptions.PREFIX)
                         && !options.names().contains(key))
                 .forEach(key -> ConnectionOptions.defineDriverProperty(options, key));
         return options;

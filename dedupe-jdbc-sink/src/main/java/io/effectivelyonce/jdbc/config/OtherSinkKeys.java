@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc.config;
 
 import io.effectivelyonce.core.RetryConfig;
 import io.effectivelyonce.core.config.ForeignOptions;
+import io.effectivelyonce.postgres.DatabaseOptions;
 import java.util.Map;
 import java.util.Optional;
 
@@ -19,7 +20,7 @@ final class OtherSinkKeys {
     private static final String QUOTING = "use " + TableModeOptions.QUOTE + "=always or never";
 
     static final ForeignOptions TABLE = new ForeignOptions(JdbcSinkOptions.INSTANCE.keys())
-            .checked("connection.username", sameAs(ConnectionOptions.USER, ""))
+            .checked("connection.username", sameAs(DatabaseOptions.USER, ""))
             .refused("connection.provider", "the sink always uses the PostgreSQL driver")
             .checked("primary.key.mode", sameAs(TableModeOptions.PK_MODE, ""))
             .checked("primary.key.fields", sameAs(TableModeOptions.PK_FIELDS, ""))
@@ -62,7 +63,7 @@ final class OtherSinkKeys {
                     "a value that is a string has no fields; use a statement with the parameter :value")
             .refused(
                     "jdbc.credentials.provider.class",
-                    "use a config provider of the worker for " + ConnectionOptions.PASSWORD,
+                    "use a config provider of the worker for " + DatabaseOptions.PASSWORD,
                     "io.confluent.connect.jdbc.util.defaultjdbccredentialsprovider")
             .refused("use.reduction.buffer", "the last change of a row in a batch wins anyway", "false")
             .refused("keyed.message.batch.mode", "the order per key is always kept here")

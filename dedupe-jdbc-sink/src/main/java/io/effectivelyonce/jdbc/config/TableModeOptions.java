@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc.config;
 
 import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.core.config.OptionGroup;
+import io.effectivelyonce.postgres.DatabaseOptions;
 import io.effectivelyonce.postgres.DriverSettingsValidator;
 import io.effectivelyonce.postgres.TableName;
 import io.effectivelyonce.sink.selector.Selector;
@@ -246,7 +247,7 @@ public final class TableModeOptions {
                 config.getOrDefault(TABLE_NAME_FORMAT, "${topic}").trim(),
                 config.getOrDefault(QUOTE, "always").trim().equalsIgnoreCase("always"),
                 DriverSettingsValidator.database(
-                        config.getOrDefault(ConnectionOptions.URL, ""), config.get(ConnectionOptions.USER)));
+                        config.getOrDefault(DatabaseOptions.URL, ""), config.get(DatabaseOptions.USER)));
     }
 
     private static String upper(AbstractConfig options, String key) {

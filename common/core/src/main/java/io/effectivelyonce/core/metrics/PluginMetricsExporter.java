@@ -7,6 +7,7 @@ import org.apache.kafka.common.MetricName;
 import org.apache.kafka.common.metrics.Gauge;
 import org.apache.kafka.common.metrics.PluginMetrics;
 import org.apache.kafka.connect.sink.SinkTaskContext;
+import org.apache.kafka.connect.source.SourceTaskContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,6 +26,10 @@ final class PluginMetricsExporter implements MetricsExporter {
     }
 
     static MetricsExporter of(SinkTaskContext context) {
+        return new PluginMetricsExporter(context.pluginMetrics());
+    }
+
+    static MetricsExporter of(SourceTaskContext context) {
         return new PluginMetricsExporter(context.pluginMetrics());
     }
 

@@ -1,9 +1,11 @@
 package io.effectivelyonce.core.metrics;
 
+import java.util.Map;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.connect.sink.SinkTaskContext;
+import org.apache.kafka.connect.source.SourceTaskContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,14 +28,23 @@ public final class TaskMetrics implements AutoCloseable {
 
     /** The metrics of the task that calls this from its {@code start}. */
     public static TaskMetrics of(SinkTaskContext context) {
+        return of(() -> PluginMetricsExporter.of(context), context::configs);
+    }
+
+    /** The same for the task of a source. */
+    public static TaskMetrics of(SourceTaskContext context) {
+        return of(() -> PluginMetricsExporter.of(context), context::configs);
+    }
+
+    private static TaskMetrics of(Supplier<MetricsExporter> worker, Supplier<Map<String, String>> config) {
         try {
-            return new TaskMetrics(PluginMetricsExporter.of(context));
+            return new TaskMetrics(worker.get());
         } catch (NoSuchMethodError | NoClassDefFoundError e) {
             LOG.info("This worker doesn't support metrics of plugins, which Kafka 4.1 introduced. The task registers"
                     + " them as MBeans in the domain io.effectivelyonce instead.");
             Matcher thread = THREAD.matcher(Thread.currentThread().getName());
             return new TaskMetrics(new JmxMetricsExporter(
-                    context.configs().getOrDefault("name", "unnamed"), thread.matches() ? thread.group(1) : "0"));
+                    config.get().getOrDefault("name", "unnamed"), thread.matches() ? thread.group(1) : "0"));
         }
     }
 

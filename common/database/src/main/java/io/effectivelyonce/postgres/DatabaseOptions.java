@@ -1,0 +1,99 @@
+package io.effectivelyonce.postgres;
+
+import io.effectivelyonce.core.config.OptionGroup;
+import io.effectivelyonce.core.connector.ServerCheck;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigDef.Importance;
+
+/** The options {@code connection.*} of a connector whose main server is a database. */
+public final class DatabaseOptions {
+    public static final String URL = "connection.url";
+    public static final String USER = "connection.user";
+    public static final String PASSWORD = "connection.password";
+
+    /** Other options with this prefix are properties of the driver. */
+    public static final String PREFIX = "connection.";
+
+    public static final ConnectionOptionNames NAMES = new ConnectionOptionNames(URL, USER, PASSWORD, PREFIX);
+
+    private DatabaseOptions() {}
+
+    /**
+     * Defines the options.
+     *
+     * @param privileges what the role needs
+     * @param checked what validation checks in the database
+     */
+    public static void define(OptionGroup group, String privileges, String checked) {
+        group.add(
+                URL,
+                ConfigDef.Type.STRING,
+                ConfigDef.NO_DEFAULT_VALUE,
+                DriverSettingsValidator.URL_SPELLINGS,
+                Importance.HIGH,
+                "JDBC URL of the PostgreSQL database, as in jdbc:postgresql://host:5432/database or postgres://host/database."
+                        + " It must not contain credentials, because the REST API shows it.");
+        group.add(
+                USER,
+                ConfigDef.Type.STRING,
+                null,
+                null,
+                Importance.HIGH,
+                "Role to connect as. It needs " + privileges + ".");
+        group.add(
+                PASSWORD,
+                ConfigDef.Type.PASSWORD,
+                null,
+                null,
+                Importance.HIGH,
+                "Password of the role. Preferably a reference to a config provider.");
+        group.add(
+                ServerCheck.ENABLED,
+                ConfigDef.Type.BOOLEAN,
+                true,
+                null,
+                Importance.LOW,
+                "Whether validation connects to the database and checks " + checked
+                        + " there, within 10 seconds. Set it to"
+                        + " false to apply a configuration before the database exists. Other connection.NAME options are"
+                        + " passed to the driver as its property NAME.");
+    }
+
+    /** The properties for the driver: the keys with the prefix that are no options of the connector. */
+    public static Map<String, String> driverProperties(Map<String, String> config, Predicate<String> isOption) {
+        Map<String, String> properties = new LinkedHashMap<>();
+        config.forEach((key, value) -> {
+            if (key.startsWith(PREFIX) && !isOption.test(key) && value != null) {
+                properties.put(key.substring(PREFIX.length()), value);
+            }
+        });
+        return properties;
+    }
+
+    /** The problems of the URL and of the driver's properties, by key. No message contains a value. */
+    public static Map<String, String> problems(Map<String, String> config, Map<String, String> driver) {
+        DriverSettingsValidator settings = new DriverSettingsValidator(NAMES);
+        Map<String, String> problems = new LinkedHashMap<>();
+        Optional.ofNullable(config.get(URL))
+                .flatMap(settings::urlProblem)
+                .ifPresent(problem -> problems.put(URL, problem));
+        driver.forEach((property, value) -> settings.propertyProblem(property, value)
+                .ifPresent(problem -> problems.put(PREFIX + property, problem)));
+        return problems;
+    }
+
+    public static ConnectionConfig connection(
+            AbstractConfig values, Map<String, String> driver, String applicationName) {
+        return new ConnectionConfig(
+                values.getString(URL),
+                Optional.ofNullable(values.getString(USER)),
+                Optional.ofNullable(values.getPassword(PASSWORD)),
+                driver,
+                applicationName);
+    }
+}
