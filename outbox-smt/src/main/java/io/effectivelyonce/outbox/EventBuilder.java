@@ -34,7 +34,7 @@ record EventBuilder(
         boolean tombstones,
         ProducerLimits limits) {
     <R extends ConnectRecord<R>> R event(R record, OutboxRow row) {
-        String routeValue = row.text(row.names().route());
+        String routeValue = route.valueOf(row);
         SchemaAndValue key = binaryKeys.of(
                 row.names().key(), ValueValidator.required(row, row.names().key(), row.key()));
         SchemaAndValue value = value(row, routeValue);

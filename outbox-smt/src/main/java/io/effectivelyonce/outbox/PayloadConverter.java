@@ -16,6 +16,7 @@ final class PayloadConverter {
 
     private final JsonExpansion expansion;
     private boolean warned;
+    private boolean warnedOfNumber;
 
     /** @param expansion expands JSON text, or null if text is not expanded */
     PayloadConverter(JsonExpansion expansion) {
@@ -24,6 +25,9 @@ final class PayloadConverter {
 
     SchemaAndValue of(OutboxRow row) {
         SchemaAndValue payload = ValueValidator.required(row, row.names().payload(), row.payload());
+        if (payload.value() instanceof Long && !warnedOfNumber) {
+            warnOfNumber(row);
+        }
         if (expansion == null || payload.value() == null) {
             return payload;
         }
@@ -37,6 +41,16 @@ final class PayloadConverter {
             warnOnce(row, e.getMessage());
             return payload;
         }
+    }
+
+    /** A change event doesn't tell an oid from a bigint, so this is only a warning. */
+    private void warnOfNumber(OutboxRow row) {
+        warnedOfNumber = true;
+        LOGGER.warn(
+                "Column {} of table {} is a number. If it is an oid, events contain only the number of a large object:"
+                        + " remove @Lob from the field, and make the column text or jsonb",
+                row.names().payload(),
+                row.identity().table());
     }
 
     /** Warns only once and logs further rows at DEBUG, because a table whose payloads can't be expanded would otherwise fill the log. */

@@ -16,11 +16,20 @@ import java.util.regex.Pattern;
 final class TopicRouter {
     private final Pattern regex;
     private final String replacement;
+    private final boolean constant;
     private final BoundedCache<String, String> topics = BoundedCache.withStringKeys();
 
     TopicRouter(Pattern regex, String replacement) {
         this.regex = regex;
         this.replacement = replacement;
+        this.constant = !replacement.contains("$") && regex.pattern().equals(OutboxOptions.ANY_ROUTE);
+    }
+
+    /** The route value of a row. If all events have the same topic, the table needs no column for it. */
+    String valueOf(OutboxRow row) {
+        return constant && !row.has(row.names().route())
+                ? replacement
+                : row.text(row.names().route());
     }
 
     String topic(OutboxRow row, String route) {

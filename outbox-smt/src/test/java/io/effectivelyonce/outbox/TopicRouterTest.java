@@ -30,6 +30,18 @@ class TopicRouterTest {
     }
 
     @Test
+    void aConstantTopicNeedsNoColumn() {
+        DebeziumRecords row = DebeziumRecords.emptyRow()
+                .with("id", DebeziumRecords.UUID, DebeziumRecords.ID)
+                .with("aggregateid", Schema.STRING_SCHEMA, "o-1")
+                .with("payload", DebeziumRecords.JSON, "{}");
+
+        assertThat(route(row, "route.topic.replacement", "orders").topic()).isEqualTo("orders");
+        assertFault(row, "route.topic.replacement", "orders", "route.topic.regex", "order")
+                .withMessageContaining("aggregatetype");
+    }
+
+    @Test
     void aDollarOrBackslashInTheValueIsNotAGroupReference() {
         assertFault(rowOf("$1")).withMessageContaining("U+0024");
         assertFault(rowOf("\\")).withMessageContaining("U+005C");

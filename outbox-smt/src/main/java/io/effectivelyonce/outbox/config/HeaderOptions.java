@@ -107,8 +107,8 @@ final class HeaderOptions {
                         null,
                         new HeaderNameValidator(new ConfigDef.NonEmptyString()),
                         Importance.LOW,
-                        "Column with the trace that the row belongs to: a W3C traceparent, or properties with"
-                                + " traceparent and tracestate as Debezium's Quarkus extension writes them. They"
+                        "Column with the trace that the row belongs to: a W3C traceparent, or a JSON object or"
+                                + " Java properties with traceparent, tracestate and baggage. They"
                                 + " become headers with the same names; malformed values are left out. If unset, there"
                                 + " are no such headers.");
     }

@@ -38,6 +38,7 @@ public final class OutboxOptions {
 
     public static final String ROUTE_BY = "route.by.field";
     public static final String ROUTE_REGEX = "route.topic.regex";
+    public static final String ANY_ROUTE = "(?<routedByValue>.*)";
     public static final String ROUTE_REPLACEMENT = "route.topic.replacement";
     public static final String TOMBSTONE = "route.tombstone.on.empty.payload";
 
@@ -187,11 +188,16 @@ public final class OutboxOptions {
     }
 
     private static void routing(OptionGroup group) {
-        group.name(ROUTE_BY, "aggregatetype", Importance.HIGH, "Text column whose value determines the topic.")
+        group.name(
+                        ROUTE_BY,
+                        "aggregatetype",
+                        Importance.HIGH,
+                        "Text column whose value determines the topic. The table needs none if " + ROUTE_REPLACEMENT
+                                + " is a constant and " + ROUTE_REGEX + " is not set.")
                 .add(
                         ROUTE_REGEX,
                         ConfigDef.Type.STRING,
-                        "(?<routedByValue>.*)",
+                        ANY_ROUTE,
                         RegexOption.VALIDATOR,
                         Importance.LOW,
                         "Regular expression for the whole value of the column that " + ROUTE_BY

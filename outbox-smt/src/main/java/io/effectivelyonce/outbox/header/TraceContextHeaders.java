@@ -1,5 +1,7 @@
 package io.effectivelyonce.outbox.header;
 
+import io.effectivelyonce.outbox.json.JsonObjectReader;
+import io.effectivelyonce.outbox.json.UnusableJsonException;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
@@ -9,7 +11,7 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.header.Headers;
 
 /**
- * Passes the trace in which the row was written on to the consumer of the event. The column contains a W3C {@code traceparent}, or the
+ * Passes the trace in which the row was written on to the consumer of the event. The column contains a W3C {@code traceparent}, a JSON object, or the
  * properties that the Quarkus extension of Debezium writes, with {@code traceparent} and {@code tracestate} among them. As the W3C
  * specification requires, a malformed context is ignored, so it doesn't make the row invalid.
  *
@@ -18,6 +20,9 @@ import org.apache.kafka.connect.header.Headers;
 public record TraceContextHeaders(String column) implements HeaderWriter {
     private static final String PARENT = "traceparent";
     private static final String STATE = "tracestate";
+
+    /** Not reserved: a header of this name from another column takes precedence. */
+    private static final String BAGGAGE = "baggage";
 
     /** The names of the headers. */
     public static final List<String> NAMES = List.of(PARENT, STATE);
@@ -35,7 +40,11 @@ public record TraceContextHeaders(String column) implements HeaderWriter {
             HeaderWriter.set(headers, PARENT, context, Schema.STRING_SCHEMA);
             return;
         }
-        Properties properties = properties(context);
+        Properties properties = context.stripLeading().startsWith("{") ? members(context) : properties(context);
+        String baggage = properties.getProperty(BAGGAGE);
+        if (baggage != null && headers.lastWithName(BAGGAGE) == null) {
+            HeaderWriter.set(headers, BAGGAGE, baggage, Schema.STRING_SCHEMA);
+        }
         String parent = properties.getProperty(PARENT);
         if (parent != null && isTraceParent(parent)) {
             HeaderWriter.set(headers, PARENT, parent, Schema.STRING_SCHEMA);
@@ -60,6 +69,20 @@ public record TraceContextHeaders(String column) implements HeaderWriter {
         }
         boolean knownLength = text.length() == SHAPE.length() || !text.startsWith("00");
         return knownLength && !text.startsWith("ff") && !text.startsWith(NO_TRACE, 3) && !text.startsWith(NO_SPAN, 36);
+    }
+
+    private static Properties members(String json) {
+        try {
+            Properties members = new Properties();
+            JsonObjectReader.of(json).forEach((name, member) -> {
+                if (member.kind() == JsonObjectReader.Kind.TEXT) {
+                    members.setProperty(name, member.text());
+                }
+            });
+            return members;
+        } catch (UnusableJsonException malformed) {
+            return new Properties();
+        }
     }
 
     private static Properties properties(String text) {

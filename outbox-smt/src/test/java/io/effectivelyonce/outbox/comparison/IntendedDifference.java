@@ -16,6 +16,13 @@ import org.apache.kafka.connect.data.Struct;
 public record IntendedDifference(String name, BiPredicate<TransformResult, TransformResult> shape) {
     public static final List<IntendedDifference> ALL = List.of(
             new IntendedDifference(
+                    "a constant topic needs no column",
+                    (theirs, ours) -> theirs instanceof TransformResult.Failed failed
+                            && String.valueOf(failed.cause().getMessage())
+                                    .matches("(?i)(aggregate)?type is not a valid field name")
+                            && ours instanceof TransformResult.Event event
+                            && event.record().topic().equals("fixed")),
+            new IntendedDifference(
                     "an array as the payload",
                     (theirs, ours) -> theirs instanceof TransformResult.Event event
                             && payload(event.record().value()) instanceof String

@@ -94,7 +94,20 @@ class AdditionalHeadersTest {
                 "tracingspancontext");
 
         assertThat(headers(event))
-                .containsExactly("id=" + DebeziumRecords.ID, "traceparent=" + TRACE, "tracestate=congo=t61");
+                .containsExactly(
+                        "id=" + DebeziumRecords.ID, "baggage=x", "traceparent=" + TRACE, "tracestate=congo=t61");
+    }
+
+    @Test
+    void theTraceInAJsonObjectIsPassedOn() {
+        String context = "{\"traceparent\": \"" + TRACE + "\", \"tracestate\": null, \"baggage\": \"tenant=7\"}";
+        SourceRecord event = route(
+                DebeziumRecords.row().with("trace", DebeziumRecords.JSON, context),
+                "tracing.span.context.field",
+                "trace");
+
+        assertThat(headers(event))
+                .containsExactly("id=" + DebeziumRecords.ID, "baggage=tenant=7", "traceparent=" + TRACE);
     }
 
     @ParameterizedTest
@@ -102,6 +115,7 @@ class AdditionalHeadersTest {
             strings = {
                 "",
                 "garbage",
+                "{garbage",
                 "\\u00zz",
                 "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7",
                 "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01-more",
