@@ -31,6 +31,7 @@ spec:
     tombstones.on.delete: false
     poll.interval.ms: 50
     heartbeat.interval.ms: 10000
+    producer.override.max.block.ms: 50000
     transforms: outbox
     transforms.outbox.type: io.effectivelyonce.outbox.OutboxEventRouter
     transforms.outbox.table.include.list: public.outbox
@@ -73,6 +74,7 @@ spec:
     tombstones.on.delete: false
     poll.interval.ms: 50
     heartbeat.interval.ms: 10000
+    producer.override.max.block.ms: 50000
     transforms: outbox
     transforms.outbox.type: io.effectivelyonce.outbox.OutboxEventRouter
     transforms.outbox.table.include.list: public.email_outbox
