@@ -41,6 +41,7 @@
     <module>outbox-smt</module>
     <module>local-stack/parts</module>
     <module>local-stack</module>
+    <module>outbox-source</module>
     <module>dedupe-jdbc-sink</module>
     <module>es-versioned-sink</module>
     <module>idempotent-http-sink</module>

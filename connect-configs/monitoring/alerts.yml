@@ -84,6 +84,13 @@ groups:
         annotations:
           summary: '{{ $labels.connector }}, task {{ $labels.task }}, waits for its server'
 
+      - alert: OutboxBacklog
+        expr: max by (connector) (kafka_connect_plugins_oldest_unpublished_age_ms) > 60000
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: 'Rows wait more than a minute in the outbox of {{ $labels.connector }}'
+
       - alert: ConnectRebalancing
         # "rebalancing" is 1 only while a worker starts what it was given. One that waits for the others of its group, or for the
         # broker, has a 0 there; what it doesn't have is heartbeats.

@@ -57,6 +57,11 @@ spec:
           - type: zip
             url: https://archives.example.com/effectivelyonce-outbox-smt-0.2.0.zip
             sha512sum: filled in by checksums.sh
+      - name: outbox-source
+        artifacts:
+          - type: zip
+            url: https://archives.example.com/effectivelyonce-outbox-source-0.2.0.zip
+            sha512sum: filled in by checksums.sh
       - name: dedupe-jdbc-sink
         artifacts:
           - type: zip

@@ -280,3 +280,16 @@ tests:
             exp_annotations:
               summary: "c takes new events of a recreated topic for old ones"
       - {eval_time: 20m, alertname: ReusedOffsets, exp_alerts: []}
+
+  - name: an outbox that keeps up, and then falls behind
+    interval: 1m
+    input_series:
+      - {series: 'kafka_connect_plugins_oldest_unpublished_age_ms{connector="c", task="0"}', values: '40x10 70000+60000x10'}
+    alert_rule_test:
+      - {eval_time: 14m, alertname: OutboxBacklog, exp_alerts: []}
+      - eval_time: 18m
+        alertname: OutboxBacklog
+        exp_alerts:
+          - exp_labels: {severity: critical, connector: c}
+            exp_annotations:
+              summary: "Rows wait more than a minute in the outbox of c"

@@ -36,6 +36,7 @@ class CompatibilityIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final List<String> CLASSES = List.of(
             "io.effectivelyonce.outbox.OutboxEventRouter",
+            "io.effectivelyonce.source.PollingOutboxSourceConnector",
             "io.effectivelyonce.jdbc.DedupeJdbcSinkConnector",
             "io.effectivelyonce.elasticsearch.VersionedElasticsearchSinkConnector",
             "io.effectivelyonce.http.IdempotentHttpSinkConnector");
@@ -139,6 +140,7 @@ class CompatibilityIT {
         awaitInvoicesOnce(database);
         assertMailsSentOnce(worker, emails, "second");
         assertThat(text(database, "show server_version")).startsWith(line.version());
+        assertAPolledRowBecomesAnInvoice(worker, line, line.suffix(), database);
         postgresRan.add(line);
     }
 
@@ -162,6 +164,7 @@ class CompatibilityIT {
                 .untilAsserted(() -> assertThat(text(
                                 business, "select string_agg(customer, ',') from invoices where order_id = 'routed'"))
                         .isEqualTo("eve"));
+        assertAPolledRowBecomesAnInvoice(line, PostgresVersion.V18, line.suffix(), business);
         sourceRan.add(line);
     }
 
@@ -172,6 +175,22 @@ class CompatibilityIT {
 
         CompatibilityPage.write(ran);
         assertThat(CompatibilityPage.committed()).containsAll(ran);
+    }
+
+    private void assertAPolledRowBecomesAnInvoice(
+            WorkerVersion worker, PostgresVersion server, String suffix, Database business) throws Exception {
+        String name = "polled_" + suffix;
+        Database shop = servers.database(server, name);
+        flow.run(rest(worker), name, flow.pollingSource(server, shop, "orders-" + suffix));
+        shop.run("""
+                insert into outbox (aggregatetype, aggregateid, type, version, payload) values ('order', 'polled', 'OrderPaid', 1,
+                '{"orderId": "polled", "customer": "eve", "totalCents": 7, "lines": []}')""");
+        await().atMost(LIMIT).untilAsserted(() -> {
+            assertThat(business.rows("select customer from invoices where order_id = 'polled'"))
+                    .containsExactly("eve");
+            assertThat(text(shop, "select count(published_at) from outbox")).isEqualTo("1");
+        });
+        rest(worker).delete(name);
     }
 
     private Map<String, String> business(String topic, PostgresVersion line, Database database) throws Exception {

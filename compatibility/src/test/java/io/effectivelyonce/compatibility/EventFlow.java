@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.effectivelyonce.localstack.ConnectRest;
+import io.effectivelyonce.localstack.Database;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -12,6 +13,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -50,6 +52,18 @@ public final class EventFlow implements AutoCloseable {
     /** The SQL of a database in connect-configs. */
     public String sql(String database) throws IOException {
         return Files.readString(configs.resolve("sql").resolve(database + ".sql"));
+    }
+
+    /** Creates the shop's tables in the database, and returns the sample of the polling source for its outbox. */
+    public Map<String, String> pollingSource(PostgresVersion line, Database shop, String topic)
+            throws IOException, SQLException {
+        shop.run(sql("shop"), Files.readString(configs.resolve("polling/outbox.sql")));
+        Map<String, String> config = config("polling/source-outbox");
+        config.put("connection.url", shop.jdbcUrl());
+        config.put("connection.user", servers.postgres(line).user());
+        config.put("connection.password", servers.postgres(line).password());
+        config.put("transforms.outbox.route.topic.replacement", topic);
+        return config;
     }
 
     void run(ConnectRest rest, String name, Map<String, String> config) {

@@ -29,7 +29,7 @@ class PublicApiIT {
 
     /** The packages in Kafka's Javadoc that plugins may use. */
     private static final Pattern PUBLISHED = Pattern.compile(
-            "org\\.apache\\.kafka\\.(clients\\.consumer|common|common\\.(config(\\..+)?|errors|header|metrics|record)"
+            "org\\.apache\\.kafka\\.(clients\\.(consumer|producer)|common|common\\.(config(\\..+)?|errors|header|metrics|record)"
                     + "|connect\\.(connector|components|data|errors|header|sink|source|storage|transforms(\\.util)?|util))\\.[A-Z]\\w*"
                     + "(\\$\\w+)?");
 

@@ -16,10 +16,16 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SharedPipeline.class)
 class PluginsIT {
     private static final Map<String, String> CLASSES = Map.of(
-            "io.effectivelyonce.outbox.OutboxEventRouter", "transformation",
-            "io.effectivelyonce.jdbc.DedupeJdbcSinkConnector", "sink",
-            "io.effectivelyonce.elasticsearch.VersionedElasticsearchSinkConnector", "sink",
-            "io.effectivelyonce.http.IdempotentHttpSinkConnector", "sink");
+            "io.effectivelyonce.outbox.OutboxEventRouter",
+            "transformation",
+            "io.effectivelyonce.source.PollingOutboxSourceConnector",
+            "source",
+            "io.effectivelyonce.jdbc.DedupeJdbcSinkConnector",
+            "sink",
+            "io.effectivelyonce.elasticsearch.VersionedElasticsearchSinkConnector",
+            "sink",
+            "io.effectivelyonce.http.IdempotentHttpSinkConnector",
+            "sink");
 
     @Test
     void theWorkerListsEveryPluginWithTheVersionOfTheBuild(Pipeline pipeline) {

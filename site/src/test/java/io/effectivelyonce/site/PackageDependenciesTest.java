@@ -29,7 +29,7 @@ class PackageDependenciesTest {
 
     @Test
     void pluginsDoNotKnowEachOther() {
-        slices().matching("io.effectivelyonce.(outbox|jdbc|elasticsearch|http)..")
+        slices().matching("io.effectivelyonce.(outbox|source|jdbc|elasticsearch|http)..")
                 .should()
                 .notDependOnEachOther()
                 .check(SHIPPED);

@@ -81,6 +81,7 @@ final class FailureScenarios {
         toIndex("frozen");
         toIndex("broken").put("errors.tolerance", "none");
         toMailServer("doubtful");
+        startASourceThatCannotMark();
         connectors.forEach(rest::put);
         connectors.keySet().forEach(name -> rest.awaitRunning(name, START));
         warmUp();
@@ -112,6 +113,17 @@ final class FailureScenarios {
         await().atMost(START).until(() -> applied(sink) > before);
         rest.stop(sink);
         rest.resume(sink);
+    }
+
+    /** Its outbox has an old row, whose mark the database refuses. */
+    private void startASourceThatCannotMark() throws Exception {
+        String name = name("backlog");
+        Database shop = servers.database(PostgresVersion.V18, name);
+        Map<String, String> config = flow.pollingSource(PostgresVersion.V18, shop, name);
+        shop.run("""
+                alter table outbox add created_at timestamptz default now() - interval '1 hour', add check (published_at is null);
+                insert into outbox (aggregatetype, aggregateid, type, version, payload) values ('order', 'o', 'OrderPaid', 1, '{}')""");
+        rest.put(name, config);
     }
 
     private long applied(String connector) throws IOException {

@@ -136,6 +136,8 @@ class MonitoringIT {
             expected.add(new Raised("ClaimsShorterThanReplay", each.name("forgetful")));
             expected.add(new Raised("ExpiredClaimsStay", each.name("forgetful")));
             expected.add(new Raised("TooOldRecords", each.name("forgetful")));
+            expected.add(new Raised("OutboxBacklog", each.name("backlog")));
+            expected.add(new Raised("ServerWaiting", each.name("backlog")));
             expected.add(new Raised("ReusedOffsets", each.name("recreated")));
         }
         theseAreRaisedAndNoOther(expected);

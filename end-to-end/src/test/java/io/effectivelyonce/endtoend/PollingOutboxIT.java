@@ -1,0 +1,352 @@
+package io.effectivelyonce.endtoend;
+
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.effectivelyonce.endtoend.environment.Connector;
+import io.effectivelyonce.endtoend.environment.Pipeline;
+import io.effectivelyonce.localstack.Database;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Tests outbox-source on a worker with exactly-once support, with the table, configuration and cut-overs of its guide. */
+@ExtendWith(SharedPipeline.class)
+class PollingOutboxIT {
+    private static final String PAGE = "guides/polling-outbox.md";
+    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final String TRANSFORM = "transforms.outbox.";
+    private static final String INSERT = """
+            insert into outbox_event (id, aggregate_id, type, payload, created_at)
+            select id, '%s', '%s', jsonb_build_object('eventId', id), clock_timestamp() from gen_random_uuid() id""";
+
+    /** Each supported type, with a usual and an extreme value. */
+    private static final String TYPES = """
+            text|Grüße 🙂|
+            varchar(9)|a| b
+            char(4)|ab|abcd
+            uuid|3F6C2A1E-7F60-4B3E-9D58-0B7B8F6F0A11|00000000-0000-0000-0000-000000000000
+            json|{"b":1,  "a":1.10}|null
+            jsonb|{"b":1,  "a":1.10}|[]
+            bytea|\\x00ff|
+            boolean|true|false
+            smallint|1|-32768
+            integer|1|-2147483648
+            bigint|1|9223372036854775807
+            real|0.1|NaN
+            double precision|0.1|-Infinity
+            date|2026-01-02|1500-01-01
+            timestamp|2026-01-02 03:04:05.123456|1969-12-31 23:59:59.999999
+            timestamp(0)|2026-01-02 03:04:05|1500-01-01
+            timestamp(3)|2026-01-02 03:04:05.12|1969-12-31 23:59:59.999
+            timestamptz|2026-01-02 03:04:05.12+02|infinity
+            timestamptz(0)|2026-01-02 03:04:05+02|1900-01-01Z
+            timestamptz(3)|2026-01-02 03:04:05.12+02|2026-01-02Z""";
+
+    private final Pipeline pipeline;
+    private final Set<String> registered = new HashSet<>();
+    private Database shop;
+
+    PollingOutboxIT(Pipeline pipeline) {
+        this.pipeline = pipeline;
+    }
+
+    @AfterEach
+    void deleteConnectorsAndSlots() {
+        registered.forEach(pipeline.rest()::delete);
+        await().atMost(LIMIT)
+                .ignoreExceptions()
+                .untilAsserted(
+                        () -> shop.run(
+                                "select pg_drop_replication_slot(slot_name) from pg_replication_slots where database = current_database()"));
+    }
+
+    @Test
+    void recordsEqualThoseOfDebeziumForEachSupportedType() throws Exception {
+        createOutbox("polled_types");
+        List<String[]> types = TYPES.lines().map(line -> line.split("\\|", -1)).toList();
+        StringJoiner placed = new StringJoiner(",");
+        for (int i = 0; i < types.size(); i++) {
+            shop.run("alter table outbox_event add c" + i + " " + types.get(i)[0]);
+            placed.add("c" + i + ":envelope");
+        }
+        Map<String, String> polling = polling();
+        polling.put(TRANSFORM + "table.fields.additional.placement", placed.toString());
+        polling.put(TRANSFORM + "table.field.event.timestamp", "created_at");
+        polling.put("value.converter", "org.apache.kafka.connect.json.JsonConverter");
+        polling.put("value.converter.schemas.enable", "true");
+        shop.run(INSERT.formatted("nulls", "Paid"), blocks("sql").get(1));
+        Map<String, String> debezium = debezium(polling);
+        debezium.put(TRANSFORM + "route.topic.replacement", "captured_types");
+        register("captured", debezium);
+        topic("captured_types").records(1);
+        register("polled", polling);
+        for (int value : new int[] {1, 2}) {
+            shop.run(types.stream()
+                    .map(type -> "'" + type[value] + "'")
+                    .collect(joining(
+                            ", ",
+                            "insert into outbox_event values (gen_random_uuid(), 'o', 'Paid', '{}', now(), null, ",
+                            ")")));
+        }
+
+        assertThat(parts(shop.name())).containsExactlyElementsOf(parts("captured_types"));
+    }
+
+    /** The parts of three records, without the name of the value's schema, which has the topic in it. */
+    private List<String> parts(String topic) throws IOException {
+        List<String> parts = new ArrayList<>();
+        for (ConsumerRecord<byte[], byte[]> record : topic(topic).records(3)) {
+            parts.add(text(record.key()) + " at " + record.timestamp());
+            JsonNode value = new ObjectMapper().readTree(record.value());
+            value.at("/schema/fields")
+                    .forEach(field -> parts.add(field + "="
+                            + value.path("payload").path(field.path("field").asText())));
+            record.headers().forEach(header -> parts.add(header.key() + "=" + text(header.value())));
+        }
+        parts.removeIf(part -> part.startsWith("__debezium.context."));
+        return parts;
+    }
+
+    @Test
+    void cutOversLoseAndRepeatNothingWhileTheApplicationWrites() throws Exception {
+        createOutbox("polled_moves");
+        shop.run(INSERT.formatted("sent by the relay", "Paid"), "update outbox_event set published_at = now()");
+        AtomicInteger written = new AtomicInteger();
+        ScheduledExecutorService application = Executors.newSingleThreadScheduledExecutor();
+        Future<?> writing = application.scheduleWithFixedDelay(
+                () -> insert(Integer.toString(written.getAndIncrement()), "Paid"), 0, 50, TimeUnit.MILLISECONDS);
+        RawTopic topic = topic(shop.name());
+        try {
+            register("polled", polling());
+            topic.records(written.get() + 2);
+            pipeline.rest().stop("polled");
+
+            shop.run(blocks("sql").get(1));
+            register("moved", debezium(polling()));
+            topic.records(written.get() + 2);
+            // rows from now on are not in the snapshot
+            topic.records(written.get() + 2);
+
+            shop.run(blocks("sql").get(2));
+            String end = shop.rows("select pg_current_wal_lsn()").get(0);
+            awaitRows(
+                    "select confirmed_flush_lsn >= '" + end
+                            + "' from pg_replication_slots where slot_name = current_database()",
+                    "t");
+            pipeline.rest().stop("moved");
+            pipeline.rest().resume("polled");
+            assertThat(writing).isNotDone();
+        } finally {
+            application.shutdown();
+        }
+        await().atMost(LIMIT).until(application::isTerminated);
+        insert("last", "Paid");
+
+        assertThat(topic.records(all ->
+                        all.stream().anyMatch(record -> text(record.key()).equals("last"))))
+                .map(record -> text(record.key()))
+                .isEqualTo(
+                        Stream.concat(IntStream.range(0, written.get()).mapToObj(Integer::toString), Stream.of("last"))
+                                .toList());
+    }
+
+    @Test
+    void anEventInTheTeamsOwnTableOfProcessedEventsHasNoSecondEffect() throws Exception {
+        createOutbox("polled_claims");
+        insert("processed", "Paid");
+        shop.run("""
+                create table processed_event (consumer varchar(255), event_id uuid, processed_at timestamp(6) not null,
+                  primary key (consumer, event_id));
+                insert into processed_event select 'stock', id, now() from outbox_event;
+                create table reserved (id uuid)""", blocks("sql").get(3));
+        insert("new", "Paid");
+        register("polled", polling());
+        Map<String, String> sink = polling();
+        sink.keySet().removeIf(key -> !key.startsWith("connection."));
+        sink.putAll(Map.of(
+                "connector.class",
+                "io.effectivelyonce.jdbc.DedupeJdbcSinkConnector",
+                "topics",
+                shop.name(),
+                "dedupe.table.name",
+                "processed_event",
+                "dedupe.consumer",
+                "stock",
+                "event.id.from",
+                "value.eventId",
+                "statements",
+                "reserve",
+                "statements.reserve.sql",
+                "insert into reserved values (:event.id)"));
+        register("polled-stock", sink);
+
+        awaitRows("select aggregate_id from reserved join outbox_event using (id)", "new");
+    }
+
+    @Test
+    void droppedAndQuarantinedRowsAreMarkedButNotOneThatKafkaRefuses() throws Exception {
+        createOutbox("polled_faults");
+        pipeline.stack().kafka().createTopic("polled_quarantine", 1);
+        Map<String, String> config = polling();
+        config.putAll(Map.of(
+                TRANSFORM + "route.by.field",
+                "type",
+                TRANSFORM + "route.topic.replacement",
+                "polled_$1",
+                TRANSFORM + "behavior.on.invalid.row",
+                "quarantine",
+                TRANSFORM + "quarantine.topic",
+                "polled_quarantine",
+                "producer.override.max.request.size",
+                "5000"));
+        config.putAll(Map.of(
+                "transforms",
+                "outbox,drop",
+                "transforms.drop.type",
+                "org.apache.kafka.connect.transforms.Filter",
+                "transforms.drop.predicate",
+                "dropped",
+                "predicates",
+                "dropped",
+                "predicates.dropped.type",
+                "org.apache.kafka.connect.transforms.predicates.TopicNameMatches",
+                "predicates.dropped.pattern",
+                "polled_dropped"));
+        register("polled", config);
+        for (String type : List.of("dropped", "no topic")) {
+            insert(type, type);
+            awaitRows("select type from outbox_event where published_at is null");
+        }
+        assertThat(topic("polled_quarantine").records(1))
+                .map(record -> text(record.key()))
+                .containsExactly("no topic");
+
+        shop.run(
+                "insert into outbox_event values (gen_random_uuid(), 'o', 'faults', to_jsonb(repeat('x', 6000)), now())");
+        awaitFailure("polled", "RecordTooLarge");
+        String id =
+                shop.rows("select id from outbox_event where type = 'faults'").get(0);
+        await().atMost(LIMIT)
+                .until(() -> Files.readString(pipeline.stack().connect().log(), StandardCharsets.ISO_8859_1)
+                        .contains("the largest key [" + id));
+        awaitRows("select id from outbox_event where published_at is null", id);
+    }
+
+    @Test
+    void theSampleForDebeziumFailsAndNamesAMissingPartition() throws Exception {
+        createOutbox("missing_partition");
+        shop.run(
+                "alter table outbox_event add part int default 11",
+                blocks("sql").get(1));
+        insert("o", "Paid");
+        Map<String, String> config = debezium(polling());
+        config.put(TRANSFORM + "table.fields.additional.placement", "part:partition");
+        assertThat(Integer.parseInt(config.put("producer.override.max.block.ms", "5000")))
+                .isLessThan(60_000);
+        register("misplaced", config);
+
+        awaitFailure("misplaced", "Partition 11 of topic missing_partition");
+    }
+
+    private void createOutbox(String name) throws SQLException, IOException {
+        shop = pipeline.stack().postgres().database(name);
+        shop.run(blocks("sql").get(0));
+        pipeline.stack().kafka().createTopic(name, 1);
+    }
+
+    private Map<String, String> polling() throws IOException {
+        Map<String, String> config =
+                PageConfig.of(PAGE).get(0).at(shop.jdbcUrl(), pipeline).options();
+        config.replace(TRANSFORM + "route.topic.replacement", shop.name());
+        return config;
+    }
+
+    /** The sample for Debezium, with the guide's snapshot and the transform and converters of a polling source. */
+    private Map<String, String> debezium(Map<String, String> polling) throws IOException {
+        Map<String, String> config = Checkout.find().config(Connector.SOURCE_OUTBOX);
+        config.keySet().removeIf(key -> key.startsWith(TRANSFORM));
+        polling.keySet().stream()
+                .filter(key -> key.startsWith(TRANSFORM) || key.contains(".converter"))
+                .forEach(key -> config.put(key, polling.get(key)));
+        List.of("database.dbname", "topic.prefix", "slot.name").forEach(key -> config.put(key, shop.name()));
+        config.putAll(Map.of(
+                "table.include.list",
+                "public.outbox_event",
+                "heartbeat.interval.ms",
+                "200",
+                "status.update.interval.ms",
+                "200",
+                "topic.creation.default.partitions",
+                "1"));
+        blocks("properties")
+                .get(0)
+                .lines()
+                .map(line -> line.split("=", 2))
+                .forEach(option -> config.put(option[0], option[1]));
+        return config;
+    }
+
+    private static List<String> blocks(String language) throws IOException {
+        return Pattern.compile("```" + language + "\n(.*?)```", Pattern.DOTALL)
+                .matcher(PageConfig.text(PAGE))
+                .results()
+                .map(block -> block.group(1))
+                .toList();
+    }
+
+    private void register(String name, Map<String, String> config) {
+        pipeline.rest().put(name, config);
+        registered.add(name);
+        pipeline.rest().awaitRunning(name, LIMIT);
+    }
+
+    private void insert(String aggregate, String type) {
+        try {
+            shop.run(INSERT.formatted(aggregate, type));
+        } catch (SQLException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private void awaitRows(String query, String... expected) {
+        await().atMost(LIMIT).untilAsserted(() -> assertThat(shop.rows(query)).containsExactly(expected));
+    }
+
+    private void awaitFailure(String connector, String message) {
+        await().atMost(LIMIT)
+                .until(() -> pipeline.rest().status(connector).toString().contains("FAILED"));
+        assertThat(pipeline.rest().status(connector).toString()).contains(message);
+    }
+
+    private RawTopic topic(String name) {
+        return new RawTopic(pipeline.stack().kafka().bootstrapServers(), name);
+    }
+
+    private static String text(byte[] bytes) {
+        return bytes == null ? "none" : new String(bytes, StandardCharsets.UTF_8);
+    }
+}

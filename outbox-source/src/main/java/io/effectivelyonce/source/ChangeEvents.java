@@ -1,0 +1,54 @@
+package io.effectivelyonce.source;
+
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaBuilder;
+import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.source.SourceRecord;
+
+/** Gives rows the form of Debezium's change events, which outbox-smt reads. */
+final class ChangeEvents {
+    private static final Schema SOURCE = SchemaBuilder.struct()
+            .name("io.effectivelyonce.source.Source")
+            .field("connector", Schema.STRING_SCHEMA)
+            .field("name", Schema.STRING_SCHEMA)
+            .field("db", Schema.STRING_SCHEMA)
+            .field("schema", Schema.STRING_SCHEMA)
+            .field("table", Schema.STRING_SCHEMA)
+            .build();
+
+    private final String topic;
+    private final Schema envelope;
+    private final Struct source;
+
+    ChangeEvents(String connector, String database, OutboxTable table) {
+        topic = table.name().toString().replaceAll("[^\\w.]", "_");
+        SchemaBuilder row = SchemaBuilder.struct().name(topic + ".Value").optional();
+        table.columns().forEach(column -> row.field(column.name(), column.schema()));
+        envelope = SchemaBuilder.struct()
+                .name(topic + ".Envelope")
+                .field("after", row.build())
+                .field("source", SOURCE)
+                .field("op", Schema.STRING_SCHEMA)
+                .field("ts_ms", Schema.OPTIONAL_INT64_SCHEMA)
+                .build();
+        source = new Struct(SOURCE)
+                .put("connector", "postgresql")
+                .put("name", connector)
+                .put("db", database)
+                .put("schema", table.schema())
+                .put("table", table.name().parts().get(1));
+    }
+
+    Schema rowSchema() {
+        return envelope.field("after").schema();
+    }
+
+    SourceRecord of(Struct row, BatchOffset offset) {
+        Struct change = new Struct(envelope)
+                .put("after", row)
+                .put("source", source)
+                .put("op", "c")
+                .put("ts_ms", System.currentTimeMillis());
+        return new SourceRecord(BatchOffset.PARTITION, offset.toMap(), topic, envelope, change);
+    }
+}

@@ -1,0 +1,108 @@
+package io.effectivelyonce.source;
+
+import io.effectivelyonce.postgres.SqlIdentifier;
+import java.nio.ByteBuffer;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.temporal.ChronoUnit;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaBuilder;
+
+/**
+ * A column of the outbox, read with the schema and value that Debezium gives it by default. Other types than those here become text.
+ *
+ * @param type the catalog's name of its type, or of a domain's base type
+ * @param declared its type as SQL
+ * @param modifier the digits of a timestamp's fraction; -1 if not declared
+ * @param inKey whether it is part of the primary key
+ */
+record Column(String name, String type, String declared, int modifier, boolean nullable, boolean inKey) {
+    private static final long DEBEZIUM_INFINITY = 9223372036825200000L;
+    private static final long DEBEZIUM_MINUS_INFINITY = -9223372036832400000L;
+
+    String sql() {
+        return SqlIdentifier.quoted(name);
+    }
+
+    boolean isTimestamp() {
+        return type.equals("timestamp") || isInstant();
+    }
+
+    boolean isInstant() {
+        return type.equals("timestamptz");
+    }
+
+    boolean isBoolean() {
+        return type.equals("bool");
+    }
+
+    /** The expression whose result {@link #read} takes. */
+    String selected() {
+        if (isInstant()) {
+            return "coalesce(to_char(%1$s, 'YYYY-MM-DD\"T\"HH24:MI:SS.US\"Z\"'), %1$s::text)".formatted(sql());
+        }
+        // a cast would remove the padding of char(n)
+        return schema().type() == Schema.Type.STRING && !type.equals("bpchar") ? sql() + "::text" : sql();
+    }
+
+    /** An expression for the size of the selected value. */
+    String bytesOf(String selected) {
+        return switch (schema().type()) {
+            case STRING, BYTES -> "coalesce(octet_length(" + selected + "), 0)::bigint";
+            default -> "8";
+        };
+    }
+
+    Schema schema() {
+        SchemaBuilder schema = switch (type) {
+            case "bool" -> SchemaBuilder.bool();
+            case "int2" -> SchemaBuilder.int16();
+            case "int4" -> SchemaBuilder.int32();
+            case "int8", "oid" -> SchemaBuilder.int64();
+            case "float4" -> SchemaBuilder.float32();
+            case "float8" -> SchemaBuilder.float64();
+            case "bytea" -> SchemaBuilder.bytes();
+            case "uuid" -> named(SchemaBuilder.string(), "data.Uuid");
+            case "json", "jsonb" -> named(SchemaBuilder.string(), "data.Json");
+            case "date" -> named(SchemaBuilder.int32(), "time.Date");
+            case "timestamptz" -> named(SchemaBuilder.string(), "time.ZonedTimestamp");
+            case "timestamp" -> named(SchemaBuilder.int64(), hasMillis() ? "time.Timestamp" : "time.MicroTimestamp");
+            default -> SchemaBuilder.string();
+        };
+        return (nullable ? schema.optional() : schema).build();
+    }
+
+    private static SchemaBuilder named(SchemaBuilder schema, String name) {
+        return schema.name("io.debezium." + name).version(1);
+    }
+
+    private boolean hasMillis() {
+        return modifier >= 0 && modifier <= 3;
+    }
+
+    Object read(ResultSet row, int index) throws SQLException {
+        Object value = row.getObject(index);
+        if (value == null) {
+            return null;
+        }
+        return switch (type) {
+            case "int2" -> row.getShort(index);
+            case "bytea" -> ByteBuffer.wrap((byte[]) value);
+            case "date" -> (int) row.getObject(index, LocalDate.class).toEpochDay();
+            case "timestamp" -> sinceEpoch(row.getObject(index, LocalDateTime.class));
+            default -> value;
+        };
+    }
+
+    private long sinceEpoch(LocalDateTime time) {
+        if (time.equals(LocalDateTime.MAX)) {
+            return DEBEZIUM_INFINITY;
+        }
+        if (time.equals(LocalDateTime.MIN)) {
+            return DEBEZIUM_MINUS_INFINITY;
+        }
+        return (hasMillis() ? ChronoUnit.MILLIS : ChronoUnit.MICROS).between(LocalDate.EPOCH.atStartOfDay(), time);
+    }
+}

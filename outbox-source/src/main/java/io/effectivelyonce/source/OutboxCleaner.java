@@ -1,0 +1,80 @@
+package io.effectivelyonce.source;
+
+import io.effectivelyonce.core.TaskThread;
+import io.effectivelyonce.postgres.ConnectionFactory;
+import io.effectivelyonce.postgres.SqlStateClassifier;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Deletes rows after their retention, once a minute and in small transactions. It has its own connection, so that no poll waits for it. */
+final class OutboxCleaner {
+    private static final Logger LOG = LoggerFactory.getLogger(OutboxCleaner.class);
+    private static final int PORTION = 5000;
+    private static final String DELETE = "DELETE FROM %1$s WHERE (%2$s) IN"
+            + " (SELECT %2$s FROM %1$s WHERE %3$s < now() - ? * interval '1 millisecond' LIMIT ? FOR UPDATE SKIP LOCKED)";
+
+    private final SourceConfig config;
+    private final ConnectionFactory connections;
+    private final TaskThread thread;
+    private boolean started;
+
+    OutboxCleaner(SourceConfig config, ConnectionFactory connections) {
+        this.config = config;
+        this.connections = connections;
+        this.thread =
+                new TaskThread("outbox-source-cleanup", this::run, end -> LOG.debug("The cleanup has ended", end));
+    }
+
+    /** To be called when the connector is known to own the outbox. */
+    void startOnce() {
+        if (config.deletesLater() && !started) {
+            started = true;
+            thread.start();
+        }
+    }
+
+    private void run() throws InterruptedException {
+        while (!Thread.currentThread().isInterrupted()) {
+            try (Connection connection = connections.open()) {
+                clean(connection);
+            } catch (SQLException e) {
+                warn(SqlStateClassifier.ofStatement("deleting", e).getMessage());
+            } catch (OptionException e) {
+                warn(e.getMessage());
+            }
+            TimeUnit.MINUTES.sleep(1);
+        }
+    }
+
+    private void warn(String reason) {
+        LOG.warn("Old rows of {} stay until the next attempt in a minute: {}", config.table(), reason);
+    }
+
+    private void clean(Connection connection) throws SQLException {
+        OutboxTable table = OutboxTable.read(connection, config);
+        int deleted;
+        do {
+            Sql.begin(connection);
+            deleted = delete(connection, table, config, PORTION);
+            connection.commit();
+        } while (deleted >= PORTION && !Thread.currentThread().isInterrupted());
+    }
+
+    static int delete(Connection connection, OutboxTable table, SourceConfig config, int limit) throws SQLException {
+        return Sql.execute(
+                connection,
+                DELETE.formatted(
+                        table.name().sql(),
+                        table.keySql(),
+                        table.mark().orElseThrow().sql()),
+                config.retentionMs(),
+                limit);
+    }
+
+    void stop() {
+        thread.interrupt();
+    }
+}

@@ -1,0 +1,127 @@
+package io.effectivelyonce.source;
+
+import io.effectivelyonce.core.Outage;
+import io.effectivelyonce.core.metrics.TaskMetrics;
+import io.effectivelyonce.postgres.ConnectionFactory;
+import io.effectivelyonce.postgres.DatabaseException;
+import io.effectivelyonce.postgres.DatabaseOptions;
+import io.effectivelyonce.postgres.SqlStateClassifier;
+import io.effectivelyonce.postgres.SqlStateHints;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Polls the outbox on the task's thread: when a poll is due, how many rows it asks for, and what happens after a failure. */
+final class OutboxPoller {
+    private static final Logger LOG = LoggerFactory.getLogger(OutboxPoller.class);
+    private static final SqlStateHints HINTS = new SqlStateHints(
+            DatabaseOptions.NAMES, Map.of("57014", "create the index that the log has named at the task's start"));
+    private static final int SMALLEST_LIMIT = 128;
+
+    private final SourceConfig config;
+    private final ConnectionFactory connections;
+    private final Optional<BatchOffset> committed;
+    private final Outage outage;
+    private final SourceMetrics metrics;
+    private OutboxSession session;
+    private boolean recovered;
+    private long dueAt = System.nanoTime();
+
+    OutboxPoller(
+            SourceConfig config, ConnectionFactory connections, Optional<BatchOffset> committed, TaskMetrics shown) {
+        this.config = config;
+        this.connections = connections;
+        this.committed = committed;
+        this.outage = new Outage("Polling table " + config.table(), config.retry());
+        this.metrics = new SourceMetrics(shown, outage);
+    }
+
+    /** Returns whether the next poll is due. */
+    boolean awaitDue(Duration atMost) throws InterruptedException {
+        long left = dueAt - System.nanoTime();
+        TimeUnit.NANOSECONDS.sleep(Math.min(left, atMost.toNanos()));
+        return left <= atMost.toNanos();
+    }
+
+    /** Marks a confirmed batch and reads the next. Empty after a failure: the same batch is then passed again. */
+    Optional<OutboxSession.Poll> poll(Batch confirmed) {
+        long began = System.nanoTime();
+        // The server converts every row that is asked for, also those for which the batch has no bytes left.
+        int limit = Math.min(config.batchSize(), Math.max(SMALLEST_LIMIT, 2 * confirmed.size()));
+        try {
+            OutboxSession.Poll poll = session().poll(confirmed, limit);
+            outage.end();
+            metrics.polled(confirmed.size(), poll, Duration.ofNanos(System.nanoTime() - began));
+            dueAt = poll.full() ? began : began + config.interval().toNanos();
+            poll.first().ifPresent(this::checkSize);
+            return Optional.of(poll);
+        } catch (SQLException e) {
+            failed(e);
+            return Optional.empty();
+        } catch (RuntimeException e) {
+            disconnect();
+            throw e;
+        }
+    }
+
+    private OutboxSession session() throws SQLException {
+        if (session == null) {
+            session = new OutboxSession(connections.open(), config);
+        }
+        if (!recovered) {
+            session.recover(committed);
+            recovered = true;
+        }
+        return session;
+    }
+
+    private void checkSize(OutboxReader.Row first) {
+        if (first.values().isEmpty()) {
+            throw new ConnectException("The row with key " + first.key() + " in table " + config.table() + " has "
+                    + first.bytes() + " bytes, more than " + SourceOptions.BATCH_BYTES
+                    + ", and stays unpublished. Raise that option,"
+                    + " producer.override.max.request.size and the topic's max.message.bytes, or shorten or mark"
+                    + " the row; then restart the task");
+        }
+    }
+
+    /** Only a configuration that has never worked fails the task. */
+    private void failed(SQLException thrown) {
+        DatabaseException failure = session == null
+                ? SqlStateClassifier.beforeAnyRecord("connecting", thrown)
+                : SqlStateClassifier.ofStatement("polling table " + config.table(), thrown);
+        disconnect();
+        String reason = failure.getMessage() + "; " + HINTS.of(failure);
+        if (!recovered && failure.kind() == DatabaseException.Kind.CONFIGURATION) {
+            throw new ConnectException(reason);
+        }
+        dueAt = System.nanoTime() + outage.failed(failure.sqlState(), reason).toNanos();
+    }
+
+    /** Marks what is confirmed if the database is connected, and disconnects. */
+    void stop(Batch last) {
+        try {
+            if (session != null && last.confirmed() > 0) {
+                session.finish(last);
+            }
+        } catch (SQLException e) {
+            LOG.warn(
+                    "{}; the next task marks or repeats it",
+                    SqlStateClassifier.ofStatement("Marking the last batch", e).getMessage());
+        } finally {
+            disconnect();
+        }
+    }
+
+    private void disconnect() {
+        if (session != null) {
+            session.close();
+            session = null;
+        }
+    }
+}

@@ -1,0 +1,129 @@
+package io.effectivelyonce.source;
+
+import io.effectivelyonce.core.RepeatedWarning;
+import io.effectivelyonce.source.OutboxReader.Row;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.connect.source.SourceRecord;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The transactions of a task on one connection. None stays open while Kafka answers. After a failure the session must be closed. */
+final class OutboxSession implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(OutboxSession.class);
+    private static final Duration DEFINITION_AGE = Duration.ofSeconds(10);
+
+    /**
+     * The result of a poll.
+     *
+     * @param first the first unpublished row, even if it is too large for a batch
+     * @param full whether more rows may be waiting
+     */
+    record Poll(Batch batch, List<SourceRecord> records, Optional<Row> first, boolean full) {}
+
+    private final Connection connection;
+    private final SourceConfig config;
+    private final RepeatedWarning otherRelay = new RepeatedWarning(InstantSource.system());
+    private OutboxTable table;
+    private StateTables state;
+    private ChangeEvents events;
+    private OutboxReader reader;
+    private OutboxMarker marker;
+    private long describedAt;
+
+    OutboxSession(Connection connection, SourceConfig config) {
+        this.connection = connection;
+        this.config = config;
+    }
+
+    /** Takes the outbox, and marks the rows that an earlier task has published but not marked. */
+    void recover(Optional<BatchOffset> committed) throws SQLException {
+        describe();
+        state.create(connection);
+        Sql.begin(connection);
+        state.own(connection);
+        // also without rows, so that a role that can't mark fails before it publishes
+        marker.mark(connection, committed.isPresent() ? state.keys(connection, committed.get()) : List.of());
+        if (committed.isPresent()) {
+            state.remove(connection, committed.get().batch());
+        }
+        state.removeAbandoned(connection);
+        TableAdvice.log(connection, table, config);
+        connection.commit();
+    }
+
+    private void describe() throws SQLException {
+        OutboxTable current = OutboxTable.read(connection, config);
+        if (!current.equals(table)) {
+            table = current;
+            state = new StateTables(table, config.name());
+            events = new ChangeEvents(config.name(), connection.getCatalog(), table);
+            reader = new OutboxReader(table, events.rowSchema(), config.batchBytes());
+            marker = new OutboxMarker(table, config.deletesAtOnce());
+        }
+        describedAt = System.nanoTime();
+    }
+
+    private void begin() throws SQLException {
+        Sql.begin(connection);
+        if (table == null || System.nanoTime() - describedAt > DEFINITION_AGE.toNanos()) {
+            describe();
+        }
+    }
+
+    /** Marks a confirmed batch and reads the next, in one transaction. */
+    Poll poll(Batch confirmed, int limit) throws SQLException {
+        begin();
+        mark(confirmed);
+        List<Row> rows = reader.read(connection, limit);
+        Batch next = new Batch(
+                rows.stream().takeWhile(row -> row.values().isPresent()).toList());
+        if (next.size() > 0) {
+            state.add(connection, next);
+        }
+        connection.commit();
+        return new Poll(
+                next,
+                next.records(events),
+                rows.stream().findFirst(),
+                rows.size() == limit || next.size() < rows.size());
+    }
+
+    /** Marks as much of the last batch as is confirmed. */
+    void finish(Batch last) throws SQLException {
+        begin();
+        mark(last);
+        connection.commit();
+    }
+
+    private void mark(Batch batch) throws SQLException {
+        int confirmed = batch.confirmed();
+        if (confirmed == 0) {
+            return;
+        }
+        int marked = marker.mark(connection, batch.keys().subList(0, confirmed));
+        if (confirmed == batch.size()) {
+            state.remove(connection, batch.id());
+        }
+        if (marked < confirmed && otherRelay.isDue("")) {
+            LOG.warn(
+                    "{} published rows of {} were already marked or deleted. If this is repeated, stop the other relay"
+                            + " that reads the table, or the trigger that prevents the mark.",
+                    confirmed - marked,
+                    table.name());
+        }
+    }
+
+    @Override
+    public void close() {
+        try {
+            connection.close();
+        } catch (SQLException e) {
+            // the server undoes an open transaction when it notices
+        }
+    }
+}

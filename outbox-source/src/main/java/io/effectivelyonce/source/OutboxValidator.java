@@ -1,0 +1,81 @@
+package io.effectivelyonce.source;
+
+import io.effectivelyonce.core.config.OptionText;
+import io.effectivelyonce.postgres.Catalog;
+import io.effectivelyonce.postgres.DatabaseCheck;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.connect.data.Schema;
+
+/** Checks a configuration against the database. It runs the task's own statements for no rows, and rolls them back. */
+final class OutboxValidator {
+    private final Map<String, String> props;
+    private final SourceConfig config;
+    private final DatabaseCheck database;
+
+    private OutboxValidator(Map<String, String> props) {
+        this.props = props;
+        this.config = SourceConfig.of(props);
+        this.database = new DatabaseCheck(config.connection());
+    }
+
+    static Map<String, String> problems(Map<String, String> props) {
+        OutboxValidator validator = new OutboxValidator(props);
+        return validator.database.problems(validator::check);
+    }
+
+    private void check(Connection connection) throws SQLException {
+        database.run(connection, SourceOptions.TABLE, "reading and changing rows of " + config.table(), () -> {
+            try {
+                return problem(connection, OutboxTable.read(connection, config));
+            } catch (OptionException e) {
+                database.add(Map.of(e.option(), e.getMessage()));
+                return Optional.empty();
+            }
+        });
+    }
+
+    private Optional<String> problem(Connection connection, OutboxTable table) throws SQLException {
+        if (Catalog.isTrue(
+                connection, "SELECT row_security_active(?::text)", table.name().sql())) {
+            return Optional.of("row security may hide rows of " + table.name() + "; give the role BYPASSRLS");
+        }
+        Schema rows = new ChangeEvents(config.name(), connection.getCatalog(), table).rowSchema();
+        new OutboxReader(table, rows, config.batchBytes()).read(connection, 0);
+        new OutboxMarker(table, config.deletesAtOnce()).mark(connection, List.of());
+        if (config.deletesLater()) {
+            OutboxCleaner.delete(connection, table, config, 0);
+        }
+        TableAdvice.log(connection, table, config);
+        return new StateTables(table, config.name()).problem(connection).or(() -> transformProblem(table));
+    }
+
+    /** With a wrong column every row would go to the quarantine, and be marked. Only the first transform sees the table's own columns. */
+    private Optional<String> transformProblem(OutboxTable table) {
+        String prefix = "transforms." + OptionText.list(props, "transforms").get(0) + ".";
+        if (!OptionText.text(props, prefix + "type").endsWith("OutboxEventRouter")) {
+            return Optional.empty();
+        }
+        try {
+            column(table, prefix + "table.field.event.id", "id");
+            column(table, prefix + "table.field.event.key", "aggregateid");
+            if (props.getOrDefault(prefix + "route.topic.replacement", "$").contains("$")) {
+                column(table, prefix + "route.by.field", "aggregatetype");
+            }
+            return Optional.of(column(table, prefix + "table.field.event.payload", "payload"))
+                    .filter(payload -> payload.type().equals("oid"))
+                    .map(payload -> "column " + payload.name()
+                            + " has only the number of a large object; remove @Lob and make the column text or jsonb");
+        } catch (OptionException e) {
+            return Optional.of(e.getMessage());
+        }
+    }
+
+    private Column column(OutboxTable table, String option, String byDefault) {
+        return OutboxTable.find(
+                table.columns(), option, props.getOrDefault(option, byDefault).trim());
+    }
+}

@@ -1,0 +1,127 @@
+package io.effectivelyonce.source;
+
+import io.effectivelyonce.core.PluginVersion;
+import io.effectivelyonce.core.RepeatedWarning;
+import io.effectivelyonce.core.metrics.TaskMetrics;
+import io.effectivelyonce.postgres.RefreshableConnectionConfig;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.connect.source.SourceRecord;
+import org.apache.kafka.connect.source.SourceTask;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Hands Connect one batch at a time, and polls again when all of it is confirmed. */
+public final class PollingOutboxSourceTask extends SourceTask {
+    private static final Logger LOG = LoggerFactory.getLogger(PollingOutboxSourceTask.class);
+
+    /** Connect can stop a task only between two polls. */
+    private static final Duration LONGEST_WAIT = Duration.ofMillis(200);
+
+    private static final Duration STOP_WAIT = Duration.ofSeconds(1);
+    private static final Duration LATE = Duration.ofSeconds(30);
+
+    private final RepeatedWarning late = new RepeatedWarning(InstantSource.system());
+    private volatile Batch batch = new Batch(List.of());
+    private volatile Thread pollingThread;
+    private boolean transactionEnded;
+    private long sentAt;
+    private RefreshableConnectionConfig connections;
+    private TaskMetrics metrics;
+    private OutboxCleaner cleaner;
+    private OutboxPoller poller;
+
+    @Override
+    public String version() {
+        return PluginVersion.of(getClass());
+    }
+
+    @Override
+    public void start(Map<String, String> configured) {
+        SourceConfig config = SourceConfig.of(configured);
+        SourceOptions.INSTANCE.logWarnings(SourceOptions.INSTANCE.normalize(configured));
+        Optional<BatchOffset> committed =
+                BatchOffset.of(context.offsetStorageReader().offset(BatchOffset.PARTITION));
+        connections = new RefreshableConnectionConfig(config.connection());
+        metrics = TaskMetrics.of(context);
+        cleaner = new OutboxCleaner(config, connections);
+        poller = new OutboxPoller(config, connections, committed, metrics);
+    }
+
+    @Override
+    public List<SourceRecord> poll() throws InterruptedException {
+        pollingThread = Thread.currentThread();
+        metrics.showWaiting();
+        if (!awaitConfirmed() || !poller.awaitDue(LONGEST_WAIT)) {
+            return null;
+        }
+        connections.refreshIfRefused(() -> SourceConfig.of(context.configs()).connection());
+        Optional<OutboxSession.Poll> poll = poller.poll(batch);
+        if (poll.isEmpty()) {
+            return null;
+        }
+        cleaner.startOnce();
+        batch = poll.get().batch();
+        sentAt = System.nanoTime();
+        return batch.size() == 0 ? null : poll.get().records();
+    }
+
+    private boolean awaitConfirmed() throws InterruptedException {
+        if (transactionEnded) {
+            transactionEnded = false;
+            batch.confirmAll();
+        }
+        boolean confirmed = batch.awaitConfirmed(LONGEST_WAIT);
+        if (!confirmed && System.nanoTime() - sentAt > LATE.toNanos() && late.isDue("")) {
+            warnOfUnconfirmed();
+        }
+        return confirmed;
+    }
+
+    private void warnOfUnconfirmed() {
+        batch.describeUnconfirmed()
+                .ifPresent(rows -> LOG.warn(
+                        "Kafka has not confirmed {}. They stay unmarked. If this is repeated, check the brokers and the"
+                                + " size limits of the producer and the topic.",
+                        rows));
+    }
+
+    /** A record without metadata was dropped by a transform. Its row is marked too, or it would be read forever. */
+    @Override
+    public void commitRecord(SourceRecord record, RecordMetadata metadata) {
+        BatchOffset.of(record.sourceOffset()).ifPresent(offset -> batch.confirm(offset, metadata != null));
+    }
+
+    /**
+     * With exactly-once support, Connect doesn't call {@link #commitRecord} for a batch whose records were all dropped, but only this method,
+     * on the polling thread. The call counts only if another poll follows: any worker also makes it when a task ends. Without that support
+     * a timer's thread makes the other calls, which prove nothing.
+     */
+    @Override
+    public void commit() {
+        if (Thread.currentThread().equals(pollingThread)) {
+            transactionEnded = true;
+        }
+    }
+
+    @Override
+    public void stop() {
+        if (poller == null) { // Connect also stops a task that failed to start
+            return;
+        }
+        cleaner.stop();
+        metrics.close();
+        try {
+            batch.awaitConfirmed(STOP_WAIT);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        warnOfUnconfirmed();
+        batch.unconfirmDropped();
+        poller.stop(batch);
+    }
+}

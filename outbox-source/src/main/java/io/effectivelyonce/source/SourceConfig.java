@@ -1,0 +1,48 @@
+package io.effectivelyonce.source;
+
+import io.effectivelyonce.core.RetryConfig;
+import io.effectivelyonce.postgres.ConnectionConfig;
+import io.effectivelyonce.postgres.DatabaseOptions;
+import io.effectivelyonce.postgres.TableName;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.common.config.AbstractConfig;
+
+/** A valid configuration; {@link SourceOptions} describes its parts. */
+record SourceConfig(
+        String name,
+        ConnectionConfig connection,
+        TableName table,
+        String orderColumn,
+        Optional<String> publishedColumn,
+        long retentionMs,
+        Duration interval,
+        int batchSize,
+        int batchBytes,
+        RetryConfig retry) {
+    static SourceConfig of(Map<String, String> props) {
+        AbstractConfig values = SourceOptions.INSTANCE.parse(props);
+        String name = props.getOrDefault("name", "unnamed");
+        return new SourceConfig(
+                name,
+                DatabaseOptions.connection(
+                        values, SourceOptions.INSTANCE.driverProperties(props), "outbox-source " + name),
+                TableName.parse(values.getString(SourceOptions.TABLE)),
+                values.getString(SourceOptions.ORDER),
+                Optional.of(values.getString(SourceOptions.PUBLISHED)).filter(column -> !column.isEmpty()),
+                values.getLong(SourceOptions.RETENTION),
+                Duration.ofMillis(values.getLong(SourceOptions.INTERVAL)),
+                values.getInt(SourceOptions.BATCH_SIZE),
+                values.getInt(SourceOptions.BATCH_BYTES),
+                RetryConfig.of(values));
+    }
+
+    boolean deletesAtOnce() {
+        return retentionMs == 0;
+    }
+
+    boolean deletesLater() {
+        return retentionMs > 0;
+    }
+}

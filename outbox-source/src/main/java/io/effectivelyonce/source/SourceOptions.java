@@ -1,0 +1,166 @@
+package io.effectivelyonce.source;
+
+import io.effectivelyonce.core.RetryConfig;
+import io.effectivelyonce.core.config.ForeignOptions;
+import io.effectivelyonce.core.config.OptionGroup;
+import io.effectivelyonce.core.config.OptionText;
+import io.effectivelyonce.core.connector.ConnectorOptions;
+import io.effectivelyonce.postgres.DatabaseOptions;
+import io.effectivelyonce.postgres.TableName;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigDef.Importance;
+
+/** The options of the source. */
+final class SourceOptions extends ConnectorOptions {
+    static final String TABLE = "table.name";
+    static final String ORDER = "order.column";
+    static final String PUBLISHED = "published.column";
+    static final String RETENTION = "published.retention.ms";
+    static final String INTERVAL = "poll.interval.ms";
+    static final String BATCH_SIZE = "batch.size";
+    static final String BATCH_BYTES = "batch.max.bytes";
+
+    static final SourceOptions INSTANCE = new SourceOptions();
+
+    private static final long HUNDRED_YEARS = 36_500L * 86_400_000;
+
+    private final ConfigDef definitions = new ConfigDef();
+    private final ForeignOptions foreign;
+
+    private SourceOptions() {
+        DatabaseOptions.define(
+                new OptionGroup(definitions, "Database"),
+                "SELECT on the outbox, UPDATE to mark rows and DELETE to remove them",
+                "the table");
+        defineTable(new OptionGroup(definitions, "Outbox table"));
+        definePolling(new OptionGroup(definitions, "Polling"));
+        RetryConfig.define(new OptionGroup(definitions, "Retries"));
+        foreign = new ForeignOptions(definitions.names())
+                .refused(
+                        "errors.tolerance",
+                        "Connect would drop events, and their rows would be marked. Use the transform's"
+                                + " behavior.on.invalid.row=quarantine",
+                        "none")
+                .refused("transaction.boundary", "each batch must be committed before the next is read", "poll")
+                .refused("producer.override.acks", "a row may be marked only when all replicas have it", "all", "-1")
+                .refused("mode", "this source keeps no cursor, but reads the rows without a mark in " + PUBLISHED)
+                .refused("query", "name the outbox in " + TABLE)
+                .refused("database.*", "use connection.url, connection.user and connection.password")
+                .ignored("the transform chooses the topics", "topic.prefix")
+                .ignored("this source doesn't use replication", "slot.*", "publication.*", "snapshot.*", "heartbeat.*");
+    }
+
+    private static void defineTable(OptionGroup group) {
+        group.add(
+                TABLE,
+                ConfigDef.Type.STRING,
+                ConfigDef.NO_DEFAULT_VALUE,
+                TableName.VALIDATOR,
+                Importance.HIGH,
+                "The outbox, as table or schema.table. It needs a primary key.");
+        group.add(
+                ORDER,
+                ConfigDef.Type.STRING,
+                ConfigDef.NO_DEFAULT_VALUE,
+                new ConfigDef.NonEmptyString(),
+                Importance.HIGH,
+                "The column in whose order rows are published, preferably one that a sequence fills. No row is lost"
+                        + " with any column, but a timestamp may put the events of an aggregate in the wrong order.");
+        group.add(
+                PUBLISHED,
+                ConfigDef.Type.STRING,
+                "published_at",
+                null,
+                Importance.HIGH,
+                "The column that marks a published row: a timestamp that is null before, or a boolean. A marked row is"
+                        + " never published. Empty if the table has no such column, which requires " + RETENTION
+                        + "=0.");
+        group.add(
+                RETENTION,
+                ConfigDef.Type.LONG,
+                -1L,
+                ConfigDef.Range.between(-1, HUNDRED_YEARS),
+                Importance.MEDIUM,
+                "How long a row stays after the time in its mark, in milliseconds, whoever has marked it. -1 keeps rows"
+                        + " forever, and 0 deletes a row instead of marking it.");
+    }
+
+    private static void definePolling(OptionGroup group) {
+        group.add(
+                INTERVAL,
+                ConfigDef.Type.LONG,
+                25L,
+                ConfigDef.Range.between(1, 60_000),
+                Importance.MEDIUM,
+                "The time from one poll to the next, in milliseconds. A backlog is read without pauses.");
+        group.add(
+                BATCH_SIZE,
+                ConfigDef.Type.INT,
+                4096,
+                ConfigDef.Range.between(1, 100_000),
+                Importance.LOW,
+                "The most rows in a batch. Without exactly-once support, a crash repeats at most one batch.");
+        group.add(
+                BATCH_BYTES,
+                ConfigDef.Type.INT,
+                1_000_000,
+                ConfigDef.Range.atLeast(1),
+                Importance.LOW,
+                "The most bytes in the rows of a batch. A larger row stops the task, which names it and leaves it"
+                        + " unmarked. The default is just below the largest record that Kafka takes by default.");
+    }
+
+    Map<String, String> driverProperties(Map<String, String> props) {
+        return DatabaseOptions.driverProperties(props, definitions.names()::contains);
+    }
+
+    @Override
+    public ConfigDef definitions(Map<String, String> props) {
+        return new ConfigDef(definitions);
+    }
+
+    @Override
+    public ForeignOptions foreign() {
+        return foreign;
+    }
+
+    @Override
+    protected boolean reads(String key) {
+        return key.startsWith(DatabaseOptions.PREFIX)
+                || key.matches("topic\\.creation\\..+|exactly\\.once\\.support|offsets\\.storage\\.topic");
+    }
+
+    @Override
+    protected Map<String, String> problems(Map<String, String> props) {
+        Map<String, String> problems = new LinkedHashMap<>(DatabaseOptions.problems(props, driverProperties(props)));
+        if ("".equals(props.get(PUBLISHED)) && !"0".equals(props.get(RETENTION))) {
+            problems.put(
+                    PUBLISHED,
+                    "is empty, so rows can't be marked; name a column, or delete them with " + RETENTION + "=0");
+        }
+        if (OptionText.list(props, "transforms").isEmpty()) {
+            problems.put(
+                    TABLE,
+                    "its rows would be marked without becoming events; add io.effectivelyonce.outbox.OutboxEventRouter"
+                            + " to transforms");
+        }
+        return problems;
+    }
+
+    @Override
+    protected List<String> warnings(Map<String, String> props) {
+        List<String> warnings = new ArrayList<>();
+        RetryConfig.of(parse(props)).warning().ifPresent(warnings::add);
+        if (props.keySet().stream().anyMatch(key -> key.contains("registry.url"))
+                && !OptionText.text(props, "errors.retry.timeout").equals("-1")) {
+            warnings.add(
+                    "A worker of version 3 may drop an event while the schema registry is away, and its row would be"
+                            + " marked; set errors.retry.timeout=-1");
+        }
+        return warnings;
+    }
+}

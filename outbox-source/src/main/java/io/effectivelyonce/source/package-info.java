@@ -1,0 +1,2 @@
+/** The source connector that polls an outbox table. */
+package io.effectivelyonce.source;

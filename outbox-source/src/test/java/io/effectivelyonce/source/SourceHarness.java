@@ -1,0 +1,124 @@
+package io.effectivelyonce.source;
+
+import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.sink.testing.FakePluginMetrics;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.metrics.PluginMetrics;
+import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.source.SourceRecord;
+import org.apache.kafka.connect.source.SourceTaskContext;
+import org.apache.kafka.connect.storage.OffsetStorageReader;
+
+/** Runs the task as Connect does, on a table as JPA would make it. Events are told apart by their column {@code type}. */
+final class SourceHarness implements SourceTaskContext, OffsetStorageReader, AutoCloseable {
+    static final String TABLE = """
+            create table outbox_event (id uuid primary key default gen_random_uuid(), aggregate_id varchar(255), type text,
+              payload jsonb, created_at timestamptz not null default now(), published_at timestamptz)""";
+
+    final PollingOutboxSourceTask task = new PollingOutboxSourceTask();
+
+    private final FakePluginMetrics metrics = new FakePluginMetrics();
+    private final Map<String, String> config;
+    private Map<String, Object> offset;
+
+    SourceHarness(Map<String, String> config, Map<String, ?> offset) {
+        this.config = config;
+        this.offset = Map.copyOf(offset);
+        task.initialize(this);
+        task.start(config);
+    }
+
+    static Map<String, String> config(PostgresExtension postgres, String... keysAndValues) {
+        Map<String, String> config = new HashMap<>(Map.of(
+                "name",
+                "relay",
+                "connection.url",
+                postgres.url(),
+                "connection.user",
+                postgres.server().user(),
+                "connection.password",
+                postgres.server().password(),
+                "table.name",
+                "outbox_event",
+                "order.column",
+                "created_at",
+                "poll.interval.ms",
+                "1",
+                "retry.backoff.ms",
+                "1",
+                "retry.backoff.max.ms",
+                "10",
+                "transforms",
+                "outbox"));
+        for (int i = 0; i < keysAndValues.length; i += 2) {
+            config.put(keysAndValues[i], keysAndValues[i + 1]);
+        }
+        return config;
+    }
+
+    List<SourceRecord> poll() throws InterruptedException {
+        return Objects.requireNonNullElse(task.poll(), List.of());
+    }
+
+    /** Commits records with their offset, and returns their types. */
+    List<String> confirm(List<SourceRecord> records) {
+        for (SourceRecord record : records) {
+            offset = Map.copyOf(record.sourceOffset());
+            task.commitRecord(record, new RecordMetadata(new TopicPartition(record.topic(), 0), 0, 0, 0, 0, 0));
+        }
+        return records.stream()
+                .map(record -> ((Struct) record.value()).getStruct("after").getString("type"))
+                .toList();
+    }
+
+    /** Publishes until a poll returns nothing. */
+    List<String> drain() throws InterruptedException {
+        List<String> types = new ArrayList<>();
+        for (List<SourceRecord> records = poll(); !records.isEmpty(); records = poll()) {
+            types.addAll(confirm(records));
+        }
+        return types;
+    }
+
+    long metric(String name) {
+        return metrics.value(name, "").orElseThrow().longValue();
+    }
+
+    @Override
+    public Map<String, String> configs() {
+        return config;
+    }
+
+    @Override
+    public OffsetStorageReader offsetStorageReader() {
+        return this;
+    }
+
+    @Override
+    public PluginMetrics pluginMetrics() {
+        return metrics;
+    }
+
+    @Override
+    public <T> Map<String, Object> offset(Map<String, T> partition) {
+        return offset;
+    }
+
+    @Override
+    public <T> Map<Map<String, T>, Map<String, Object>> offsets(Collection<Map<String, T>> partitions) {
+        return partitions.stream().collect(Collectors.toMap(partition -> partition, this::offset));
+    }
+
+    @Override
+    public void close() {
+        task.stop();
+    }
+}
