@@ -1,5 +1,6 @@
 package io.effectivelyonce.endtoend;
 
+import io.effectivelyonce.endtoend.environment.OutboxSource;
 import io.effectivelyonce.endtoend.environment.Pipeline;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -41,6 +42,13 @@ public final class Demo implements Callable<Integer> {
     private Long seed;
 
     @Option(
+            names = "--source",
+            paramLabel = "debezium|polling",
+            defaultValue = "debezium",
+            description = "The connector that publishes the outboxes (default: ${DEFAULT-VALUE}).")
+    private OutboxSource source;
+
+    @Option(
             names = "--bar",
             hidden = true,
             description = "Shows a progress bar. bin/demo sets this if the output is a terminal.")
@@ -61,6 +69,7 @@ public final class Demo implements Callable<Integer> {
     /** Runs the command line. */
     public static void main(String[] arguments) {
         System.exit(new CommandLine(new Demo())
+                .setCaseInsensitiveEnumValuesAllowed(true)
                 .setExecutionExceptionHandler(CliErrorHandler::tell)
                 .execute(arguments));
     }
@@ -95,7 +104,7 @@ public final class Demo implements Callable<Integer> {
             terminal.tell("Seed " + chosen + "; logs in " + fromHere(stack.resolve("logs")));
             terminal.tell("Starting PostgreSQL, Kafka, Elasticsearch and a Connect worker");
             try (Pipeline pipeline = Pipeline.start(checkout, stack)) {
-                return new DemoScenario(pipeline, orders, chosen, terminal).run(began);
+                return new DemoScenario(pipeline, orders, chosen, terminal).run(source, began);
             }
         }
     }

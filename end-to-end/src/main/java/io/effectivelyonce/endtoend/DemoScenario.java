@@ -3,6 +3,7 @@ package io.effectivelyonce.endtoend;
 import io.effectivelyonce.endtoend.audit.AuditReport;
 import io.effectivelyonce.endtoend.environment.Connector;
 import io.effectivelyonce.endtoend.environment.Environment;
+import io.effectivelyonce.endtoend.environment.OutboxSource;
 import io.effectivelyonce.endtoend.environment.OutcomeCounters;
 import io.effectivelyonce.endtoend.environment.Pipeline;
 import io.effectivelyonce.endtoend.environment.Topic;
@@ -51,9 +52,9 @@ final class DemoScenario {
     /**
      * Runs the demo on a pipeline that was just started. {@code began} is the {@link System#nanoTime()} from which the duration is counted.
      */
-    RunResult run(long began) throws SQLException, IOException {
+    RunResult run(OutboxSource source, long began) throws SQLException, IOException {
         progress.tell("Registering the connectors");
-        try (Environment environment = Environment.ofDemo(pipeline);
+        try (Environment environment = Environment.ofDemo(pipeline, source);
                 OutcomeCounters outcomes =
                         new OutcomeCounters(pipeline.stack().connect().metrics())) {
             progress.tell("Placing " + orders + " orders");

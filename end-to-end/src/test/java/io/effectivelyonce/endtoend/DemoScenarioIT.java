@@ -3,6 +3,7 @@ package io.effectivelyonce.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.endtoend.environment.Connector;
+import io.effectivelyonce.endtoend.environment.OutboxSource;
 import io.effectivelyonce.endtoend.environment.Pipeline;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -31,7 +32,7 @@ class DemoScenarioIT {
                 // the killed worker returns at once with another id, so there is no need to wait for the old one
                 worker -> worker.set("scheduled.rebalance.max.delay.ms", 500),
                 plan -> {})) {
-            result = new DemoScenario(pipeline, ORDERS, SEED, new NoOutput()).run(began);
+            result = new DemoScenario(pipeline, ORDERS, SEED, new NoOutput()).run(OutboxSource.DEBEZIUM, began);
         }
 
         assertThat(result.report().complaints()).isEmpty();

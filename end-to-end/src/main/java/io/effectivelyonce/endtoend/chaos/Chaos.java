@@ -3,6 +3,7 @@ package io.effectivelyonce.endtoend.chaos;
 import io.effectivelyonce.endtoend.Checkout;
 import io.effectivelyonce.endtoend.CliErrorHandler;
 import io.effectivelyonce.endtoend.Folder;
+import io.effectivelyonce.endtoend.environment.OutboxSource;
 import io.effectivelyonce.endtoend.scenario.ScenarioResult;
 import io.effectivelyonce.endtoend.scenario.ScenarioRun;
 import java.io.IOException;
@@ -40,6 +41,13 @@ public final class Chaos implements Callable<Integer> {
 
     @Option(names = "--seed", paramLabel = "S", description = "Repeats the schedule of the run with this seed.")
     private Long seed;
+
+    @Option(
+            names = "--source",
+            paramLabel = "debezium|polling",
+            defaultValue = "debezium",
+            description = "The connector that publishes the outboxes (default: ${DEFAULT-VALUE}).")
+    private OutboxSource source;
 
     @Option(
             names = "--faults",
@@ -86,6 +94,7 @@ public final class Chaos implements Callable<Integer> {
     /** Runs the command line. */
     public static void main(String[] arguments) {
         System.exit(new CommandLine(new Chaos())
+                .setCaseInsensitiveEnumValuesAllowed(true)
                 .setExecutionExceptionHandler(CliErrorHandler::tell)
                 .execute(arguments));
     }
@@ -108,7 +117,7 @@ public final class Chaos implements Callable<Integer> {
             for (int i = 0; i < rounds && !onlyScenarios; i++) {
                 Path servers = folder.resolve("round-" + (first + i));
                 log.tell("Logs in " + servers.resolve("logs"));
-                Round.Result result = new Round(checkout, servers, first + i, 0, number(), limit()).run(log);
+                Round.Result result = new Round(checkout, servers, first + i, 0, number(), limit()).run(source, log);
                 results.add(result);
                 screen.println();
                 ChaosReport.of(result).forEach(log::tell);

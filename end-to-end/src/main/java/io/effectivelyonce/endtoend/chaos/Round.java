@@ -2,6 +2,7 @@ package io.effectivelyonce.endtoend.chaos;
 
 import io.effectivelyonce.endtoend.Checkout;
 import io.effectivelyonce.endtoend.environment.Environment;
+import io.effectivelyonce.endtoend.environment.OutboxSource;
 import io.effectivelyonce.endtoend.fault.Fault;
 import io.effectivelyonce.endtoend.fault.ShopRun;
 import io.effectivelyonce.localstack.RestFailedException;
@@ -54,10 +55,10 @@ final class Round {
         }
     }
 
-    Result run(RunLog log) throws SQLException, IOException {
+    Result run(OutboxSource source, RunLog log) throws SQLException, IOException {
         long began = System.nanoTime();
         log.tell("Seed " + seed + ": starting two PostgreSQL servers, Kafka, Elasticsearch and two workers");
-        try (Environment environment = Environment.ofFaultRun(checkout, folder);
+        try (Environment environment = Environment.ofFaultRun(checkout, folder, source);
                 ShopRun run = ShopRun.ofFaultRun(environment, new Random(seed))) {
             environment.awaitFlow();
             strikeAll(run, log);

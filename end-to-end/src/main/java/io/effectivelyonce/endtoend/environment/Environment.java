@@ -54,11 +54,14 @@ public final class Environment implements AutoCloseable {
     }
 
     /** Registers all connectors of connect-configs, unchanged, on a pipeline that was just started. The caller closes the pipeline. */
-    public static Environment ofDemo(Pipeline pipeline) {
+    public static Environment ofDemo(Pipeline pipeline, OutboxSource source) throws SQLException, IOException {
+        source.prepare(pipeline);
         Environment environment =
                 new Environment(pipeline, pipeline.stack().kafka().admin(), Optional.empty(), Set.of());
         for (Connector connector : Connector.SHIPPED) {
-            environment.register(connector, pipeline.checkout().config(connector));
+            environment.register(
+                    connector,
+                    source.config(pipeline, connector, pipeline.checkout().config(connector)));
         }
         environment.register(
                 Connector.SINK_EMAILS_WITHOUT_KEYS,
@@ -68,12 +71,14 @@ public final class Environment implements AutoCloseable {
     }
 
     /** Starts the servers of a fault run in the folder, which must be empty, and registers its connectors. */
-    public static Environment ofFaultRun(Checkout checkout, Path folder) throws SQLException, IOException {
+    public static Environment ofFaultRun(Checkout checkout, Path folder, OutboxSource source)
+            throws SQLException, IOException {
         Pipeline pipeline = FaultRunServers.start(checkout, folder);
         try {
+            source.prepare(pipeline);
             Admin admin = pipeline.stack().kafka().admin();
             FaultPoints points = new FaultPoints(pipeline, admin);
-            // these connectors are Debezium's, and may fail when their database is down
+            // Connect fails a source whose transaction has timed out, and Debezium's may fail without its database
             Environment environment = new Environment(
                     pipeline,
                     admin,
@@ -81,7 +86,8 @@ public final class Environment implements AutoCloseable {
                     Set.of(Connector.SOURCE_OUTBOX, Connector.SOURCE_EMAIL_OUTBOX));
             new FaultRunConnectors(pipeline, points, environment.mailWithoutKeys)
                     .all()
-                    .forEach(environment::register);
+                    .forEach((connector, config) ->
+                            environment.register(connector, source.config(pipeline, connector, config)));
             environment.awaitRunning();
             return environment;
         } catch (SQLException | IOException | RuntimeException e) {

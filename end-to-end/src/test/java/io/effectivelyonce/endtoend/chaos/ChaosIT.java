@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.effectivelyonce.endtoend.Checkout;
 import io.effectivelyonce.endtoend.Folder;
 import io.effectivelyonce.endtoend.audit.ViolationKind;
+import io.effectivelyonce.endtoend.environment.OutboxSource;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -32,7 +33,8 @@ class ChaosIT {
         PrintStream screen = System.out;
         Round.Result round;
         try (RunLog log = new RunLog(screen, folder)) {
-            round = new Round(checkout, folder.resolve("round"), SEED, HARDEST, HARDEST, LIMIT).run(log);
+            round = new Round(checkout, folder.resolve("round"), SEED, HARDEST, HARDEST, LIMIT)
+                    .run(OutboxSource.DEBEZIUM, log);
         }
 
         assertThat(round.result().report().violations()).isEmpty();

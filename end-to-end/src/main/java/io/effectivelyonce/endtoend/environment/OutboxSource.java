@@ -1,0 +1,47 @@
+package io.effectivelyonce.endtoend.environment;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.sql.SQLException;
+import java.util.Map;
+
+/** Which connector publishes the two outboxes of the shop. */
+public enum OutboxSource {
+    DEBEZIUM,
+    POLLING;
+
+    /** Adds the columns that this source needs. */
+    void prepare(Pipeline pipeline) throws SQLException, IOException {
+        if (this == POLLING) {
+            String sql = Files.readString(pipeline.checkout().configs().resolve("polling/outbox.sql"));
+            pipeline.shop().run(sql);
+            pipeline.business().run(sql.replace(" outbox ", " email_outbox "));
+        }
+    }
+
+    /** The configuration of any connector in a run with this source, given that in a run with Debezium. */
+    Map<String, String> config(Pipeline pipeline, Connector connector, Map<String, String> usual) {
+        if (this == DEBEZIUM || (connector != Connector.SOURCE_OUTBOX && connector != Connector.SOURCE_EMAIL_OUTBOX)) {
+            return usual;
+        }
+        Map<String, String> config = pipeline.checkout().config("polling/source-outbox");
+        config.keySet().removeIf(key -> key.startsWith("transforms."));
+        usual.forEach((key, value) -> {
+            if (key.matches("(transforms|topic\\.creation|poll)\\..+")) {
+                config.put(key, value);
+            }
+        });
+        config.put(
+                "connection.url",
+                "jdbc:postgresql://%s:%s/%s"
+                        .formatted(
+                                usual.get("database.hostname"),
+                                usual.get("database.port"),
+                                usual.get("database.dbname")));
+        config.put("connection.user", usual.get("database.user"));
+        config.put("connection.password", usual.get("database.password"));
+        config.put("table.name", usual.get("table.include.list"));
+        config.put("retry.backoff.max.ms", "500");
+        return config;
+    }
+}
