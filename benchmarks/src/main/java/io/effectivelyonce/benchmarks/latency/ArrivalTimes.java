@@ -28,6 +28,10 @@ final class ArrivalTimes {
         return at.get(event) != NEVER;
     }
 
+    double millisBetween(int earlier, int later) {
+        return (at.get(later) - at.get(earlier)) / 1e6;
+    }
+
     int count() {
         return seen.get();
     }

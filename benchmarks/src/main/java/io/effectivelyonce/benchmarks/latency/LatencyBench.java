@@ -89,7 +89,7 @@ public final class LatencyBench {
                     return null;
                 }));
             }
-            new Orders(pipeline).write(run, rate);
+            new Orders(pipeline.shop()).write(run, rate);
             awaitAll(run, watching);
             stopped.set(true);
             for (Future<?> each : watching) {

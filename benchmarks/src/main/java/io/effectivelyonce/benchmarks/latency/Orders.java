@@ -1,5 +1,6 @@
 package io.effectivelyonce.benchmarks.latency;
 
+import io.effectivelyonce.localstack.Database;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -20,10 +21,10 @@ final class Orders {
     private static final String INSERT = "insert into outbox (aggregatetype, aggregateid, type, version, payload)"
             + " values ('order', ?, 'OrderPaid', 1, ?::jsonb)";
 
-    private final Pipeline pipeline;
+    private final Database shop;
 
-    Orders(Pipeline pipeline) {
-        this.pipeline = pipeline;
+    Orders(Database shop) {
+        this.shop = shop;
     }
 
     /** Writes the events of a run, and returns when the last is committed. */
@@ -49,7 +50,7 @@ final class Orders {
 
     private void writeAtTheirTimes(ArrivalPoller.Run run, AtomicInteger next, long start, double apart)
             throws SQLException {
-        try (Connection connection = pipeline.shop();
+        try (Connection connection = shop.connection();
                 PreparedStatement insert = connection.prepareStatement(INSERT)) {
             for (int event = next.getAndIncrement(); event < run.commits().events(); event = next.getAndIncrement()) {
                 long due = start + (long) (event * apart);

@@ -108,8 +108,8 @@ final class Pipeline implements AutoCloseable {
                 "version.from", "header.version");
     }
 
-    Connection shop() throws SQLException {
-        return shop.connection();
+    Database shop() {
+        return shop;
     }
 
     Connection business() throws SQLException {

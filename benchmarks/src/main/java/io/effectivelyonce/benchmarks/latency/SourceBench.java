@@ -1,0 +1,108 @@
+package io.effectivelyonce.benchmarks.latency;
+
+import io.effectivelyonce.benchmarks.BenchmarkOptions;
+import io.effectivelyonce.benchmarks.BundleArchive;
+import io.effectivelyonce.benchmarks.Report;
+import io.effectivelyonce.localstack.Database;
+import io.effectivelyonce.localstack.LocalStack;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Measures the samples of outbox-source and of Debezium on one worker with exactly-once support. */
+@Command(
+        name = "bench source",
+        description = "Measures outbox-source beside Debezium: a backlog, the delay, and a table of marked rows.")
+public final class SourceBench implements Callable<Integer> {
+    /** The table is unlogged and gets its indexes last, because loading would otherwise take minutes. */
+    private static final String HISTORY = """
+            create unlogged table outbox with (autovacuum_enabled = off) as
+            select generate_series(1, %d::bigint) as id, 'order' as aggregatetype, '' as aggregateid, '' as type, 1 as version,
+              '{}'::jsonb as payload, 0::bigint as seq, now() as published_at;
+            create sequence numbers start 100000000;
+            alter table outbox add primary key (id), alter id set default nextval('numbers'), alter seq set default nextval('numbers');
+            create index on outbox (seq) where published_at is null;
+            analyze outbox""";
+
+    @Mixin
+    private BenchmarkOptions options;
+
+    private SourceBench() {}
+
+    public static void main(String[] arguments) {
+        BenchmarkOptions.main(new SourceBench(), arguments);
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        Path bundle = BundleArchive.in(options.root());
+        try (LocalStack stack = LocalStack.in(options.folder())
+                .postgres()
+                .kafka(kafka -> kafka.jvm("-Xmx1g"))
+                .connect(worker -> worker.jvm("-Xms1g", "-Xmx1g")
+                        .properties(sample("worker.properties"))
+                        .plugin("debezium-postgres")
+                        .plugin(bundle))
+                .start()) {
+            return options.tell(measure(stack));
+        }
+    }
+
+    private Report measure(LocalStack stack) throws Exception {
+        String shop = Files.readString(sample("sql/shop.sql"));
+        List<MeasuredSource> sources = List.of(
+                source(stack, "debezium", shop),
+                source(stack, "polling", shop + Files.readString(sample("polling/outbox.sql"))));
+        Report report = new Report("source", options.quick() ? "quick" : "full", drainRates(sources));
+        report.ratio("drain_vs_debezium", "polling", "debezium");
+
+        Map<String, List<Double>> delays = new LinkedHashMap<>();
+        for (MeasuredSource source : sources) {
+            delays.put(source.name(), List.of(source.delay(options.quick() ? 3 : 8)));
+        }
+        int marked = options.quick() ? 200_000 : 10_000_000;
+        for (int rows : new int[] {0, marked}) {
+            MeasuredSource source = source(stack, "marked_" + rows, HISTORY.formatted(rows));
+            delays.put(source.name(), List.of(source.delay(options.quick() ? 1 : 4)));
+            stack.postgres().database(source.name()).run("drop table outbox");
+        }
+        report.table("medianDelayMs", delays);
+        report.ratio("delay_vs_debezium", Report.ratio(delays.get("polling"), delays.get("debezium")));
+        report.ratio("delay_marked_vs_empty", Report.ratio(delays.get("marked_" + marked), delays.get("marked_0")));
+        return report;
+    }
+
+    /** Round 0 is the warm-up. */
+    private Map<String, List<Double>> drainRates(List<MeasuredSource> sources) throws Exception {
+        Map<String, List<Double>> rates = new LinkedHashMap<>();
+        for (int round = 0; round <= options.number(options.quick() ? 1 : 3); round++) {
+            for (MeasuredSource source : sources) {
+                double rate = source.drainRate(options.quick() ? 30_000 : 60_000);
+                System.out.printf("round %d, %s: %,.0f events/s%n", round, source.name(), rate);
+                if (round > 0) {
+                    rates.computeIfAbsent(source.name(), name -> new ArrayList<>())
+                            .add(rate);
+                }
+            }
+        }
+        return rates;
+    }
+
+    private MeasuredSource source(LocalStack stack, String name, String tables) throws Exception {
+        System.out.println("preparing " + name);
+        Database shop = stack.postgres().database(name);
+        shop.run(tables);
+        return new MeasuredSource(
+                stack, shop, sample(name.equals("debezium") ? "source-outbox.json" : "polling/source-outbox.json"));
+    }
+
+    private Path sample(String file) {
+        return options.root().resolve("connect-configs").resolve(file);
+    }
+}
