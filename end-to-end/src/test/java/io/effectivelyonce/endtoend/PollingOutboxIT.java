@@ -60,6 +60,7 @@ class PollingOutboxIT {
             double precision|0.1|-Infinity
             date|2026-01-02|1500-01-01
             timestamp|2026-01-02 03:04:05.123456|1969-12-31 23:59:59.999999
+            timestamp|infinity|-infinity
             timestamp(0)|2026-01-02 03:04:05|1500-01-01
             timestamp(3)|2026-01-02 03:04:05.12|1969-12-31 23:59:59.999
             timestamptz|2026-01-02 03:04:05.12+02|infinity
@@ -152,7 +153,8 @@ class PollingOutboxIT {
             topic.records(written.get() + 2);
 
             shop.run(blocks("sql").get(2));
-            String end = shop.rows("select pg_current_wal_lsn()").get(0);
+            String end = shop.rows("select pg_logical_emit_message(true, 'cut-over', '')")
+                    .get(0);
             awaitRows(
                     "select confirmed_flush_lsn >= '" + end
                             + "' from pg_replication_slots where slot_name = current_database()",
@@ -236,7 +238,7 @@ class PollingOutboxIT {
                 "org.apache.kafka.connect.transforms.predicates.TopicNameMatches",
                 "predicates.dropped.pattern",
                 "polled_dropped"));
-        register("polled", config);
+        register("refused", config);
         for (String type : List.of("dropped", "no topic")) {
             insert(type, type);
             awaitRows("select type from outbox_event where published_at is null");
@@ -247,12 +249,9 @@ class PollingOutboxIT {
 
         shop.run(
                 "insert into outbox_event values (gen_random_uuid(), 'o', 'faults', to_jsonb(repeat('x', 6000)), now())");
-        awaitFailure("polled", "RecordTooLarge");
         String id =
                 shop.rows("select id from outbox_event where type = 'faults'").get(0);
-        await().atMost(LIMIT)
-                .until(() -> Files.readString(pipeline.stack().connect().log(), StandardCharsets.ISO_8859_1)
-                        .contains("the largest key [" + id));
+        awaitLog("the largest key [" + id);
         awaitRows("select id from outbox_event where published_at is null", id);
     }
 
@@ -269,7 +268,8 @@ class PollingOutboxIT {
                 .isLessThan(60_000);
         register("misplaced", config);
 
-        awaitFailure("misplaced", "Partition 11 of topic missing_partition");
+        awaitLog("{id=misplaced-0} Task threw");
+        awaitLog("Partition 11 of topic missing_partition");
     }
 
     private void createOutbox(String name) throws SQLException, IOException {
@@ -336,10 +336,11 @@ class PollingOutboxIT {
         await().atMost(LIMIT).untilAsserted(() -> assertThat(shop.rows(query)).containsExactly(expected));
     }
 
-    private void awaitFailure(String connector, String message) {
+    /** The status shows a failure of the producer only when it is closed, half a minute later. */
+    private void awaitLog(String message) {
         await().atMost(LIMIT)
-                .until(() -> pipeline.rest().status(connector).toString().contains("FAILED"));
-        assertThat(pipeline.rest().status(connector).toString()).contains(message);
+                .until(() -> Files.readString(pipeline.stack().connect().log(), StandardCharsets.ISO_8859_1)
+                        .contains(message));
     }
 
     private RawTopic topic(String name) {

@@ -19,9 +19,6 @@ import org.apache.kafka.connect.data.SchemaBuilder;
  * @param inKey whether it is part of the primary key
  */
 record Column(String name, String type, String declared, int modifier, boolean nullable, boolean inKey) {
-    private static final long DEBEZIUM_INFINITY = 9223372036825200000L;
-    private static final long DEBEZIUM_MINUS_INFINITY = -9223372036832400000L;
-
     String sql() {
         return SqlIdentifier.quoted(name);
     }
@@ -41,7 +38,9 @@ record Column(String name, String type, String declared, int modifier, boolean n
     /** The expression whose result {@link #read} takes. */
     String selected() {
         if (isInstant()) {
-            return "coalesce(to_char(%1$s, 'YYYY-MM-DD\"T\"HH24:MI:SS.US\"Z\"'), %1$s::text)".formatted(sql());
+            String fraction = modifier == 0 ? "" : ".FF" + (modifier < 0 ? 6 : modifier);
+            return "coalesce(to_char(%1$s, 'YYYY-MM-DD\"T\"HH24:MI:SS%2$s\"Z\"'), %1$s::text)"
+                    .formatted(sql(), fraction);
         }
         // a cast would remove the padding of char(n)
         return schema().type() == Schema.Type.STRING && !type.equals("bpchar") ? sql() + "::text" : sql();
@@ -90,18 +89,23 @@ record Column(String name, String type, String declared, int modifier, boolean n
         return switch (type) {
             case "int2" -> row.getShort(index);
             case "bytea" -> ByteBuffer.wrap((byte[]) value);
-            case "date" -> (int) row.getObject(index, LocalDate.class).toEpochDay();
+            case "date" -> days(row.getObject(index, LocalDate.class));
             case "timestamp" -> sinceEpoch(row.getObject(index, LocalDateTime.class));
             default -> value;
         };
     }
 
+    /** Infinity becomes the extreme number, as for timestamps. */
+    private static int days(LocalDate date) {
+        return (int) Math.max(Integer.MIN_VALUE, Math.min(Integer.MAX_VALUE, date.toEpochDay()));
+    }
+
     private long sinceEpoch(LocalDateTime time) {
         if (time.equals(LocalDateTime.MAX)) {
-            return DEBEZIUM_INFINITY;
+            return Long.MAX_VALUE;
         }
         if (time.equals(LocalDateTime.MIN)) {
-            return DEBEZIUM_MINUS_INFINITY;
+            return Long.MIN_VALUE;
         }
         return (hasMillis() ? ChronoUnit.MILLIS : ChronoUnit.MICROS).between(LocalDate.EPOCH.atStartOfDay(), time);
     }
