@@ -23,11 +23,11 @@ final class MeasuredSource {
 
     /** Payloads of about 230 bytes, a hundred in each transaction. */
     private static final String BACKLOG = """
-            do $$ begin for first in %d..%d by 100 loop
+            do $$ begin for low in %d..%d by 100 loop
               set local synchronous_commit = off;
               insert into outbox (aggregatetype, aggregateid, type, version, payload)
               select 'order', n, 'OrderPaid', 1, jsonb_build_object('n', n, 'body', repeat(md5(n::text), 6), 'total', 9.75)
-              from generate_series(first, first + 99) n;
+              from generate_series(low, low + 99) n;
               commit;
             end loop; end $$""";
 
