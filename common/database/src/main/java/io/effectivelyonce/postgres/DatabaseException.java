@@ -1,5 +1,6 @@
 package io.effectivelyonce.postgres;
 
+import io.effectivelyonce.core.metrics.WaitCause;
 import java.sql.SQLException;
 import java.util.Optional;
 
@@ -105,5 +106,16 @@ public final class DatabaseException extends Exception {
     /** Whether the connection can be used again after a rollback. */
     public boolean sparesConnection() {
         return FailureTable.sparesConnection(reason);
+    }
+
+    /** What records wait for while this is retried. */
+    public WaitCause waitCause() {
+        return switch (reason()) {
+            case UNAVAILABLE -> WaitCause.UNAVAILABLE;
+            case LOGIN_REFUSED -> WaitCause.CREDENTIALS;
+            case DEADLOCK, TIMEOUT, CONFLICT, LASTING_CONFLICT -> WaitCause.LOCK;
+            case MISCONFIGURED, COLUMN_TOO_NARROW -> WaitCause.TARGET;
+            default -> WaitCause.RECORD;
+        };
     }
 }

@@ -19,6 +19,9 @@ public final class RecordException extends ConnectException {
         FAIL
     }
 
+    /** In the message of a dead letter, only what follows these words may contain values. */
+    public static final String BEFORE_DETAIL = ". The response: ";
+
     /** The reason code of errors that no server has reported. */
     private static final String RECORD = "record";
 

@@ -300,7 +300,8 @@ public final class StartedSinkTask<E> {
         backpressure.apply(tracker, limits, writer);
     }
 
-    private boolean awaitResults(Duration atMost) {
+    /** Waits until the next {@link #put} has results to process. False if there are none in time. */
+    public boolean awaitResults(Duration atMost) {
         try {
             return writer.awaitResults(atMost);
         } catch (InterruptedException e) {

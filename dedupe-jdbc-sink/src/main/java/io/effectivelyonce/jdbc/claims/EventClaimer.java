@@ -138,6 +138,10 @@ public final class EventClaimer {
 
     /** Why an event of this day is too old; empty if its day is not before the retention cutoff. */
     public Optional<String> whyTooOld(LocalDate day) {
+        return whyTooOld(day, cutoff);
+    }
+
+    public static Optional<String> whyTooOld(LocalDate day, LocalDate cutoff) {
         return cutoff.isAfter(day)
                 ? Optional.of("the event is of " + day + " (UTC, by event.time.from), and claims of events before "
                         + cutoff + " are no longer kept (dedupe.retention.ms)")

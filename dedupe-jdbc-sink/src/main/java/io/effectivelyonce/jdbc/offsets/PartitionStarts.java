@@ -59,6 +59,13 @@ public final class PartitionStarts {
         this.storesFirstRecords = storesFirstRecords;
     }
 
+    /** Reads where the claims begin, and stores nothing. */
+    public static PartitionStarts stored(Connection connection, OffsetsConfig config) throws SQLException {
+        PartitionStarts starts = new PartitionStarts(config, false);
+        starts.claimsBegin = starts.read(connection, CLAIMS_BEGIN);
+        return starts;
+    }
+
     /** Stores where the claims begin, for the partitions whose first offset this transaction has written. */
     public void storeClaimsBegin(Connection connection, OffsetUpdates offsets) throws SQLException {
         for (Map.Entry<TopicPartition, Long> begin : offsets.newPartitions().entrySet()) {

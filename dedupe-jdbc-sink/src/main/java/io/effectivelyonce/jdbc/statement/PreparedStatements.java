@@ -90,6 +90,11 @@ public final class PreparedStatements {
                 .toList();
     }
 
+    /** The text that is bound to each parameter of an execution, null for null. */
+    public List<String> arguments(StatementRun run) {
+        return executor(run.statement()).encoder().of(run.arguments());
+    }
+
     StatementGroups groups() {
         return groups;
     }

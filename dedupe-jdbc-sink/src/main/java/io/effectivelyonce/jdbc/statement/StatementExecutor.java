@@ -124,6 +124,10 @@ public final class StatementExecutor {
     }
 
     /** How the rows that the statement inserts can be encoded in advance; empty if they can't. */
+    ArgumentEncoder encoder() {
+        return encoder;
+    }
+
     Optional<RowPreEncoder.RowEncoding> encoding() {
         return encoding;
     }

@@ -1,6 +1,7 @@
 package io.effectivelyonce.jdbc.writer;
 
 import io.effectivelyonce.core.Outage;
+import io.effectivelyonce.core.metrics.WaitCause;
 import io.effectivelyonce.jdbc.config.DatabaseHints;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.offsets.JdbcOffsetStore;
@@ -49,6 +50,7 @@ final class BatchWriter {
     private final ResultQueue<JdbcEvent> results;
     private final ErrorTolerance tolerance;
     private final Outage outage;
+    private volatile WaitCause waitCause = WaitCause.OTHER;
     private final ReferenceWait references;
     private final WriterMetrics metrics;
     private final Optional<JdbcOffsetStore<JdbcEvent>> offsets;
@@ -84,9 +86,9 @@ final class BatchWriter {
         this.results = results;
         this.tolerance = tolerance;
         this.outage = new Outage("Writing to the database", config.retry());
-        metrics.waiting().add(outage::since);
+        metrics.waiting().add(outage::since, () -> waitCause);
         this.references = new ReferenceWait(config, sessions);
-        metrics.waiting().add(references::since);
+        metrics.waiting().add(references::since, () -> WaitCause.RECORD);
         this.metrics = metrics;
         this.offsets = offsets;
         this.index = index;
@@ -295,6 +297,7 @@ final class BatchWriter {
         String first = part.isEmpty()
                 ? "offsets of records that need no other write"
                 : Coordinates.of(part.get(0).record());
+        waitCause = error.waitCause();
         queue.pause(outage.failed(
                 error.sqlState(),
                 error.getMessage() + ". First to be written: " + first + ". What to do: "

@@ -22,7 +22,7 @@ public record JdbcEvent(
         Optional<EventId> id, Optional<Instant> time, List<StatementRun> runs, Optional<RowChange> row) {
 
     /** The UTC day on which the event happened. */
-    Optional<LocalDate> day() {
+    public Optional<LocalDate> day() {
         return time.map(at -> LocalDate.ofInstant(at, ZoneOffset.UTC));
     }
 

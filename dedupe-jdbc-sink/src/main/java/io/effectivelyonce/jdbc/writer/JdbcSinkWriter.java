@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.writer;
 
+import io.effectivelyonce.core.metrics.WaitCause;
 import io.effectivelyonce.jdbc.claims.ClaimsCleaner;
 import io.effectivelyonce.jdbc.claims.ClaimsCleanerThread;
 import io.effectivelyonce.jdbc.claims.SharedConsumerCheck;
@@ -93,7 +94,7 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
             });
             CommitFence fence = new CommitFence();
             SlowTransactionMonitor monitor = new SlowTransactionMonitor(InstantSource.system());
-            metrics.waiting().add(monitor::slowSince);
+            metrics.waiting().add(monitor::slowSince, () -> WaitCause.LOCK);
             TransactionWriter transactions = new TransactionWriter(
                     new NewEventFilter(config, tolerance, tooOld, recreatedTopics), config.runOrder(), fence, monitor);
             BatchWriter batches =

@@ -70,7 +70,7 @@ public final class WriterMetrics {
         this.batches = new BatchMetrics(metrics);
         metrics.show(DEADLOCKS, deadlocks::sum);
         metrics.show(TIES, ties::sum);
-        this.waiting = new WaitingMetrics(metrics);
+        this.waiting = metrics.waiting();
 
         metrics.show(EVENT_TO_COMMIT_AVG, eventToCommit::average);
         metrics.show(EVENT_TO_COMMIT_MAX, eventToCommit::max);

@@ -5,6 +5,7 @@ import static io.effectivelyonce.sink.BatchMetrics.RECENTLY;
 import io.effectivelyonce.core.metrics.Metric;
 import io.effectivelyonce.core.metrics.TaggedCounter;
 import io.effectivelyonce.core.metrics.TaskMetrics;
+import io.effectivelyonce.core.metrics.WaitCause;
 import io.effectivelyonce.core.metrics.WaitingMetrics;
 import io.effectivelyonce.core.metrics.WindowedStat;
 import io.effectivelyonce.sink.BatchMetrics;
@@ -42,6 +43,7 @@ public final class BulkMetrics {
     private final TaggedCounter retries;
     private final TaskMetrics metrics;
     private final WaitingMetrics waiting;
+    private volatile WaitCause waitCause = WaitCause.OTHER;
 
     public BulkMetrics(TaskMetrics metrics) {
         this.metrics = metrics;
@@ -50,7 +52,7 @@ public final class BulkMetrics {
         metrics.show(BATCH_BYTES_AVG, batchBytes::average);
         metrics.show(BYTES, bytes::sum);
         metrics.show(SUPERSEDED, superseded::sum);
-        this.waiting = new WaitingMetrics(metrics);
+        this.waiting = metrics.waiting();
     }
 
     /** Publishes the number of requests in flight. */
@@ -76,6 +78,7 @@ public final class BulkMetrics {
     /** Counts operations that have to be retried, by cause. */
     void retried(Map<String, Integer> byCause) {
         byCause.forEach((cause, operations) -> {
+            waitCause = WaitCause.ofHttp(cause);
             for (int i = 0; i < operations; i++) {
                 retries.add(cause);
             }
@@ -89,5 +92,10 @@ public final class BulkMetrics {
 
     void superseded(int records) {
         superseded.add(records);
+    }
+
+    /** The cause of the last retry. */
+    WaitCause waitCause() {
+        return waitCause;
     }
 }

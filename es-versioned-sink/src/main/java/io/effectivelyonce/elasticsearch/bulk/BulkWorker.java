@@ -43,7 +43,7 @@ final class BulkWorker {
         this.progress = progress;
         this.outage = outage;
         this.unavailableIndices = unavailableIndices;
-        metrics.waiting().add(() -> hasBatch ? outage.since() : 0);
+        metrics.waiting().add(() -> hasBatch ? outage.since() : 0, metrics::waitCause);
     }
 
     /**

@@ -3,6 +3,7 @@ package io.effectivelyonce.elasticsearch.bulk;
 import io.effectivelyonce.core.Outage;
 import io.effectivelyonce.core.RepeatedWarning;
 import io.effectivelyonce.core.TaskThread;
+import io.effectivelyonce.core.metrics.WaitCause;
 import io.effectivelyonce.elasticsearch.client.HttpTransport;
 import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkConfig;
 import io.effectivelyonce.elasticsearch.document.BulkOperation;
@@ -47,7 +48,7 @@ public final class ElasticsearchSinkWriter extends QueuedSinkWriter<BulkOperatio
         this.queue = new OperationQueue(
                 config.batching(), VersionPrecedence.of(config.versionType()), config.bulksInFlight());
         metrics.showInFlight(inFlight::size);
-        metrics.waiting().add(queue::pausedSince);
+        metrics.waiting().add(queue::pausedSince, () -> WaitCause.TARGET);
         BulkClient client = new BulkClient(
                 transport,
                 indices,

@@ -75,7 +75,7 @@ public final class BulkOperation {
     }
 
     /** The document with its line break. */
-    String document() {
+    public String document() {
         int start = documentStart();
         return new String(lines, start, lines.length - start, StandardCharsets.UTF_8);
     }

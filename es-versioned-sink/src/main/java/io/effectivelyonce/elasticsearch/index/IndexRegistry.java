@@ -4,6 +4,7 @@ import io.effectivelyonce.elasticsearch.client.ClusterClient;
 import io.effectivelyonce.elasticsearch.client.NodeResponse;
 import io.effectivelyonce.elasticsearch.client.NodeResponse.NoResponse;
 import io.effectivelyonce.elasticsearch.client.NodeResponse.Response;
+import io.effectivelyonce.sink.inspect.SearchCluster;
 import io.effectivelyonce.sink.json.JsonObjects;
 import java.time.Duration;
 import java.util.Collection;
@@ -83,6 +84,13 @@ public final class IndexRegistry {
             }
             return problem.isPresent() ? problem : markOffsets(index);
         }
+    }
+
+    /** Reads an index as it is, for a preview. It is not made ready. */
+    public void readOnly(String index, SearchCluster cluster) {
+        cluster.ask("GET", IndexState.path(index), "")
+                .ifPresent(found -> checked.put(
+                        index, new Checked(IndexState.of(index, found), System.nanoTime(), new HashSet<>())));
     }
 
     /** Prepares an index again before its next write, because it has refused one and may have been deleted or replaced. */

@@ -3,6 +3,7 @@ package io.effectivelyonce.http.delivery;
 import io.effectivelyonce.core.metrics.Metric;
 import io.effectivelyonce.core.metrics.TaggedCounter;
 import io.effectivelyonce.core.metrics.TaskMetrics;
+import io.effectivelyonce.core.metrics.WaitCause;
 import io.effectivelyonce.core.metrics.WaitingMetrics;
 import io.effectivelyonce.core.metrics.WindowedStat;
 import io.effectivelyonce.http.config.OnUnknown;
@@ -53,6 +54,7 @@ public final class DeliveryMetrics {
     private final TooOldRecords tooOld;
     private final ReusedOffsets reusedOffsets;
     private volatile long waitingSince;
+    private volatile WaitCause waitCause = WaitCause.OTHER;
 
     public DeliveryMetrics(TaskMetrics metrics) {
         this.retries = new TaggedCounter(RETRIES, metrics);
@@ -66,8 +68,8 @@ public final class DeliveryMetrics {
         this.reusedOffsets = new ReusedOffsets(
                 "delete the rows of the old topic's events from the delivery table, set another idempotency.key.prefix if keys are sent",
                 metrics);
-        this.waiting = new WaitingMetrics(metrics);
-        waiting.add(() -> waitingSince);
+        this.waiting = metrics.waiting();
+        waiting.add(() -> waitingSince, () -> waitCause);
     }
 
     WaitingMetrics waiting() {
@@ -96,6 +98,7 @@ public final class DeliveryMetrics {
 
     void again(String cause) {
         retries.add(cause);
+        waitCause = WaitCause.ofHttp(cause);
     }
 
     void unknown(OnUnknown choice) {

@@ -71,7 +71,7 @@ final class RetryPolicy {
                 .map(why -> new RecordException(why)
                         .withReason(result.cause())
                         .withDetail(result.excerpt()
-                                .map(text -> ". The response: " + text)
+                                .map(text -> RecordException.BEFORE_DETAIL + text)
                                 .orElse("")));
     }
 

@@ -2,6 +2,7 @@ package io.effectivelyonce.http.table;
 
 import io.effectivelyonce.core.Outage;
 import io.effectivelyonce.core.TaskThread;
+import io.effectivelyonce.core.metrics.WaitCause;
 import io.effectivelyonce.core.metrics.WaitingMetrics;
 import io.effectivelyonce.http.config.DeliveryOptions;
 import io.effectivelyonce.http.config.HttpSinkConfig;
@@ -26,6 +27,7 @@ import org.apache.kafka.connect.errors.ConnectException;
 public final class DeliveryTableThread implements RequestLog {
     private final TableSession session;
     private final Outage outage;
+    private volatile WaitCause waitCause = WaitCause.OTHER;
     private final SqlStateHints hints = new SqlStateHints(DeliveryOptions.NAMES, Map.of());
     private final Executor caller;
     private final TableQueue queue = new TableQueue();
@@ -51,7 +53,7 @@ public final class DeliveryTableThread implements RequestLog {
                 config.name() + "-delivery-table",
                 this::run,
                 failure -> caller.execute(() -> onFailure.accept(failure)));
-        waiting.add(outage::since);
+        waiting.add(outage::since, () -> waitCause);
         thread.start();
     }
 
@@ -111,6 +113,7 @@ public final class DeliveryTableThread implements RequestLog {
         if ((failure.kind() == Kind.CONFIGURATION && !worked) || queue.isClosed()) {
             throw new ConnectException(reason);
         }
+        waitCause = failure.waitCause();
         queue.pause(outage.failed(failure.sqlState(), reason));
     }
 

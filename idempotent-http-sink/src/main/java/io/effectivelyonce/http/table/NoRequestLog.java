@@ -26,4 +26,8 @@ public final class NoRequestLog implements RequestLog {
     public void settle(Claim claim, RequestStatus status, Optional<String> response, Consumer<Boolean> then) {
         then.accept(true);
     }
+
+    public Optional<ClaimAnswer.TooOld> tooOld(Claim claim) {
+        return ages.check(claim);
+    }
 }

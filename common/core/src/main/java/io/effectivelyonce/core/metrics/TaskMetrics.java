@@ -20,6 +20,7 @@ public final class TaskMetrics implements AutoCloseable {
     private static final Pattern THREAD = Pattern.compile("task-thread-.*-(\\d+)");
 
     private final MetricsExporter shown;
+    private WaitingMetrics waiting;
     private boolean closed;
 
     private TaskMetrics(MetricsExporter shown) {
@@ -46,6 +47,25 @@ public final class TaskMetrics implements AutoCloseable {
             return new TaskMetrics(new JmxMetricsExporter(
                     config.get().getOrDefault("name", "unnamed"), thread.matches() ? thread.group(1) : "0"));
         }
+    }
+
+    /** The metrics of a task outside a worker, which are shown nowhere. */
+    public static TaskMetrics detached() {
+        return new TaskMetrics(new MetricsExporter() {
+            @Override
+            public void add(Metric metric, String label, Supplier<? extends Number> value) {}
+
+            @Override
+            public void close() {}
+        });
+    }
+
+    /** The waits of all parts of the task. */
+    public synchronized WaitingMetrics waiting() {
+        if (waiting == null) {
+            waiting = new WaitingMetrics(this);
+        }
+        return waiting;
     }
 
     /** Adds a metric without a tag. */

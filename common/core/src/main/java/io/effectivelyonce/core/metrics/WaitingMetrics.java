@@ -1,8 +1,11 @@
 package io.effectivelyonce.core.metrics;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** Shows whether any part of a task waits for a server, and since when. Thread-safe. */
 public final class WaitingMetrics {
@@ -14,7 +17,10 @@ public final class WaitingMetrics {
             "waiting-since-ms",
             "When the first of those records began to wait, in milliseconds since 1970; 0 if none waits.");
 
-    private final List<LongSupplier> parts = new CopyOnWriteArrayList<>();
+    /** A wait, and when it began in milliseconds since 1970. */
+    public record Wait(long since, WaitCause cause) {}
+
+    private final List<Supplier<Wait>> parts = new CopyOnWriteArrayList<>();
 
     public WaitingMetrics(TaskMetrics metrics) {
         metrics.show(WAITING, () -> since() == 0 ? 0 : 1);
@@ -23,14 +29,22 @@ public final class WaitingMetrics {
 
     /** Adds a part, which tells when it began to wait, in milliseconds since 1970; 0 while it doesn't */
     public void add(LongSupplier since) {
-        parts.add(since);
+        add(since, () -> WaitCause.OTHER);
+    }
+
+    /** Adds a part that also tells why it waits. */
+    public void add(LongSupplier since, Supplier<WaitCause> cause) {
+        parts.add(() -> new Wait(since.getAsLong(), cause.get()));
+    }
+
+    public Optional<Wait> longest() {
+        return parts.stream()
+                .map(Supplier::get)
+                .filter(wait -> wait.since() != 0)
+                .min(Comparator.comparingLong(Wait::since));
     }
 
     private long since() {
-        return parts.stream()
-                .mapToLong(LongSupplier::getAsLong)
-                .filter(since -> since != 0)
-                .min()
-                .orElse(0);
+        return longest().map(Wait::since).orElse(0L);
     }
 }

@@ -13,6 +13,7 @@ import io.effectivelyonce.sink.config.RedriveOptions;
 import io.effectivelyonce.sink.filter.EventFilter;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
@@ -30,6 +31,7 @@ public abstract class AbstractSinkTask<E> extends SinkTask {
 
     private final SinkOptions options;
     private StartedSinkTask<E> started;
+    private Optional<TaskNotes> notes = Optional.empty();
 
     protected AbstractSinkTask(SinkOptions options) {
         this.options = options;
@@ -50,16 +52,25 @@ public abstract class AbstractSinkTask<E> extends SinkTask {
     public final void start(Map<String, String> configured) {
         Map<String, String> props = options.normalize(configured);
         options.logWarnings(props);
-        ErrorTolerance tolerance = ErrorTolerance.of(props, context);
         OutcomeMetrics outcomes = new OutcomeMetrics();
         TaskMetrics metrics = TaskMetrics.of(context);
+        startWith(props, metrics, outcomes, RedriveOptions.isEnabled(props));
+        if (Boolean.parseBoolean(props.getOrDefault(TaskNote.OPTION, "true"))) {
+            notes = Optional.of(new TaskNotes(outcomes, metrics.waiting()));
+        }
+    }
+
+    final StartedSinkTask<E> startWith(
+            Map<String, String> props, TaskMetrics metrics, OutcomeMetrics outcomes, boolean readsDeadLetters) {
+        ErrorTolerance tolerance = ErrorTolerance.of(props, context);
         outcomes.showIn(metrics);
         Parts<E> parts = startParts(props, tolerance, metrics);
         RecordConverter<E> converter = EventFilter.around(props, parts.converter());
-        if (RedriveOptions.isEnabled(props)) {
+        if (readsDeadLetters) {
             converter = new DeadLetterConverter<>(converter);
         }
         started = new StartedSinkTask<>(context, converter, parts.writer(), tolerance, parts.limits(), outcomes);
+        return started;
     }
 
     @Override
@@ -75,7 +86,8 @@ public abstract class AbstractSinkTask<E> extends SinkTask {
 
     @Override
     public final Map<TopicPartition, OffsetAndMetadata> preCommit(Map<TopicPartition, OffsetAndMetadata> delivered) {
-        return started.preCommit(delivered);
+        Map<TopicPartition, OffsetAndMetadata> safe = started.preCommit(delivered);
+        return notes.map(task -> task.addTo(safe, delivered)).orElse(safe);
     }
 
     @Override

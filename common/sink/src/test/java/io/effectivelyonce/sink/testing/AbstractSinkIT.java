@@ -3,11 +3,19 @@ package io.effectivelyonce.sink.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.effectivelyonce.core.metrics.WaitCause;
 import io.effectivelyonce.sink.Outcome;
+import io.effectivelyonce.sink.inspect.Finding;
+import io.effectivelyonce.sink.inspect.InspectorProvider;
+import io.effectivelyonce.sink.inspect.SinkInspector;
+import io.effectivelyonce.sink.task.DetachedTask;
+import io.effectivelyonce.sink.task.TaskNote;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.ServiceLoader;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -233,6 +241,63 @@ public abstract class AbstractSinkIT {
             assertThat(running.deadLetters()).isEmpty();
             assertThat(running.committable()).isZero();
         }
+    }
+
+    @Test
+    void aWaitIsNotedBesideTheOffsetUntilItEnds() {
+        try (SinkTaskHarness running = start()) {
+            running.write(event(1, "Placed"));
+            disconnect();
+            running.put(event(2, "Placed")).awaitWaiting();
+
+            Waiting.await()
+                    .untilAsserted(() -> assertThat(running.poll().notes())
+                            .extracting(TaskNote::cause)
+                            .containsExactly(WaitCause.UNAVAILABLE));
+            reconnect();
+            assertThat(running.awaitOutcomes().notes()).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aTaskThatHasFilteredEverythingNotesThatUnlessNotesAreOff(boolean notes) {
+        config.put("when.in", "Paid");
+        config.put("offset.notes", Boolean.toString(notes));
+        try (SinkTaskHarness running = start()) {
+            assertThat(running.write(event(1, "Placed")).notes())
+                    .extracting(TaskNote::state)
+                    .isEqualTo(notes ? List.of(TaskNote.State.ALL_FILTERED) : List.of());
+            assertThat(running.write(event(2, "Paid")).notes()).isEmpty();
+        }
+    }
+
+    @Test
+    void aPreviewHasNoEffectAndWhatADetachedTaskWritesIsADuplicateForTheConnector() {
+        write(event(1, "Placed"));
+        SinkRecord second = event(2, "Paid");
+        try (SinkInspector<?> inspector = ServiceLoader.load(InspectorProvider.class)
+                .findFirst()
+                .orElseThrow()
+                .inspect(config)) {
+            assertThat(inspector.preview(second).orElseThrow())
+                    .singleElement()
+                    .asString()
+                    .contains(target, "Paid");
+            assertThat(inspector.lookUp(List.of(second)).get(0).finding().isDone())
+                    .isFalse();
+            assertThat(effectsIn(target)).isEqualTo(1);
+
+            try (DetachedTask detached = inspector.startTask(false)) {
+                assertThat(detached.write(second, Duration.ofMinutes(1)).outcome())
+                        .isEqualTo(Outcome.APPLIED);
+            }
+
+            assertThat(effectsIn(target)).isEqualTo(2);
+            assertThat(inspector.lookUp(List.of(second)).get(0).finding()).isIn(Finding.APPLIED, Finding.REPEATABLE);
+        }
+        write(second);
+        assertThat(effectsIn(target)).isEqualTo(2);
     }
 
     private SinkRecord event(int number, String kind) {

@@ -1,7 +1,11 @@
 package io.effectivelyonce.sink.testing;
 
+import static org.awaitility.Awaitility.await;
+
+import io.effectivelyonce.sink.task.TaskNote;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -188,7 +192,8 @@ public final class SinkTaskHarness extends SinkTaskResults implements AutoClosea
 
     private boolean isCommittable(Collection<TopicPartition> partitions) {
         Map<TopicPartition, OffsetAndMetadata> delivered = consumer.currentOffsets(partitions);
-        return task.preCommit(consumer.currentOffsets(partitions)).equals(delivered) && consumer.atEnd(partitions);
+        return withoutNotes(task.preCommit(consumer.currentOffsets(partitions))).equals(delivered)
+                && consumer.atEnd(partitions);
     }
 
     /** Polls until the task fails, and returns the exception. */
@@ -226,7 +231,21 @@ public final class SinkTaskHarness extends SinkTaskResults implements AutoClosea
     /** The result of {@code preCommit}, for a commit that never reaches the broker. */
     public Map<TopicPartition, OffsetAndMetadata> preCommit() {
         context.enter();
-        return task.preCommit(consumer.currentOffsets(consumer.assignment()));
+        return withoutNotes(task.preCommit(consumer.currentOffsets(consumer.assignment())));
+    }
+
+    /** The notes that such a commit would contain. */
+    public List<TaskNote> notes() {
+        context.enter();
+        return task.preCommit(consumer.currentOffsets(consumer.assignment())).values().stream()
+                .flatMap(offset -> TaskNote.parse(offset.metadata()).stream())
+                .toList();
+    }
+
+    private static Map<TopicPartition, OffsetAndMetadata> withoutNotes(Map<TopicPartition, OffsetAndMetadata> offsets) {
+        Map<TopicPartition, OffsetAndMetadata> plain = new HashMap<>(offsets);
+        plain.replaceAll((partition, next) -> new OffsetAndMetadata(next.offset(), next.leaderEpoch(), ""));
+        return plain;
     }
 
     /** Commits, and returns the committed offset of the partition. */

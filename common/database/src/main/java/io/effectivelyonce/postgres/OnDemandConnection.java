@@ -1,0 +1,59 @@
+package io.effectivelyonce.postgres;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import org.apache.kafka.connect.errors.ConnectException;
+
+/** A tool's connection, which is opened at its first use. Nothing is retried, because someone waits for the answer. */
+public final class OnDemandConnection implements AutoCloseable {
+    private static final int TIMEOUT_SECONDS = 30;
+
+    /** Work that begins with auto-commit on. */
+    @FunctionalInterface
+    public interface Work<T> {
+        T run(Connection connection) throws SQLException, DatabaseException;
+    }
+
+    private final ConnectionConfig config;
+    private Connection connection;
+
+    public OnDemandConnection(ConnectionConfig config) {
+        this.config = config;
+    }
+
+    /** Runs the work, or throws a {@link ConnectException} that names the activity and no values. */
+    public <T> T run(String activity, Work<T> work) {
+        try {
+            if (connection == null) {
+                connection = ConnectionFactory.connectThroughPooler(config.within(TIMEOUT_SECONDS));
+            }
+            connection.setAutoCommit(true);
+            return work.run(connection);
+        } catch (SQLException e) {
+            throw failed(SqlStateClassifier.beforeAnyRecord(activity, e));
+        } catch (DatabaseException e) {
+            throw failed(e);
+        }
+    }
+
+    private ConnectException failed(DatabaseException cause) {
+        String remedy = connection == null
+                ? "; check the connector's address, user and password, and that they work from this machine"
+                : "";
+        close();
+        return new ConnectException(cause.getMessage() + remedy);
+    }
+
+    @Override
+    public void close() {
+        try {
+            if (connection != null) {
+                connection.close();
+            }
+        } catch (SQLException e) {
+            // the server rolls back what a lost connection has left open
+        } finally {
+            connection = null;
+        }
+    }
+}

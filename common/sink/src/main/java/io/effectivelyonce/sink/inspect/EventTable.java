@@ -1,0 +1,25 @@
+package io.effectivelyonce.sink.inspect;
+
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Map;
+import org.apache.kafka.connect.sink.SinkRecord;
+
+/** The table in which a sink records events by their ids. */
+public interface EventTable {
+    /** What is recorded, for those of the ids that have a row. */
+    Map<String, Evidence> find(Collection<String> ids);
+
+    /** Records an event as done, without its effect. */
+    void dismiss(String id, SinkRecord record);
+
+    /** Whether an event whose row is removed has its effect again. */
+    default boolean canForget() {
+        return false;
+    }
+
+    /** Removes the row of an event, if it was written before this time. */
+    default void forget(String id, Instant appliedBefore) {
+        throw new UnsupportedOperationException();
+    }
+}

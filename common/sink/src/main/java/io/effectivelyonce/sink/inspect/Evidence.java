@@ -1,0 +1,25 @@
+package io.effectivelyonce.sink.inspect;
+
+import io.effectivelyonce.sink.replay.TooOldBehavior;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * A finding with its reason, which contains no value of the record.
+ *
+ * @param at when it was recorded, if the sink stores that
+ */
+public record Evidence(Finding finding, String reason, Optional<Instant> at) {
+    public Evidence(Finding finding, String reason) {
+        this(finding, reason, Optional.empty());
+    }
+
+    public static Evidence tooOld(TooOldBehavior behavior, String reason) {
+        Finding finding = switch (behavior) {
+            case APPLY -> Finding.UNPROTECTED;
+            case FAIL -> Finding.STOPS_TASK;
+            case SKIP, REJECT -> Finding.TOO_OLD;
+        };
+        return new Evidence(finding, reason);
+    }
+}

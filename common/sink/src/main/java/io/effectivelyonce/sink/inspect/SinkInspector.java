@@ -1,0 +1,136 @@
+package io.effectivelyonce.sink.inspect;
+
+import io.effectivelyonce.sink.DeadLetterConverter;
+import io.effectivelyonce.sink.RecordConverter;
+import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.config.RedriveOptions;
+import io.effectivelyonce.sink.event.EventId;
+import io.effectivelyonce.sink.event.EventIdExtractor;
+import io.effectivelyonce.sink.filter.EventFilter;
+import io.effectivelyonce.sink.replay.TooOldBehavior;
+import io.effectivelyonce.sink.task.DetachedTask;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.connect.sink.SinkRecord;
+
+/**
+ * Answers questions about one connector. It connects when an answer needs the server, and throws a {@code ConnectException} without
+ * secrets if that fails. Not thread-safe.
+ *
+ * @param <E> what a record is converted to
+ */
+public abstract class SinkInspector<E> implements AutoCloseable {
+    /** A record with what the task makes of it. */
+    public record Read<E>(SinkRecord record, E event) {}
+
+    private final Map<String, String> props;
+    private final RecordConverter<E> converter;
+    private final Optional<EventIdExtractor> ids;
+
+    protected SinkInspector(Map<String, String> props, RecordConverter<E> converter, Optional<EventIdExtractor> ids) {
+        this.props = props;
+        this.converter = EventFilter.around(props, converter);
+        this.ids = ids;
+    }
+
+    protected abstract List<Effect> effects(Read<E> read);
+
+    /** The evidence for each of these events, none of which has a row in the {@link #table}. */
+    protected abstract List<Evidence> examine(List<Read<E>> events);
+
+    protected abstract DetachedTask newTask(Map<String, String> props);
+
+    public Optional<EventTable> table() {
+        return Optional.empty();
+    }
+
+    public Optional<RequestsInDoubt> requestsInDoubt() {
+        return Optional.empty();
+    }
+
+    public Optional<SearchCluster> cluster() {
+        return Optional.empty();
+    }
+
+    @Override
+    public abstract void close();
+
+    public final boolean readsIds() {
+        return ids.isPresent();
+    }
+
+    /** The id in its stored form, also of a record that is otherwise invalid. */
+    public final Optional<String> eventId(SinkRecord record) {
+        try {
+            return ids.flatMap(extractor -> extractor.select(original(record))).map(EventId::text);
+        } catch (RecordException e) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * What the task would write for a record; empty if it is filtered. Writes nothing.
+     *
+     * @throws RecordException if the record is invalid
+     */
+    public final Optional<List<Effect>> preview(SinkRecord record) {
+        return read(record).map(this::effects);
+    }
+
+    /** The evidence for each record. What is stored comes first, because the configuration may have changed since. */
+    public final List<Evidence> lookUp(List<SinkRecord> records) {
+        List<Optional<String>> eventIds = records.stream().map(this::eventId).toList();
+        Map<String, Evidence> stored = table().map(table ->
+                        table.find(eventIds.stream().flatMap(Optional::stream).toList()))
+                .orElse(Map.of());
+        List<Optional<Evidence>> known = new ArrayList<>();
+        List<Read<E>> others = new ArrayList<>();
+        for (int i = 0; i < records.size(); i++) {
+            SinkRecord record = records.get(i);
+            known.add(eventIds.get(i).map(stored::get).or(() -> readInto(others, record)));
+        }
+        Iterator<Evidence> examined =
+                others.isEmpty() ? Collections.emptyIterator() : examine(others).iterator();
+        return known.stream()
+                .map(evidence -> evidence.orElseGet(examined::next))
+                .toList();
+    }
+
+    /** Starts a task that writes as the connector does. The caller has to {@link #lookUp} which records are too old. */
+    public final DetachedTask startTask(boolean appliesTooOld) {
+        Map<String, String> changed = new HashMap<>(props);
+        if (appliesTooOld) {
+            changed.put(TooOldBehavior.OPTION, "apply");
+        }
+        return newTask(changed);
+    }
+
+    /** Adds the record's event to the list, or returns why it has none. */
+    private Optional<Evidence> readInto(List<Read<E>> events, SinkRecord record) {
+        try {
+            Optional<Read<E>> read = read(record);
+            read.ifPresent(events::add);
+            return read.isPresent()
+                    ? Optional.empty()
+                    : Optional.of(new Evidence(Finding.FILTERED, "the configuration excludes it"));
+        } catch (RecordException e) {
+            return Optional.of(new Evidence(Finding.INVALID, e.getMessage()));
+        }
+    }
+
+    private Optional<Read<E>> read(SinkRecord delivered) {
+        SinkRecord record = original(delivered);
+        return converter.convert(record) instanceof RecordConverter.Converted<E> converted
+                ? Optional.of(new Read<>(record, converted.event()))
+                : Optional.empty();
+    }
+
+    private SinkRecord original(SinkRecord record) {
+        return RedriveOptions.isEnabled(props) ? DeadLetterConverter.original(record) : record;
+    }
+}

@@ -1,0 +1,117 @@
+package io.effectivelyonce.jdbc;
+
+import io.effectivelyonce.jdbc.claims.EventClaimer;
+import io.effectivelyonce.jdbc.claims.StoredClaims;
+import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
+import io.effectivelyonce.jdbc.config.JdbcSinkOptions;
+import io.effectivelyonce.jdbc.config.OffsetOptions;
+import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.jdbc.offsets.PartitionStarts;
+import io.effectivelyonce.jdbc.statement.RowPreEncoder;
+import io.effectivelyonce.jdbc.writer.JdbcEvent;
+import io.effectivelyonce.jdbc.writer.JdbcRecordConverter;
+import io.effectivelyonce.postgres.OnDemandConnection;
+import io.effectivelyonce.sink.inspect.Effect;
+import io.effectivelyonce.sink.inspect.EventTable;
+import io.effectivelyonce.sink.inspect.Evidence;
+import io.effectivelyonce.sink.inspect.Finding;
+import io.effectivelyonce.sink.inspect.InspectorProvider;
+import io.effectivelyonce.sink.inspect.SinkInspector;
+import io.effectivelyonce.sink.task.DetachedTask;
+import java.time.LocalDate;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.connect.sink.SinkConnector;
+
+/** The JDBC sink's answers for the command-line tool. */
+public final class JdbcInspector extends SinkInspector<JdbcEvent> {
+    /** The service. */
+    public static final class Provider implements InspectorProvider {
+        @Override
+        public SinkConnector connector() {
+            return new DedupeJdbcSinkConnector();
+        }
+
+        @Override
+        public SinkInspector<?> inspect(Map<String, String> configured) {
+            Map<String, String> props = JdbcSinkOptions.INSTANCE.normalize(configured);
+            return new JdbcInspector(props, JdbcSinkConfig.of(props));
+        }
+    }
+
+    private final JdbcSinkConfig config;
+    private final OnDemandConnection database;
+    private final Optional<StoredClaims> claims;
+
+    private JdbcInspector(Map<String, String> props, JdbcSinkConfig config) {
+        super(props, new JdbcRecordConverter(config, new RowPreEncoder()), Optional.of(config.eventId()));
+        this.config = config;
+        this.database = new OnDemandConnection(config.connection());
+        this.claims =
+                config.claims().map(present -> new StoredClaims(JdbcSinkConfig.of(withoutOffsets(props)), database));
+    }
+
+    /** The stored offsets belong to the running tasks. */
+    private static Map<String, String> withoutOffsets(Map<String, String> props) {
+        Map<String, String> changed = new HashMap<>(props);
+        changed.put(OffsetOptions.MODE, "none");
+        return changed;
+    }
+
+    @Override
+    protected List<Effect> effects(Read<JdbcEvent> read) {
+        return new JdbcPreview(config, database).of(read.event());
+    }
+
+    @Override
+    protected List<Evidence> examine(List<Read<JdbcEvent>> events) {
+        if (claims.isEmpty()) {
+            return Collections.nCopies(events.size(), withoutClaims());
+        }
+        LocalDate cutoff = claims.get().cutoff();
+        Optional<PartitionStarts> starts = config.offsets()
+                .map(offsets -> database.run(
+                        "reading where the claims begin", connection -> PartitionStarts.stored(connection, offsets)));
+        return events.stream().map(read -> unclaimed(read, cutoff, starts)).toList();
+    }
+
+    private Evidence unclaimed(Read<JdbcEvent> read, LocalDate cutoff, Optional<PartitionStarts> starts) {
+        if (starts.isPresent() && starts.get().claimsBeginAfter(read.record()).isPresent()) {
+            return Evidence.tooOld(config.tooOld(), "the claims of this dedupe.consumer begin at a later offset");
+        }
+        return read.event()
+                .day()
+                .flatMap(day -> EventClaimer.whyTooOld(day, cutoff))
+                .map(reason -> Evidence.tooOld(config.tooOld(), reason))
+                .orElseGet(() -> new Evidence(Finding.NOT_APPLIED, "it has no claim"));
+    }
+
+    private Evidence withoutClaims() {
+        if (config.table().flatMap(TableConfig::guard).isPresent()) {
+            return new Evidence(Finding.REPEATABLE, "dedupe.mode is none; versions protect the rows");
+        }
+        return config.table()
+                        .filter(table -> table.mode() != TableConfig.InsertMode.INSERT)
+                        .isPresent()
+                ? new Evidence(Finding.OVERWRITES, "dedupe.mode is none, and rows have no versions")
+                : new Evidence(Finding.UNPROTECTED, "dedupe.mode is none");
+    }
+
+    @Override
+    protected DetachedTask newTask(Map<String, String> props) {
+        return new DetachedTask(new DedupeJdbcSinkTask(), withoutOffsets(props));
+    }
+
+    @Override
+    public Optional<EventTable> table() {
+        return claims.map(EventTable.class::cast);
+    }
+
+    @Override
+    public void close() {
+        database.close();
+    }
+}

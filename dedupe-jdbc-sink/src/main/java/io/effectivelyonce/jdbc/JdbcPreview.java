@@ -1,0 +1,91 @@
+package io.effectivelyonce.jdbc;
+
+import io.effectivelyonce.core.config.ChoiceValidator;
+import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
+import io.effectivelyonce.jdbc.row.ColumnValue;
+import io.effectivelyonce.jdbc.row.RowChange;
+import io.effectivelyonce.jdbc.sql.ParsedSql;
+import io.effectivelyonce.jdbc.statement.PreparedStatements;
+import io.effectivelyonce.jdbc.statement.StatementExplanation;
+import io.effectivelyonce.jdbc.statement.StatementRun;
+import io.effectivelyonce.jdbc.writer.JdbcEvent;
+import io.effectivelyonce.postgres.OnDemandConnection;
+import io.effectivelyonce.sink.inspect.Effect;
+import io.effectivelyonce.sink.selector.SelectedValue;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.apache.kafka.connect.errors.ConnectException;
+
+/** Shows the statements or the row of an event. The server describes the statements, and executes none. */
+final class JdbcPreview {
+    private final JdbcSinkConfig config;
+    private final OnDemandConnection database;
+
+    JdbcPreview(JdbcSinkConfig config, OnDemandConnection database) {
+        this.config = config;
+        this.database = database;
+    }
+
+    List<Effect> of(JdbcEvent event) {
+        if (event.row().isPresent()) {
+            return List.of(row(event.row().get()));
+        }
+        PreparedStatements described;
+        try {
+            described = database.run(
+                    "describing the statements",
+                    connection -> PreparedStatements.describe(connection, config.statements()));
+        } catch (ConnectException e) {
+            String note = "The values are not converted to their parameters' types: " + e.getMessage();
+            return event.runs().stream()
+                    .map(run -> statement(
+                            run, run.arguments().stream().map(JdbcPreview::text).toList(), note))
+                    .toList();
+        }
+        List<StatementExplanation> explanations = described.explain(config.runOrder());
+        return event.runs().stream()
+                .map(run -> statement(
+                        run,
+                        described.arguments(run),
+                        explanations.get(run.statement().position()).toString()))
+                .toList();
+    }
+
+    private static Effect statement(StatementRun run, List<String> arguments, String note) {
+        ParsedSql sql = run.statement().sql();
+        Map<String, String> values = new LinkedHashMap<>();
+        for (int i = 0; i < arguments.size(); i++) {
+            values.put((i + 1) + " :" + sql.parameters().get(i), arguments.get(i));
+        }
+        return new Effect("statement " + run.statement().name(), sql.driverText(), values, "", note);
+    }
+
+    private Effect row(RowChange row) {
+        Map<String, String> values = new LinkedHashMap<>();
+        Stream.concat(row.key().stream(), row.others().stream())
+                .filter(column -> column.value().present())
+                .forEach(column -> values.put(column.name(), text(column.value())));
+        String action = row.deletion()
+                ? "delete"
+                : ChoiceValidator.word(config.table().orElseThrow().mode());
+        String version =
+                row.version().isPresent() ? ", version " + row.version().getAsLong() : "";
+        return new Effect(
+                action + " " + row.table() + version,
+                "",
+                values,
+                "",
+                "Key: " + row.key().stream().map(ColumnValue::name).toList()
+                        + ". The task converts the values to their columns' types.");
+    }
+
+    private static String text(SelectedValue selected) {
+        return selected.value() instanceof byte[] bytes
+                ? "\\x" + HexFormat.of().formatHex(bytes)
+                : Objects.toString(selected.value(), null);
+    }
+}

@@ -1,0 +1,102 @@
+package io.effectivelyonce.jdbc.integration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.effectivelyonce.jdbc.JdbcInspector;
+import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.sink.Outcome;
+import io.effectivelyonce.sink.inspect.Effect;
+import io.effectivelyonce.sink.inspect.Evidence;
+import io.effectivelyonce.sink.inspect.Finding;
+import io.effectivelyonce.sink.inspect.SinkInspector;
+import io.effectivelyonce.sink.testing.FakeCluster;
+import io.effectivelyonce.sink.testing.SinkRecords;
+import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.sql.Types;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Compares the sink's answers for the command-line tool with what its task then does. */
+class InspectorIT {
+    @RegisterExtension
+    static final PostgresExtension postgres = new PostgresExtension(JdbcSinkProperties.TABLES);
+
+    @ParameterizedTest
+    @ValueSource(strings = {"plain", "daily"})
+    void aDismissedEventIsADuplicateAndOneBeforeTheRetentionIsTooOld(String layout) {
+        JdbcSinkProperties sink = JdbcSinkProperties.payments(postgres)
+                .set("dedupe.table.layout", layout)
+                .set("event.time.from", "value.at")
+                .set("dedupe.retention.ms", Long.toString(Duration.ofDays(10).toMillis()));
+        try (SinkTaskHarness task = sink.start();
+                SinkInspector<?> inspector = inspect(sink)) {
+            task.write(paid(0, 1));
+            assertThat(inspector.lookUp(List.of(paid(0, 1), paid(1, 5), paid(2, 20))))
+                    .extracting(Evidence::finding)
+                    .containsExactly(Finding.APPLIED, Finding.NOT_APPLIED, Finding.STOPS_TASK);
+
+            inspector.table().orElseThrow().dismiss(SinkRecords.id(1).toString(), paid(1, 5));
+
+            assertThat(task.write(paid(1, 5)).count(Outcome.DUPLICATE)).isEqualTo(1);
+            assertThatThrownBy(() -> task.write(paid(2, 20))).hasMessageContaining("no longer kept");
+        }
+    }
+
+    @Test
+    void anEventBeforeTheFirstClaimOfItsPartitionIsTooOld() {
+        JdbcSinkProperties sink = JdbcSinkProperties.payments(postgres).set("behavior.on.too.old", "apply");
+        try (SinkTaskHarness task = sink.start(new FakeCluster(), 5);
+                SinkInspector<?> inspector = inspect(sink)) {
+            task.write(paid(5, 0));
+
+            assertThat(inspector.lookUp(List.of(paid(4, 0), paid(6, 0))))
+                    .extracting(Evidence::finding)
+                    .containsExactly(Finding.UNPROTECTED, Finding.NOT_APPLIED);
+        }
+    }
+
+    @Test
+    void thePreviewedStatementsGiveTheRowsOfTheTask() throws SQLException {
+        JdbcSinkProperties sink = JdbcSinkProperties.payments(postgres);
+        String rows = "SELECT payments::text FROM payments UNION SELECT accounts::text FROM accounts ORDER BY 1";
+        try (SinkInspector<?> inspector = inspect(sink);
+                Connection connection = postgres.connection()) {
+            for (Effect effect : inspector.preview(paid(0, 0)).orElseThrow()) {
+                PreparedStatement statement = connection.prepareStatement(effect.sql());
+                int index = 0;
+                for (String value : effect.values().values()) {
+                    statement.setObject(++index, value, Types.OTHER);
+                }
+                statement.execute();
+            }
+        }
+        List<String> previewed = postgres.rows(rows);
+        postgres.run("DROP TABLE payments, accounts; " + JdbcSinkProperties.TABLES);
+
+        try (SinkTaskHarness task = sink.start()) {
+            task.write(paid(0, 0));
+        }
+
+        assertThat(postgres.rows(rows)).hasSize(3).isEqualTo(previewed);
+    }
+
+    private static SinkInspector<?> inspect(JdbcSinkProperties sink) {
+        return new JdbcInspector.Provider().inspect(sink.config());
+    }
+
+    private static SinkRecord paid(int offset, int daysAgo) {
+        String at = Instant.now().minus(Duration.ofDays(daysAgo)).toString();
+        return SinkRecords.event(offset, SinkRecords.id(offset), "Paid", Map.of("account", 1, "amount", 7, "at", at));
+    }
+}

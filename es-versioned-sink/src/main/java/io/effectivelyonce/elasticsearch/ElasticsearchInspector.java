@@ -1,0 +1,129 @@
+package io.effectivelyonce.elasticsearch;
+
+import io.effectivelyonce.elasticsearch.client.ConnectionConfig;
+import io.effectivelyonce.elasticsearch.client.HttpTransport;
+import io.effectivelyonce.elasticsearch.client.NodeResponse;
+import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkConfig;
+import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkOptions;
+import io.effectivelyonce.elasticsearch.document.BulkOperation;
+import io.effectivelyonce.elasticsearch.document.DocumentAdapter;
+import io.effectivelyonce.elasticsearch.document.DocumentConverter;
+import io.effectivelyonce.elasticsearch.document.DocumentKey;
+import io.effectivelyonce.elasticsearch.index.IndexRegistry;
+import io.effectivelyonce.sink.inspect.Effect;
+import io.effectivelyonce.sink.inspect.Evidence;
+import io.effectivelyonce.sink.inspect.InspectorProvider;
+import io.effectivelyonce.sink.inspect.SearchCluster;
+import io.effectivelyonce.sink.inspect.SinkInspector;
+import io.effectivelyonce.sink.task.DetachedTask;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.sink.SinkConnector;
+
+/** The Elasticsearch sink's answers for the command-line tool. */
+public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
+    /** The service. */
+    public static final class Provider implements InspectorProvider {
+        @Override
+        public SinkConnector connector() {
+            return new VersionedElasticsearchSinkConnector();
+        }
+
+        @Override
+        public SinkInspector<?> inspect(Map<String, String> configured) {
+            Map<String, String> props = ElasticsearchSinkOptions.INSTANCE.normalize(configured);
+            ElasticsearchSinkConfig config = new ElasticsearchSinkConfig(props);
+            ConnectionConfig connection = config.connection();
+            HttpTransport transport =
+                    new HttpTransport(config.nodes(), connection, config.connectTimeout(), config.readTimeout());
+            return new ElasticsearchInspector(
+                    props,
+                    config,
+                    transport,
+                    new IndexRegistry(
+                            transport, config.indexRules(), connection.credentialsKey(), config.compactMaps()));
+        }
+    }
+
+    private final ElasticsearchSinkConfig config;
+    private final HttpTransport transport;
+    private final IndexRegistry indices;
+
+    private ElasticsearchInspector(
+            Map<String, String> props, ElasticsearchSinkConfig config, HttpTransport transport, IndexRegistry indices) {
+        super(props, new DocumentConverter(config, indices), Optional.empty());
+        this.config = config;
+        this.transport = transport;
+        this.indices = indices;
+    }
+
+    @Override
+    protected List<Effect> effects(Read<BulkOperation> read) {
+        DocumentKey key = read.event().key();
+        String note = "";
+        try {
+            indices.readOnly(key.index(), this::ask);
+        } catch (ConnectException e) {
+            note = "The document is not fitted to the index's mapping: " + e.getMessage();
+        }
+        BulkOperation operation =
+                new DocumentAdapter(config, indices).newRequest().adapt(read.event(), read.record());
+        Map<String, String> values = new LinkedHashMap<>();
+        values.put("id", key.id());
+        values.put("version", Long.toString(operation.version()));
+        key.routing().ifPresent(routing -> values.put("routing", routing));
+        config.pipeline().ifPresent(pipeline -> values.put("pipeline", pipeline));
+        return List.of(new Effect(
+                (operation.removes() ? "delete from " : "write to ") + key.index(),
+                "",
+                values,
+                operation.document().strip(),
+                note));
+    }
+
+    @Override
+    protected List<Evidence> examine(List<Read<BulkOperation>> events) {
+        return new StoredVersions(this::ask, config.indexRules())
+                .compare(events.stream().map(Read::event).toList());
+    }
+
+    @Override
+    protected DetachedTask newTask(Map<String, String> props) {
+        return new DetachedTask(new VersionedElasticsearchSinkTask(), props);
+    }
+
+    @Override
+    public Optional<SearchCluster> cluster() {
+        return Optional.of(this::ask);
+    }
+
+    private Optional<Map<String, Object>> ask(String method, String path, String json) {
+        NodeResponse reply;
+        try {
+            reply = transport.ask(method, path, json);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ConnectException("interrupted", e);
+        }
+        if (reply instanceof NodeResponse.NoResponse none) {
+            throw new ConnectException(none.message() + "; check that connection.url can be reached from this machine");
+        }
+        NodeResponse.Response response = (NodeResponse.Response) reply;
+        if (response.status() == 404) {
+            return Optional.empty();
+        }
+        if (response.status() >= 300) {
+            throw new ConnectException(
+                    response.node() + " refuses " + method + " " + path + " (" + response + "): " + response.reason());
+        }
+        return Optional.of(response.json());
+    }
+
+    @Override
+    public void close() {
+        transport.close();
+    }
+}

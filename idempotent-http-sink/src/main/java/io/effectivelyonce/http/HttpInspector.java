@@ -1,0 +1,116 @@
+package io.effectivelyonce.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.effectivelyonce.http.config.HttpSinkConfig;
+import io.effectivelyonce.http.config.HttpSinkOptions;
+import io.effectivelyonce.http.request.DeliveryRequest;
+import io.effectivelyonce.http.request.RequestConverter;
+import io.effectivelyonce.http.table.Claim;
+import io.effectivelyonce.http.table.ClaimAnswer;
+import io.effectivelyonce.http.table.NoRequestLog;
+import io.effectivelyonce.http.table.StoredRequests;
+import io.effectivelyonce.sink.inspect.Effect;
+import io.effectivelyonce.sink.inspect.EventTable;
+import io.effectivelyonce.sink.inspect.Evidence;
+import io.effectivelyonce.sink.inspect.Finding;
+import io.effectivelyonce.sink.inspect.InspectorProvider;
+import io.effectivelyonce.sink.inspect.RequestsInDoubt;
+import io.effectivelyonce.sink.inspect.SinkInspector;
+import io.effectivelyonce.sink.task.DetachedTask;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.common.config.types.Password;
+import org.apache.kafka.connect.sink.SinkConnector;
+
+/** The HTTP sink's answers for the command-line tool. None of them needs the service. */
+public final class HttpInspector extends SinkInspector<DeliveryRequest> {
+    /** The service. */
+    public static final class Provider implements InspectorProvider {
+        @Override
+        public SinkConnector connector() {
+            return new IdempotentHttpSinkConnector();
+        }
+
+        @Override
+        public SinkInspector<?> inspect(Map<String, String> configured) {
+            Map<String, String> props = HttpSinkOptions.INSTANCE.normalize(configured);
+            return new HttpInspector(props, new HttpSinkConfig(props));
+        }
+    }
+
+    private final HttpSinkConfig config;
+    private final Optional<StoredRequests> stored;
+    private final NoRequestLog noTable;
+
+    private HttpInspector(Map<String, String> props, HttpSinkConfig config) {
+        super(props, new RequestConverter(config), Optional.of(config.eventId()));
+        this.config = config;
+        this.stored = config.deliveryTable().map(table -> new StoredRequests(table, config.ageLimits(), config.name()));
+        this.noTable = new NoRequestLog(config.ageLimits());
+    }
+
+    @Override
+    protected List<Effect> effects(Read<DeliveryRequest> read) {
+        DeliveryRequest request = read.event();
+        Map<String, String> headers = new LinkedHashMap<>();
+        headers.put("URL", request.uri().toString());
+        request.headers().forEach(header -> headers.put(header.getKey(), header.getValue()));
+        // the option with these headers is a password
+        config.request().headers().forEach(header -> headers.replace(header.name(), Password.HIDDEN));
+        return List.of(new Effect(
+                request.method(),
+                "",
+                headers,
+                new String(request.body(), UTF_8),
+                "Credentials and signatures are added to each attempt."));
+    }
+
+    @Override
+    protected List<Evidence> examine(List<Read<DeliveryRequest>> events) {
+        return events.stream().map(this::withoutRow).toList();
+    }
+
+    private Evidence withoutRow(Read<DeliveryRequest> read) {
+        Claim claim = Claim.of("", read.event(), read.record());
+        Optional<ClaimAnswer.TooOld> tooOld = stored.isPresent() ? stored.get().tooOld(claim) : noTable.tooOld(claim);
+        if (tooOld.isPresent()) {
+            return Evidence.tooOld(tooOld.get().behavior(), tooOld.get().finding());
+        }
+        if (stored.isPresent()) {
+            return new Evidence(Finding.NOT_APPLIED, "it has no row in the delivery table");
+        }
+        if (read.event().isIdempotent()) {
+            return new Evidence(
+                    Finding.OVERWRITES,
+                    "there is no delivery.table, and the method is "
+                            + read.event().method());
+        }
+        return config.reliesOnKeys()
+                ? new Evidence(
+                        Finding.REPEATABLE, "there is no delivery.table; the service keeps the key for key.window.ms")
+                : new Evidence(Finding.UNPROTECTED, "there is neither a delivery.table nor an idempotency key");
+    }
+
+    @Override
+    protected DetachedTask newTask(Map<String, String> props) {
+        return new DetachedTask(new IdempotentHttpSinkTask(), props);
+    }
+
+    @Override
+    public Optional<EventTable> table() {
+        return stored.map(EventTable.class::cast);
+    }
+
+    @Override
+    public Optional<RequestsInDoubt> requestsInDoubt() {
+        return stored.map(RequestsInDoubt.class::cast);
+    }
+
+    @Override
+    public void close() {
+        stored.ifPresent(StoredRequests::close);
+    }
+}
