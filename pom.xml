@@ -49,6 +49,7 @@
     <module>bundle</module>
     <!-- the slowest module begins first -->
     <module>end-to-end</module>
+    <module>cli</module>
     <module>compatibility</module>
     <module>local-stack/tests</module>
     <module>benchmarks</module>

@@ -109,4 +109,26 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Whoever builds only the archives gets that of the command too. It is no part of the bundle. -->
+      <id>quick</id>
+      <dependencies>
+        <dependency>
+          <groupId>io.effectivelyonce</groupId>
+          <artifactId>cli</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>provided</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -32,6 +32,7 @@ final class StackState {
                 pipeline.stack().postgres().password(),
                 pipeline.stack().elasticsearch().url(),
                 pipeline.mail().url() + "/emails",
+                pipeline.mail().apiKey(),
                 pipeline.stack().logs().toString());
         // so that a reader finds either the whole file or none
         Path draft = file.resolveSibling("state.draft");
@@ -76,6 +77,7 @@ final class StackState {
             String password,
             String elasticsearch,
             String mails,
+            String mailKey,
             String logs) {
 
         boolean keepsRunning() {

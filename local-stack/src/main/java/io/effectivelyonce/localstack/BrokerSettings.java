@@ -1,7 +1,12 @@
 package io.effectivelyonce.localstack;
 
+import java.nio.file.Path;
+import java.util.OptionalInt;
+
 /** Settings of the Kafka broker ({@code server.properties}). */
 public final class BrokerSettings extends BaseSettings<BrokerSettings> {
+    private OptionalInt saslPort = OptionalInt.empty();
+
     BrokerSettings() {
         super("-Xms256m", "-Xmx1g");
     }
@@ -9,5 +14,21 @@ public final class BrokerSettings extends BaseSettings<BrokerSettings> {
     @Override
     BrokerSettings self() {
         return this;
+    }
+
+    /** Adds a listener with TLS and SASL/PLAIN. The key store is one of {@link TestCertificates}. */
+    public BrokerSettings sasl(Path keyStore, String user, String password) {
+        saslPort = OptionalInt.of(Ports.free());
+        return set("ssl.keystore.location", keyStore)
+                .set("ssl.keystore.password", TestCertificates.PASSWORD)
+                .set("sasl.enabled.mechanisms", "PLAIN")
+                .set(
+                        "listener.name.sasl_ssl.plain.sasl.jaas.config",
+                        "org.apache.kafka.common.security.plain.PlainLoginModule required user_" + user + "=\""
+                                + password + "\";");
+    }
+
+    OptionalInt saslPort() {
+        return saslPort;
     }
 }

@@ -48,6 +48,11 @@ public final class KafkaBroker extends JavaServer {
         return "127.0.0.1:" + port;
     }
 
+    /** The address of the listener that {@link BrokerSettings#sasl} has added. */
+    public String saslServers() {
+        return "127.0.0.1:" + brokerSettings.saslPort().orElseThrow();
+    }
+
     /** A new admin client; the caller closes it. */
     public Admin admin() {
         return Admin.create(Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers()));
@@ -162,6 +167,13 @@ public final class KafkaBroker extends JavaServer {
         properties.put("controller.quorum.voters", "1@127.0.0.1:" + controllerPort);
         properties.put("inter.broker.listener.name", "PLAINTEXT");
         properties.put("listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT");
+        brokerSettings.saslPort().ifPresent(secured -> {
+            for (String key : List.of("listeners", "advertised.listeners")) {
+                properties.put(key, properties.get(key) + ",SASL_SSL://127.0.0.1:" + secured);
+            }
+            properties.put(
+                    "listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SASL_SSL:SASL_SSL");
+        });
         return properties;
     }
 

@@ -1,0 +1,92 @@
+package io.effectivelyonce.cli.command;
+
+import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.cli.output.ExitCodes;
+import io.effectivelyonce.cli.output.Report;
+import io.effectivelyonce.cli.sink.Cluster;
+import io.effectivelyonce.cli.sink.Sink;
+import io.effectivelyonce.sink.inspect.Evidence;
+import io.effectivelyonce.sink.inspect.Finding;
+import io.effectivelyonce.sink.inspect.RequestsInDoubt;
+import java.util.List;
+import java.util.Set;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "decide",
+        description =
+                "Records what the service says about requests in doubt. After the last one, restarts the failed tasks.",
+        footer =
+                "  effectively-once unknown decide sink-emails sent --id 0197a3f0-7c1e-7d2a-9b44-3f5a6b7c8d9e --execute")
+final class DecideCommand extends AbstractCommand {
+    @Parameters(index = "0", paramLabel = "CONNECTOR", description = NAME_OR_FILE)
+    String connector;
+
+    @Parameters(
+            index = "1",
+            paramLabel = "DECISION",
+            description = "sent: it is never sent again. not-done: it may be.")
+    String decision;
+
+    @Option(names = "--id", required = true, paramLabel = "ID", description = "The event. Repeatable.")
+    Set<String> ids;
+
+    @Mixin
+    Execution execution = new Execution();
+
+    @Override
+    int run(Cluster cluster, Report report) {
+        boolean done = decision.equals("sent");
+        if (!done && !decision.equals("not-done")) {
+            throw CommandException.usage("the decision must be sent or not-done");
+        }
+        Sink sink = cluster.sink(connector);
+        RequestsInDoubt requests = ListUnknownCommand.requests(sink);
+        List<RequestsInDoubt.Request> all = requests.list();
+        List<RequestsInDoubt.Request> chosen =
+                all.stream().filter(request -> ids.contains(request.eventId())).toList();
+        ids.stream()
+                .filter(id ->
+                        chosen.stream().noneMatch(request -> request.eventId().equals(id)))
+                .forEach(id -> requireDecided(sink, id, done, report));
+        boolean restarts =
+                chosen.size() == all.size() && !sink.connector().failures().isEmpty();
+        if (!execution.follows(
+                "record " + chosen.size() + " of " + all.size() + " requests in doubt as " + decision
+                        + (restarts ? ", and restart the failed tasks" : ""),
+                report)) {
+            return ExitCodes.OK;
+        }
+        for (RequestsInDoubt.Request request : chosen) {
+            if (!requests.decide(request, done)) {
+                throw CommandException.refused(
+                        "a task has tried event " + request.eventId() + " again meanwhile; see 'unknown list'");
+            }
+        }
+        if (restarts) {
+            cluster.connect().restartFailed(sink.name());
+        }
+        report.field("decided", chosen.size());
+        if (!done) {
+            report.note("A request that the sink has already passed is sent by: effectively-once reapply " + connector
+                    + " --id ID");
+        }
+        return ExitCodes.OK;
+    }
+
+    /** An earlier run may have recorded the decision, and a request that was not done may have been sent since. */
+    private static void requireDecided(Sink sink, String id, boolean done, Report report) {
+        Evidence stored = sink.events()
+                .stored(id)
+                .orElseThrow(() ->
+                        new CommandException(sink.name() + " has no request of event " + id + "; see 'unknown list'"));
+        String state = "Event " + id + " is not in doubt: it is " + stored.reason() + ".";
+        if (stored.finding() == Finding.IN_DOUBT || (done && stored.finding() != Finding.APPLIED)) {
+            throw CommandException.refused(state);
+        }
+        report.note(state);
+    }
+}

@@ -1,0 +1,101 @@
+package io.effectivelyonce.cli.command;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.output.ExitCodes;
+import io.effectivelyonce.cli.output.Texts;
+import io.effectivelyonce.core.PluginVersion;
+import java.io.PrintWriter;
+import java.time.Instant;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.TypeConversionException;
+
+/** The command {@code effectively-once}. */
+@Command(
+        name = "effectively-once",
+        description = "Answers questions about the sinks of Effectively Once. Changes nothing without --execute.",
+        subcommands = {
+            StatusCommand.class,
+            TraceCommand.class,
+            PreviewCommand.class,
+            EffectivelyOnce.DeadLetters.class,
+            EffectivelyOnce.Unknown.class,
+            ReplayCommand.class,
+            SkipCommand.class,
+            ReapplyCommand.class,
+            MoveIndexCommand.class
+        },
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {
+            "0:all is well",
+            "1:something needs attention, or was refused as unsafe",
+            "2:wrong usage",
+            "3:the command could not do its work"
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  effectively-once status --connect http://localhost:8083 --worker-config worker.properties",
+            "  effectively-once trace --help"
+        })
+public final class EffectivelyOnce {
+    @Command(
+            name = "dead-letters",
+            description = "Lists, re-drives or dismisses rejected records.",
+            subcommands = {ListDeadLettersCommand.class, RedriveCommand.class, DismissCommand.class})
+    static final class DeadLetters {}
+
+    @Command(
+            name = "unknown",
+            description = "Lists HTTP requests in doubt, or decides about them.",
+            subcommands = {ListUnknownCommand.class, DecideCommand.class})
+    static final class Unknown {}
+
+    @Option(
+            names = {"-h", "--help"},
+            usageHelp = true,
+            scope = ScopeType.INHERIT,
+            description = "Show this help.")
+    boolean help;
+
+    @Option(names = "--version", versionHelp = true, description = "Show the version.")
+    boolean version;
+
+    private EffectivelyOnce() {}
+
+    public static void main(String[] arguments) {
+        System.exit(run(new PrintWriter(System.out, true, UTF_8), new PrintWriter(System.err, true, UTF_8), arguments));
+    }
+
+    /** Returns the exit code. */
+    public static int run(PrintWriter out, PrintWriter err, String... arguments) {
+        CommandLine line = new CommandLine(new EffectivelyOnce())
+                .setOut(out)
+                .setErr(err)
+                .setUsageHelpWidth(110)
+                .setUsageHelpLongOptionsMaxWidth(30)
+                .setExpandAtFiles(false) // a key may begin with @
+                .registerConverter(Instant.class, new TimeConverter())
+                .registerConverter(
+                        Place.class,
+                        text -> Place.parse(text)
+                                .orElseThrow(
+                                        () -> new TypeConversionException("write a record as TOPIC:PARTITION:OFFSET")))
+                .setParameterExceptionHandler((problem, given) -> wrongUsage(problem, err));
+        line.getCommandSpec().version("effectively-once " + PluginVersion.of(EffectivelyOnce.class));
+        return line.execute(arguments);
+    }
+
+    private static int wrongUsage(CommandLine.ParameterException problem, PrintWriter err) {
+        CommandLine command = problem.getCommandLine();
+        err.println("effectively-once: " + Texts.escaped(problem.getMessage()) + "; see "
+                + command.getCommandSpec().qualifiedName() + " --help");
+        if (!command.getSubcommands().isEmpty()) {
+            command.usage(err);
+        }
+        return ExitCodes.USAGE;
+    }
+}

@@ -1,0 +1,162 @@
+package io.effectivelyonce.cli.command;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.effectivelyonce.cli.connect.Polling;
+import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.cli.output.Report;
+import io.effectivelyonce.sink.inspect.SearchCluster;
+import java.net.URLEncoder;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The steps of a move in the search cluster. The new index names the old one in its {@code _meta}, by which a second run knows it. */
+final class IndexCopy {
+    private static final String MARK = "effectively_once_copy_of";
+    private static final List<String> OWN_SETTINGS =
+            List.of("uuid", "creation_date", "provided_name", "version", "blocks", "resize", "history");
+
+    private final ObjectMapper json = new ObjectMapper();
+    private final SearchCluster cluster;
+    private final String from;
+    private final String to;
+
+    IndexCopy(SearchCluster cluster, String from, String to) {
+        this.cluster = cluster;
+        this.from = from;
+        this.to = to;
+    }
+
+    /** Whether the old name is an alias of the new index. */
+    boolean isReplaced() {
+        return ask("GET", path(from), null).has(to);
+    }
+
+    /** Whether the new index exists. Refuses one that is no copy of the old one. */
+    boolean hasBegun() {
+        JsonNode origin = old().getValue().at("/settings/index/uuid");
+        JsonNode existing = ask("GET", path(to), null);
+        if (!existing.isMissingNode()
+                && !existing.path(to).at("/mappings/_meta").path(MARK).equals(origin)) {
+            throw CommandException.refused(
+                    to + " exists, and is no copy of " + from + " by this command; choose another name");
+        }
+        return !existing.isMissingNode();
+    }
+
+    void create(Optional<JsonNode> changes) {
+        ObjectNode definition = ((ObjectNode) old().getValue()).retain("mappings", "settings");
+        JsonNode origin = definition.at("/settings/index/uuid");
+        definition.withObject("/settings/index").remove(OWN_SETTINGS);
+        changes.ifPresent(patch -> merge(patch, definition));
+        definition.withObject("/mappings/_meta").set(MARK, origin);
+        ask("PUT", path(to), definition);
+    }
+
+    /** A JSON merge patch, as in RFC 7386. */
+    private static void merge(JsonNode patch, ObjectNode target) {
+        patch.forEachEntry((name, value) -> {
+            if (value.isNull()) {
+                target.remove(name);
+            } else if (value.isObject() && target.get(name) instanceof ObjectNode inner) {
+                merge(value, inner);
+            } else {
+                target.set(name, value);
+            }
+        });
+    }
+
+    /** Lets the server copy the documents that the new index lacks, and compares the counts. */
+    long copy(Report report) {
+        long expected = refreshedCount(from);
+        String task = ask(
+                        "POST",
+                        "/_reindex?wait_for_completion=false",
+                        Map.of(
+                                "conflicts",
+                                "proceed",
+                                "source",
+                                Map.of("index", from),
+                                "dest",
+                                Map.of("index", to, "version_type", "external", "pipeline", "_none")))
+                .path("task")
+                .asText();
+        JsonNode result = Polling.until(Duration.ofDays(365), () -> ended(task, expected, report))
+                .orElseThrow();
+        // only the type, because the reason quotes the document
+        String error = result.at("/error/type")
+                .asText(result.at("/response/failures/0/cause/type").asText());
+        long copied = refreshedCount(to);
+        if (!error.isEmpty() || result.path("response").has("canceled") || copied != expected) {
+            throw new CommandException(to + " has " + copied + " of " + expected + " documents"
+                    + (error.isEmpty() ? "" : " (" + error + ")") + "; see GET /_tasks/" + task + ", and delete " + to
+                    + " before you try again");
+        }
+        return copied;
+    }
+
+    private Optional<JsonNode> ended(String task, long expected, Report report) {
+        JsonNode state = ask("GET", "/_tasks/" + task, null);
+        if (state.isMissingNode()) {
+            throw new CommandException("the server has lost the copy's task; run the command again");
+        }
+        report.progress(
+                "Copying",
+                state.at("/task/status/created").asLong()
+                        + state.at("/task/status/version_conflicts").asLong(),
+                expected);
+        return Optional.of(state).filter(known -> known.path("completed").asBoolean());
+    }
+
+    /** Deletes the old index, and gives its name and its aliases to the new one, in one step. */
+    void replaceOld() {
+        Map.Entry<String, JsonNode> old = old();
+        List<Object> actions = new ArrayList<>(List.of(
+                Map.of("remove_index", Map.of("index", old.getKey())),
+                Map.of("add", Map.of("index", to, "alias", old.getKey()))));
+        old.getValue()
+                .path("aliases")
+                .forEachEntry((name, alias) -> actions.add(
+                        Map.of("add", ((ObjectNode) alias).put("index", to).put("alias", name))));
+        ask("POST", "/_aliases", Map.of("actions", actions));
+    }
+
+    long count(String index) {
+        JsonNode answer = ask("GET", path(index) + "/_count", null);
+        if (answer.at("/_shards/successful").asInt(-1)
+                != answer.at("/_shards/total").asInt()) {
+            throw new CommandException("not all shards of " + index + " answer; try again when they do");
+        }
+        return answer.path("count").asLong();
+    }
+
+    private long refreshedCount(String index) {
+        ask("POST", path(index) + "/_refresh", null);
+        return count(index);
+    }
+
+    private Map.Entry<String, JsonNode> old() {
+        JsonNode indices = ask("GET", path(from), null);
+        if (indices.size() != 1 || indices.iterator().next().has("data_stream")) {
+            throw new CommandException(from + " is not one existing index; check --from");
+        }
+        return indices.properties().iterator().next();
+    }
+
+    private JsonNode ask(String method, String path, Object body) {
+        return cluster.ask(
+                        method, path, body == null ? "" : json.valueToTree(body).toString())
+                .<JsonNode>map(json::valueToTree)
+                .orElseGet(json::missingNode);
+    }
+
+    private static String path(String index) {
+        return "/" + URLEncoder.encode(index, UTF_8);
+    }
+}

@@ -1,0 +1,87 @@
+package io.effectivelyonce.cli.command;
+
+import io.effectivelyonce.cli.deadletters.DeadLetter;
+import io.effectivelyonce.cli.deadletters.DeadLetterQueue;
+import io.effectivelyonce.cli.deadletters.Resolutions;
+import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.output.ExitCodes;
+import io.effectivelyonce.cli.output.Report;
+import io.effectivelyonce.cli.output.Row;
+import io.effectivelyonce.cli.sink.Cluster;
+import io.effectivelyonce.cli.sink.Sink;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "list",
+        description = "Counts the open dead letters by reason, and lists the chosen ones.",
+        footer = {
+            "  effectively-once dead-letters list",
+            "  effectively-once dead-letters list sink-business --reason 23514 --values"
+        })
+final class ListDeadLettersCommand extends AbstractCommand {
+    @Parameters(paramLabel = "CONNECTOR", description = ALL_BY_DEFAULT)
+    List<String> connectors = new ArrayList<>();
+
+    @Mixin
+    DeadLetterChoice choice = new DeadLetterChoice();
+
+    @Option(names = "--values", description = VALUES)
+    boolean values;
+
+    @Override
+    int run(Cluster cluster, Report report) {
+        List<DeadLetterQueue.Open> open = new ArrayList<>();
+        for (Sink sink : cluster.sinks(connectors)) {
+            try (Resolutions resolutions = new Resolutions(sink)) {
+                open.addAll(choice.of(sink, resolutions, report));
+            }
+        }
+        report.field("open", open.size());
+        report.table(
+                "reasons",
+                open.stream()
+                        .map(DeadLetterQueue.Open::letter)
+                        .collect(Collectors.groupingBy(
+                                letter -> List.of(letter.connector(), letter.reason()),
+                                LinkedHashMap::new,
+                                Collectors.toList()))
+                        .values()
+                        .stream()
+                        .sorted(Comparator.comparingInt(group -> -group.size()))
+                        .map(ListDeadLettersCommand::summary)
+                        .toList());
+        if (choice.isGiven() || values) {
+            report.table("events", open.stream().map(this::row).toList());
+        }
+        return ExitCodes.okIf(open.isEmpty() && !choice.wasIncomplete());
+    }
+
+    private static Row summary(List<DeadLetter> group) {
+        DeadLetter oldest = Collections.min(
+                group, Comparator.comparingLong(letter -> letter.original().timestamp()));
+        return new Row()
+                .cell("connector", oldest.connector())
+                .cell("open", group.size())
+                .cell("oldest", Place.of(oldest.original()))
+                .cell("time", Instant.ofEpochMilli(oldest.original().timestamp()))
+                .below("why", oldest.reason());
+    }
+
+    private Row row(DeadLetterQueue.Open open) {
+        Row row = open.event()
+                .row()
+                .cell("connector", open.letter().connector())
+                .below("why", values ? open.letter().message() : open.letter().reason());
+        return values ? open.event().addValuesTo(row) : row;
+    }
+}

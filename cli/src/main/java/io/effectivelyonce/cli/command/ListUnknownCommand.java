@@ -1,0 +1,55 @@
+package io.effectivelyonce.cli.command;
+
+import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.cli.output.ExitCodes;
+import io.effectivelyonce.cli.output.Report;
+import io.effectivelyonce.cli.output.Row;
+import io.effectivelyonce.cli.sink.Cluster;
+import io.effectivelyonce.cli.sink.Sink;
+import io.effectivelyonce.sink.inspect.RequestsInDoubt;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "list",
+        description = "Lists the requests that a service may have carried out or not.",
+        footer = "  effectively-once unknown list sink-emails --values")
+final class ListUnknownCommand extends AbstractCommand {
+    @Parameters(paramLabel = "CONNECTOR", description = NAME_OR_FILE + " Default: all with a delivery table.")
+    List<String> connectors = new ArrayList<>();
+
+    @Option(names = "--values", description = "Also show the bodies as they were sent.")
+    boolean values;
+
+    @Override
+    int run(Cluster cluster, Report report) {
+        List<Row> rows = new ArrayList<>();
+        for (Sink sink : cluster.sinks(connectors)) {
+            if (!connectors.isEmpty() || !sink.option("delivery.table").isEmpty()) {
+                requests(sink).list().forEach(request -> rows.add(row(sink, request)));
+            }
+        }
+        report.field("unknown", rows.size());
+        report.table("requests", rows);
+        return ExitCodes.okIf(rows.isEmpty());
+    }
+
+    private Row row(Sink sink, RequestsInDoubt.Request request) {
+        Row row = new Row()
+                .cell("connector", sink.name())
+                .cell("id", request.eventId())
+                .cell("attempt", request.attempt())
+                .cell("since", request.since());
+        return values ? row.below("body", request.body()) : row;
+    }
+
+    static RequestsInDoubt requests(Sink sink) {
+        return sink.inspector()
+                .requestsInDoubt()
+                .orElseThrow(() -> new CommandException(
+                        sink.name() + " records no requests; name an HTTP sink with a delivery.table"));
+    }
+}

@@ -1,0 +1,129 @@
+package io.effectivelyonce.cli.command;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.effectivelyonce.cli.connect.ConfigFiles;
+import io.effectivelyonce.cli.connect.ConnectClient;
+import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.cli.output.ExitCodes;
+import io.effectivelyonce.cli.output.Report;
+import io.effectivelyonce.cli.sink.Cluster;
+import io.effectivelyonce.cli.sink.Sink;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.connect.errors.ConnectException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "move-index",
+        description = "Copies an index with its versions, and lets the sink continue in the copy.",
+        footer = {
+            "  effectively-once move-index sink-products --from products --to products-2 --changes mapping.json",
+            "  effectively-once move-index sink-products --from products --to products-2 --remove-old --execute"
+        })
+final class MoveIndexCommand extends AbstractCommand {
+    private static final String INDEX = "index.name.format";
+
+    @Parameters(paramLabel = "CONNECTOR", description = "A connector's name.")
+    String connector;
+
+    @Option(names = "--from", required = true, paramLabel = "INDEX", description = "The old index.")
+    String from;
+
+    @Option(
+            names = "--to",
+            required = true,
+            paramLabel = "INDEX",
+            description = "The new index, which the command creates.")
+    String to;
+
+    @Option(
+            names = "--changes",
+            paramLabel = "FILE",
+            description = "A JSON merge patch for the old index's mappings and settings.index.")
+    Optional<Path> changesFile = Optional.empty();
+
+    @Option(
+            names = "--remove-old",
+            description = "At the end, delete the old index, and give its name and aliases to the new one.")
+    boolean removeOld;
+
+    @Mixin
+    Execution execution = new Execution();
+
+    @Override
+    int run(Cluster cluster, Report report) {
+        Sink sink = cluster.deployedSink(connector);
+        IndexCopy copy = new IndexCopy(
+                sink.inspector()
+                        .cluster()
+                        .orElseThrow(
+                                () -> new CommandException(connector + " writes no index; name an Elasticsearch sink")),
+                from,
+                to);
+        Optional<JsonNode> changes = changesFile.map(ConfigFiles::json);
+        boolean moved = hasMoved(sink);
+        if (moved && copy.isReplaced()) {
+            report.note("Nothing is left to do: " + from + " names " + to + ".");
+            return ExitCodes.OK;
+        }
+        boolean begun = copy.hasBegun();
+        if (moved && !begun) {
+            throw CommandException.refused(
+                    connector + " already names " + to + ", which doesn't exist; set " + INDEX + "=" + from + " first");
+        }
+        report.field("documents", copy.count(from));
+        if (!execution.follows(plan(moved, begun), report)) {
+            return ExitCodes.OK;
+        }
+        if (!begun) {
+            copy.create(changes);
+        }
+        if (!moved) {
+            move(cluster.connect(), copy, report);
+        }
+        cluster.connect().resume(connector);
+        if (removeOld) {
+            copy.replaceOld();
+        }
+        report.note(connector + " writes to " + to + ". " + from
+                + (removeOld
+                        ? " is now its alias."
+                        : " gets no more changes: switch its readers, or run this again with --remove-old."));
+        return ExitCodes.OK;
+    }
+
+    private boolean hasMoved(Sink sink) {
+        if (!List.of(from, to).contains(sink.option(INDEX))
+                || !sink.option("topic.index.map").isEmpty()) {
+            throw CommandException.refused(connector + " must write " + from + " alone, with " + INDEX + "=" + from
+                    + "; give the index a connector of its own");
+        }
+        return sink.option(INDEX).equals(to);
+    }
+
+    private String plan(boolean moved, boolean begun) {
+        String copying = (begun ? "keep " + to + " as an earlier run created it" : "create " + to)
+                + ", stop the sink, copy the documents, compare the counts, ";
+        return (moved ? "" : copying) + "resume " + connector + " in " + to + ", and "
+                + (removeOld ? "DELETE " : "keep ") + from;
+    }
+
+    private void move(ConnectClient connect, IndexCopy copy, Report report) {
+        connect.stop(connector);
+        try {
+            report.field("copied", copy.copy(report));
+        } catch (CommandException | ConnectException e) {
+            connect.resume(connector);
+            throw new CommandException(e.getMessage() + ". " + connector + " continues in " + from);
+        }
+        Map<String, String> config = new HashMap<>(connect.connector(connector).config());
+        config.put(INDEX, to);
+        connect.configure(connector, config);
+    }
+}

@@ -1,0 +1,122 @@
+package io.effectivelyonce.cli.command;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.effectivelyonce.cli.connect.ConfigFiles;
+import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.cli.output.ExitCodes;
+import io.effectivelyonce.cli.output.Report;
+import io.effectivelyonce.cli.output.Row;
+import io.effectivelyonce.cli.output.Texts;
+import io.effectivelyonce.cli.sink.Cluster;
+import io.effectivelyonce.cli.sink.Preview;
+import io.effectivelyonce.cli.sink.Sink;
+import io.effectivelyonce.sink.RecordException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.TopicPartition;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "preview",
+        description = "Shows the SQL, document or request that a record becomes. Writes and sends nothing.",
+        footer = {
+            "  effectively-once preview sink-business --record outbox.event.order:2:41",
+            "  effectively-once preview payments.json --value-file paid.json --header eventType=OrderPaid"
+        })
+final class PreviewCommand extends AbstractCommand {
+    /** Enough offsets to get past the markers of transactions. */
+    private static final int TAIL = 100;
+
+    @Parameters(paramLabel = "CONNECTOR", description = NAME_OR_FILE)
+    String connector;
+
+    @Option(
+            names = "--record",
+            paramLabel = "RECORD",
+            description =
+                    "The record at TOPIC:PARTITION:OFFSET, or the place to assume for a file. Default: the newest.")
+    Optional<Place> place = Optional.empty();
+
+    @Option(
+            names = "--value-file",
+            paramLabel = "FILE",
+            description = "Make up a record with these bytes as its value.")
+    Optional<Path> valueFile = Optional.empty();
+
+    @Option(names = "--key", paramLabel = "TEXT", description = "The key of that record.")
+    Optional<String> key = Optional.empty();
+
+    @Option(names = "--header", paramLabel = "NAME=TEXT", description = "A header of that record. Repeatable.")
+    Map<String, String> headers = new LinkedHashMap<>();
+
+    @Override
+    int run(Cluster cluster, Report report) {
+        if (valueFile.isEmpty() && (key.isPresent() || !headers.isEmpty())) {
+            throw CommandException.usage("--key and --header need --value-file; trace finds the records of a key");
+        }
+        Sink sink = cluster.sink(connector);
+        ConsumerRecord<byte[], byte[]> record = valueFile
+                .map(file -> madeUp(sink, file))
+                .or(() -> place.map(sink.reader()::at))
+                .orElseGet(() -> newest(sink));
+        report.field("record", Place.of(record));
+        report.field("id", sink.events().id(record));
+        try {
+            Optional<List<Row>> effects = new Preview(sink, true).of(record);
+            report.field("outcome", effects.isPresent() ? "accepted" : "filtered");
+            report.table("effects", effects.orElse(List.of()));
+            if (effects.isEmpty()) {
+                report.table(
+                        "headers",
+                        Arrays.stream(record.headers().toArray())
+                                .map(header ->
+                                        new Row().cell("header", header.key()).cell("value", Texts.of(header.value())))
+                                .toList());
+            }
+            return ExitCodes.OK;
+        } catch (RecordException e) {
+            report.field("outcome", "invalid");
+            report.field("why", e.getMessage());
+            return ExitCodes.ATTENTION;
+        }
+    }
+
+    private ConsumerRecord<byte[], byte[]> madeUp(Sink sink, Path file) {
+        ConsumerRecord<byte[], byte[]> record = place.or(() ->
+                        sink.topics().stream().findFirst().map(topic -> new Place(new TopicPartition(topic, 0), 0)))
+                .orElseThrow(
+                        () -> CommandException.usage("the connector has no topic; give one with --record TOPIC:0:0"))
+                .record(
+                        System.currentTimeMillis(),
+                        key.map(text -> text.getBytes(UTF_8)).orElse(null),
+                        ConfigFiles.bytes(file),
+                        List.of());
+        headers.forEach((name, text) -> record.headers().add(name, text.getBytes(UTF_8)));
+        return record;
+    }
+
+    private static ConsumerRecord<byte[], byte[]> newest(Sink sink) {
+        List<ConsumerRecord<byte[], byte[]>> last = new ArrayList<>();
+        sink.reader()
+                .read(
+                        sink.reader().ranges(sink.topics()).stream()
+                                .map(range -> range.notBefore(range.until() - TAIL))
+                                .toList(),
+                        batch -> last.add(batch.get(batch.size() - 1)));
+        return last.stream()
+                .max(Comparator.comparingLong(ConsumerRecord::timestamp))
+                .orElseThrow(() ->
+                        new CommandException(sink.topics() + " has no recent record; give --record or --value-file"));
+    }
+}

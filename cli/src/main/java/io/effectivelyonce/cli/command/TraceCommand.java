@@ -1,0 +1,95 @@
+package io.effectivelyonce.cli.command;
+
+import io.effectivelyonce.cli.kafka.TopicReader;
+import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.cli.output.ExitCodes;
+import io.effectivelyonce.cli.output.Report;
+import io.effectivelyonce.cli.output.Row;
+import io.effectivelyonce.cli.sink.Cluster;
+import io.effectivelyonce.cli.sink.EventSearch;
+import io.effectivelyonce.cli.sink.Events;
+import io.effectivelyonce.cli.sink.Sink;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.KafkaException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "trace",
+        description = "Says what has become of an event in each sink that reads it.",
+        footer = {
+            "  effectively-once trace --key order-17",
+            "  effectively-once trace sink-emails --id 0197a3f0-7c1e-7d2a-9b44-3f5a6b7c8d9e --since 2d"
+        })
+final class TraceCommand extends AbstractCommand {
+    private record Source(TopicReader reader, String topic) {}
+
+    @Parameters(paramLabel = "CONNECTOR", description = ALL_BY_DEFAULT)
+    List<String> connectors = new ArrayList<>();
+
+    @Mixin
+    EventSearch search = new EventSearch();
+
+    @Option(names = "--values", description = VALUES)
+    boolean values;
+
+    private final List<Row> rows = new ArrayList<>();
+    private final Set<Sink> failed = new HashSet<>();
+
+    @Override
+    int run(Cluster cluster, Report report) {
+        search.requireChoice();
+        List<Sink> sinks = cluster.sinks(connectors);
+        Map<Source, List<Events>> readers = new HashMap<>();
+        for (Sink sink : sinks) {
+            List<Source> sources = sources(sink);
+            ask(
+                    sink,
+                    () -> sources.forEach(source -> readers.computeIfAbsent(source, absent -> new ArrayList<>())
+                            .add(sink.events())));
+        }
+        Map<Source, List<ConsumerRecord<byte[], byte[]>>> found = new HashMap<>();
+        readers.forEach((source, events) -> found.put(source, search.in(source.topic(), source.reader(), events)));
+        for (Sink sink : sinks) {
+            ask(
+                    sink,
+                    () -> rows.addAll(new Trace(sink, search, values)
+                            .rows(sources(sink).stream()
+                                    .flatMap(source -> found.getOrDefault(source, List.of()).stream())
+                                    .toList())));
+        }
+        report.table("events", rows);
+        if (rows.isEmpty()) {
+            report.note("No such event is in "
+                    + found.keySet().stream().map(Source::topic).sorted().toList()
+                    + ". It has expired, or the source has not published it: see status.");
+        }
+        return failed.isEmpty() ? ExitCodes.okIf(!rows.isEmpty()) : ExitCodes.FAILED;
+    }
+
+    private static List<Source> sources(Sink sink) {
+        return sink.topics().stream()
+                .map(topic -> new Source(sink.reader(), topic))
+                .toList();
+    }
+
+    /** A sink whose server is down must not hide the answers of the others. */
+    private void ask(Sink sink, Runnable question) {
+        try {
+            if (!failed.contains(sink)) {
+                question.run();
+            }
+        } catch (CommandException | KafkaException e) {
+            failed.add(sink);
+            rows.add(new Trace(sink, search, values).failure(e.getMessage()));
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/** The commands, each with its options and its steps. */
+package io.effectivelyonce.cli.command;

@@ -1,0 +1,102 @@
+package io.effectivelyonce.cli.connect;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.effectivelyonce.cli.output.CommandException;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import javax.net.ssl.SSLException;
+
+/** Sends requests to Connect's REST API, and repeats them while the workers rebalance. */
+public final class ConnectHttp {
+    private static final Duration READING = Duration.ofSeconds(15);
+    private static final Duration CHANGING = Duration.ofMinutes(2);
+    private static final Pattern PASSING = Pattern.compile("(?i)rebalanc|timed out|haven't stopped completely");
+
+    private final ObjectMapper json = new ObjectMapper();
+    private final String address;
+    private final Optional<String> login;
+    private final HttpClient client;
+
+    /** The login is {@code USER:PASSWORD}. */
+    public ConnectHttp(String address, Optional<String> login, WorkerConfig worker, Optional<Path> authorities) {
+        if (!address.matches("https?://([a-zA-Z0-9.-]+|\\[[\\p{XDigit}:]+])(:\\d{1,5})?(/[\\w./~-]*)?")) {
+            throw CommandException.usage("--connect must be like http://HOST:8083; give credentials with --user");
+        }
+        this.address = address.replaceFirst("/+$", "");
+        this.login = login;
+        HttpClient.Builder builder =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(Duration.ofSeconds(5));
+        this.client = (address.startsWith("https") ? builder.sslContext(ConnectTls.of(worker, authorities)) : builder)
+                .build();
+    }
+
+    JsonNode get(String path) {
+        return send("GET", path, null);
+    }
+
+    /** The body is null if there is none. */
+    JsonNode send(String method, String path, Object body) {
+        Duration limit = method.equals("GET") ? READING : CHANGING;
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address + path))
+                .timeout(limit)
+                .header("Content-Type", "application/json")
+                .method(
+                        method,
+                        HttpRequest.BodyPublishers.ofString(
+                                body == null ? "" : json.valueToTree(body).toString()));
+        login.ifPresent(text ->
+                request.header("Authorization", "Basic " + Base64.getEncoder().encodeToString(text.getBytes(UTF_8))));
+        return Polling.until(limit, () -> answer(exchange(request.build())))
+                .orElseThrow(() -> failure("is still busy with a rebalance or a stop; run the command again"));
+    }
+
+    private HttpResponse<String> exchange(HttpRequest request) {
+        try {
+            return client.send(request, HttpResponse.BodyHandlers.ofString());
+        } catch (SSLException e) {
+            throw failure(
+                    "has no trusted certificate for this name; check the address, or give its authority with --ca-file");
+        } catch (IOException e) {
+            throw failure(
+                    "doesn't answer; check --connect, or give a configuration file in place of the connector's name");
+        } catch (InterruptedException e) {
+            throw CommandException.interrupted();
+        }
+    }
+
+    private Optional<JsonNode> answer(HttpResponse<String> response) {
+        int status = response.statusCode();
+        if (status == 401 || status == 403) {
+            throw failure("refuses the login; check --user, and --password-file or EFFECTIVELY_ONCE_PASSWORD");
+        }
+        JsonNode body;
+        try {
+            body = json.readTree(response.body());
+        } catch (IOException e) {
+            throw failure("answers with status " + status + " and no JSON; check --connect");
+        }
+        String message = body.path("message").asText("check --connect");
+        if (status == 409 || (status == 500 && PASSING.matcher(message).find())) {
+            return Optional.empty();
+        }
+        if (status >= 300) {
+            throw failure("answers with status " + status + ": " + message);
+        }
+        return Optional.of(body);
+    }
+
+    private CommandException failure(String problem) {
+        return new CommandException("Connect at " + address + " " + problem);
+    }
+}

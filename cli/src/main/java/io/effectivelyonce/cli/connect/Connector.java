@@ -1,0 +1,60 @@
+package io.effectivelyonce.cli.connect;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.core.config.OptionText;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * A connector as Connect or a file describes it.
+ *
+ * @param config with its references to secrets unresolved
+ * @param status Connect's status; empty for a file
+ */
+public record Connector(Map<String, String> config, Optional<JsonNode> status) {
+    /** The messages of other exceptions, such as those of parsers and drivers, may quote a record. */
+    private static final Pattern WITHOUT_VALUES =
+            Pattern.compile("(?m)^(?:Caused by: )?[\\w.]+\\.(?:Connect|Config|Record|Debezium)Exception: (.*)");
+
+    public String name() {
+        return config.get("name");
+    }
+
+    public String className() {
+        return OptionText.text(config, "connector.class");
+    }
+
+    public boolean is(String state) {
+        return status.filter(node -> node.at("/connector/state").asText().equals(state))
+                .isPresent();
+    }
+
+    public List<String> taskStates() {
+        return status.map(node -> node.path("tasks").findValuesAsText("state")).orElse(List.of());
+    }
+
+    /** Why the connector or its tasks have failed. */
+    public List<String> failures() {
+        return status.map(node -> node.findValuesAsText("trace")).orElse(List.of()).stream()
+                .map(trace -> WITHOUT_VALUES
+                        .matcher(trace)
+                        .results()
+                        .map(found -> found.group(1))
+                        .reduce((outer, inner) -> Place.namedIn(outer).isPresent() ? outer : inner)
+                        .orElseGet(() -> trace.split("[:\n]", 2)[0]))
+                .toList();
+    }
+
+    /** Whether a converter or transform has stopped a task, in which case Connect names no record. */
+    public boolean failedBeforeTheSink() {
+        return failures().stream().anyMatch(failure -> failure.startsWith("Tolerance exceeded"));
+    }
+
+    @Override
+    public String toString() {
+        return name();
+    }
+}

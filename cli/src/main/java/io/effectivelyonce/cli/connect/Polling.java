@@ -1,0 +1,28 @@
+package io.effectivelyonce.cli.connect;
+
+import io.effectivelyonce.cli.output.CommandException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Asks a server again until it has an answer. */
+public final class Polling {
+    private static final long PAUSE_MS = 200;
+
+    private Polling() {}
+
+    public static <T> Optional<T> until(Duration atMost, Supplier<Optional<T>> question) {
+        Instant end = Instant.now().plus(atMost);
+        Optional<T> answer = question.get();
+        while (answer.isEmpty() && Instant.now().isBefore(end)) {
+            try {
+                Thread.sleep(PAUSE_MS);
+            } catch (InterruptedException e) {
+                throw CommandException.interrupted();
+            }
+            answer = question.get();
+        }
+        return answer;
+    }
+}

@@ -1,0 +1,117 @@
+package io.effectivelyonce.cli.connect;
+
+import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.core.config.OptionText;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.config.ConfigTransformer;
+import org.apache.kafka.common.config.provider.ConfigProvider;
+
+/** A worker's properties: how to reach Kafka, the default converters, and the config providers. */
+public final class WorkerConfig {
+    private static final Pattern CLIENT_SETTING =
+            Pattern.compile("bootstrap\\.servers|isolation\\.level|(security|sasl|ssl)\\..*");
+    private static final Pattern REFERENCE = Pattern.compile("\\$\\{([\\w-]+):[^}]*}");
+    private static final int TIMEOUT_MS = 10_000;
+
+    private final Map<String, String> props = new HashMap<>();
+    private final Map<String, ConfigProvider> providers = new HashMap<>();
+    private final Optional<String> bootstrap;
+    private final Plugins plugins;
+
+    /** The address and the folders, if given, replace those in the file. */
+    public WorkerConfig(Optional<Path> file, Optional<String> bootstrap, List<Path> pluginPath) {
+        if (file.isPresent()) {
+            props.put("header.converter", "org.apache.kafka.connect.storage.SimpleHeaderConverter");
+            props.putAll(ConfigFiles.properties(file.get()));
+        } else {
+            // an aborted record must not be delivered to a sink that would never have seen it
+            props.put("consumer.isolation.level", "read_committed");
+        }
+        this.bootstrap = bootstrap;
+        this.plugins = new Plugins(
+                pluginPath.isEmpty()
+                        ? OptionText.list(props, "plugin.path").stream()
+                                .map(Path::of)
+                                .toList()
+                        : pluginPath);
+        for (String name : OptionText.list(props, "config.providers")) {
+            Map<String, String> own = ConfigFiles.under("config.providers." + name + ".", props);
+            providers.put(
+                    name,
+                    plugins.create(
+                            ConfigProvider.class,
+                            OptionText.text(own, "class"),
+                            provider -> provider.configure(ConfigFiles.under("param.", own))));
+        }
+    }
+
+    public Plugins plugins() {
+        return plugins;
+    }
+
+    /** The resolved properties that begin with the prefix, without it. */
+    public Map<String, String> under(String prefix) {
+        return resolve(ConfigFiles.under(prefix, props));
+    }
+
+    public Duration commitInterval() {
+        return Duration.ofMillis(Long.parseLong(
+                under("offset.flush.").getOrDefault("interval.ms", "60000").trim()));
+    }
+
+    /** Replaces references such as {@code ${env:PASSWORD}}, as the worker would. */
+    public Map<String, String> resolve(Map<String, String> config) {
+        Map<String, String> resolved =
+                new ConfigTransformer(providers).transform(config).data();
+        resolved.forEach((key, value) -> REFERENCE
+                .matcher(config.get(key))
+                .results()
+                .filter(reference -> value.contains(reference.group())
+                        && (providers.isEmpty() || providers.containsKey(reference.group(1))))
+                .findFirst()
+                .ifPresent(reference -> {
+                    throw new CommandException(reference.group() + " in " + key
+                            + " has no value here; give --worker-config, and the worker's environment and files");
+                }));
+        return resolved;
+    }
+
+    /** The value of each reference in a text, with the reference. */
+    public Map<String, String> referencesIn(String text) {
+        return REFERENCE
+                .matcher(text)
+                .results()
+                .map(MatchResult::group)
+                .collect(Collectors.toMap(
+                        reference -> resolve(Map.of("", reference)).get(""),
+                        reference -> reference,
+                        (one, other) -> one));
+    }
+
+    /** The address and credentials of a connector's {@code consumer} or {@code producer}. */
+    public Map<String, Object> client(String kind, Map<String, String> connector) {
+        Map<String, String> chosen = new HashMap<>(props);
+        chosen.remove("isolation.level");
+        chosen.putAll(ConfigFiles.under(kind + ".", props));
+        bootstrap.ifPresent(address -> chosen.put("bootstrap.servers", address));
+        chosen.putAll(ConfigFiles.under(kind + ".override.", connector));
+        chosen.keySet().removeIf(CLIENT_SETTING.asMatchPredicate().negate());
+        if (!chosen.containsKey("bootstrap.servers")) {
+            throw CommandException.usage("Kafka's address is missing; give --worker-config or --bootstrap-server");
+        }
+        Map<String, Object> settings = new HashMap<>(resolve(chosen));
+        settings.put("request.timeout.ms", TIMEOUT_MS);
+        settings.put("default.api.timeout.ms", TIMEOUT_MS);
+        settings.put("enable.metrics.push", false);
+        settings.put("metric.reporters", "");
+        return settings;
+    }
+}

@@ -1,0 +1,66 @@
+package io.effectivelyonce.cli.deadletters;
+
+import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.output.Texts;
+import io.effectivelyonce.sink.RecordException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.header.Header;
+
+/**
+ * A record of a dead letter queue.
+ *
+ * @param original the record as the connector read it, at its place in its topic
+ * @param reason the same for all records that have failed alike; contains no values
+ * @param message the whole error, which may contain values
+ */
+public record DeadLetter(String connector, ConsumerRecord<byte[], byte[]> original, String reason, String message) {
+    private static final String PREFIX = "__connect.errors.";
+
+    /** Empty if Connect's headers are missing. */
+    static Optional<DeadLetter> of(ConsumerRecord<byte[], byte[]> queued) {
+        return Place.parse(header(queued, "topic") + ":" + header(queued, "partition") + ":" + header(queued, "offset"))
+                .map(place -> new DeadLetter(
+                        header(queued, "connector.name"),
+                        place.record(queued.timestamp(), queued.key(), queued.value(), originalHeaders(queued)),
+                        reasonOf(queued),
+                        header(queued, "exception.message")));
+    }
+
+    /** The same for each failure of a record, and different for the record at the same place of a recreated topic. */
+    static String identity(ConsumerRecord<byte[], byte[]> original) {
+        CRC32 content = new CRC32();
+        Stream.of(original.key(), original.value()).filter(Objects::nonNull).forEach(content::update);
+        return Place.of(original) + ":" + Long.toHexString(content.getValue());
+    }
+
+    /** Connect appends its headers, beginning with the topic. */
+    private static List<Header> originalHeaders(ConsumerRecord<byte[], byte[]> queued) {
+        List<Header> all = List.of(queued.headers().toArray());
+        return all.subList(0, all.stream().map(Header::key).toList().lastIndexOf(PREFIX + "topic"));
+    }
+
+    private static String reasonOf(ConsumerRecord<byte[], byte[]> queued) {
+        String type = header(queued, "exception.class.name");
+        if (!type.equals(RecordException.class.getName())) {
+            return header(queued, "stage").toLowerCase(Locale.ROOT).replace('_', '.') + " fails with "
+                    + type.substring(type.lastIndexOf('.') + 1);
+        }
+        String withoutValues =
+                header(queued, "exception.message").split(Pattern.quote(RecordException.BEFORE_DETAIL), 2)[0];
+        return Place.removedFrom(withoutValues).replaceFirst("^event .*?: ", "");
+    }
+
+    private static String header(ConsumerRecord<byte[], byte[]> queued, String name) {
+        return Optional.ofNullable(queued.headers().lastHeader(PREFIX + name))
+                .map(Header::value)
+                .map(Texts::of)
+                .orElse("");
+    }
+}

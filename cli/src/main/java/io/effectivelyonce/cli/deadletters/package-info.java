@@ -1,0 +1,2 @@
+/** Dead letter queues, and what was done about their records. */
+package io.effectivelyonce.cli.deadletters;

@@ -1,0 +1,78 @@
+package io.effectivelyonce.cli.kafka;
+
+import io.effectivelyonce.cli.output.CommandException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.AuthenticationException;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.TimeoutException;
+
+/** Topics and consumer groups, with failures as one line. */
+public final class KafkaAdmin implements AutoCloseable {
+    private final Admin admin;
+    private final Object address;
+
+    public KafkaAdmin(Map<String, Object> settings) {
+        this.admin = Admin.create(settings);
+        this.address = settings.get("bootstrap.servers");
+    }
+
+    public Set<String> topics() {
+        return result(admin.listTopics().names());
+    }
+
+    public Map<TopicPartition, OffsetAndMetadata> committed(String group) {
+        Map<TopicPartition, OffsetAndMetadata> offsets =
+                new HashMap<>(result(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata()));
+        offsets.values().removeIf(Objects::isNull);
+        return offsets;
+    }
+
+    /** Creates a topic that keeps the last record of each key, unless it exists. */
+    public void createCompacted(String topic) {
+        if (!topics().contains(topic)) {
+            result(admin.createTopics(List.of(new NewTopic(topic, Optional.of(1), Optional.empty())
+                            .configs(Map.of("cleanup.policy", "compact"))))
+                    .all());
+        }
+    }
+
+    /** Waits for the result of a request to these brokers. */
+    public <T> T result(Future<T> request) {
+        try {
+            return request.get();
+        } catch (InterruptedException e) {
+            throw CommandException.interrupted();
+        } catch (ExecutionException e) {
+            throw new CommandException("Kafka at " + address + " " + problem(e.getCause()));
+        }
+    }
+
+    private static String problem(Throwable cause) {
+        if (cause instanceof AuthenticationException) {
+            return "refuses the login (" + cause.getMessage() + "); check sasl.* and ssl.* in --worker-config";
+        }
+        if (cause instanceof AuthorizationException) {
+            return "refuses access (" + cause.getMessage() + "); grant it to the principal in --worker-config";
+        }
+        return cause instanceof TimeoutException
+                ? "doesn't answer; check the address, and security.protocol in --worker-config"
+                : "reports: " + cause.getMessage();
+    }
+
+    @Override
+    public void close() {
+        admin.close(Duration.ZERO);
+    }
+}

@@ -1,0 +1,18 @@
+package io.effectivelyonce.cli.kafka;
+
+import org.apache.kafka.common.TopicPartition;
+
+/** The offsets of a partition from one to before another. */
+public record OffsetRange(TopicPartition partition, long from, long until) {
+    public long size() {
+        return Math.max(0, until - from);
+    }
+
+    public OffsetRange notBefore(long offset) {
+        return new OffsetRange(partition, Math.max(from, offset), until);
+    }
+
+    public OffsetRange before(long offset) {
+        return new OffsetRange(partition, from, Math.min(until, offset));
+    }
+}

@@ -1,0 +1,63 @@
+package io.effectivelyonce.cli.kafka;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.common.record.TimestampType;
+
+/** Where a record is, written as {@code TOPIC:PARTITION:OFFSET}. */
+public record Place(TopicPartition partition, long offset) {
+    private static final Pattern TEXT = Pattern.compile("([\\w.-]+):(\\d{1,9}):(\\d{1,18})");
+    private static final Pattern IN_MESSAGE =
+            Pattern.compile("topic ([\\w.-]+), partition (\\d{1,9}), offset (\\d{1,18}): ");
+
+    public static Place of(ConsumerRecord<?, ?> record) {
+        return new Place(new TopicPartition(record.topic(), record.partition()), record.offset());
+    }
+
+    public static Optional<Place> parse(String text) {
+        return Optional.of(TEXT.matcher(text)).filter(Matcher::matches).map(Place::matched);
+    }
+
+    /** The record with which a message of a sink begins. */
+    public static Optional<Place> namedIn(String message) {
+        return Optional.of(IN_MESSAGE.matcher(message))
+                .filter(Matcher::lookingAt)
+                .map(Place::matched);
+    }
+
+    public static String removedFrom(String message) {
+        return IN_MESSAGE.matcher(message).replaceFirst("");
+    }
+
+    private static Place matched(Matcher parts) {
+        return new Place(
+                new TopicPartition(parts.group(1), Integer.parseInt(parts.group(2))), Long.parseLong(parts.group(3)));
+    }
+
+    /** A record at this place. */
+    public ConsumerRecord<byte[], byte[]> record(long timestamp, byte[] key, byte[] value, List<Header> headers) {
+        return new ConsumerRecord<>(
+                partition.topic(),
+                partition.partition(),
+                offset,
+                timestamp,
+                TimestampType.CREATE_TIME,
+                ConsumerRecord.NULL_SIZE,
+                ConsumerRecord.NULL_SIZE,
+                key,
+                value,
+                new RecordHeaders(headers),
+                Optional.empty());
+    }
+
+    @Override
+    public String toString() {
+        return partition.topic() + ":" + partition.partition() + ":" + offset;
+    }
+}

@@ -1,0 +1,149 @@
+package io.effectivelyonce.cli.kafka;
+
+import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.cli.output.Report;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndTimestamp;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+
+/** Reads ranges of topics. It joins no group, commits nothing and creates no topic. */
+public final class TopicReader implements AutoCloseable {
+    private static final Duration SILENCE = Duration.ofSeconds(30);
+    private static final Duration POLL = Duration.ofMillis(20);
+
+    private final KafkaConsumer<byte[], byte[]> consumer;
+    private final Report report;
+
+    public TopicReader(Map<String, Object> settings, Report report) {
+        Map<String, Object> all = new HashMap<>(settings);
+        all.put("allow.auto.create.topics", false);
+        all.put("auto.offset.reset", "earliest");
+        all.put("fetch.max.wait.ms", 10);
+        all.put("fetch.max.bytes", 8 << 20);
+        all.put("max.poll.records", 2_000);
+        this.consumer = new KafkaConsumer<>(all, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+        this.report = report;
+    }
+
+    /** All that the topics have now. A topic that doesn't exist has no ranges. */
+    public List<OffsetRange> ranges(Collection<String> topics) {
+        List<TopicPartition> partitions = topics.stream()
+                .sorted()
+                .flatMap(topic -> IntStream.range(
+                                0, consumer.partitionsFor(topic).size())
+                        .mapToObj(number -> new TopicPartition(topic, number)))
+                .toList();
+        Map<TopicPartition, Long> first = consumer.beginningOffsets(partitions);
+        Map<TopicPartition, Long> end = consumer.endOffsets(partitions);
+        return partitions.stream()
+                .map(each -> new OffsetRange(each, first.get(each), end.get(each)))
+                .toList();
+    }
+
+    /** The same from the first record of this time or later. */
+    public List<OffsetRange> ranges(Collection<String> topics, Instant since) {
+        List<OffsetRange> ranges = ranges(topics);
+        if (!since.isAfter(Instant.EPOCH)) {
+            return ranges;
+        }
+        Map<TopicPartition, OffsetAndTimestamp> found = consumer.offsetsForTimes(
+                ranges.stream().collect(Collectors.toMap(OffsetRange::partition, range -> since.toEpochMilli())));
+        return ranges.stream()
+                .map(range -> range.notBefore(Optional.ofNullable(found.get(range.partition()))
+                        .map(OffsetAndTimestamp::offset)
+                        .orElse(range.until())))
+                .toList();
+    }
+
+    public ConsumerRecord<byte[], byte[]> at(Place place) {
+        List<OffsetRange> range = ranges(List.of(place.partition().topic())).stream()
+                .filter(each -> each.partition().equals(place.partition()))
+                .map(each -> each.notBefore(place.offset()).before(place.offset() + 1))
+                .toList();
+        return firstOfEach(range).stream()
+                .findFirst()
+                .orElseThrow(() -> new CommandException(
+                        "there is no record at " + place + "; check the topic, partition and offset"));
+    }
+
+    /** A range with nothing but the markers of transactions has none. */
+    public List<ConsumerRecord<byte[], byte[]>> firstOfEach(List<OffsetRange> ranges) {
+        List<ConsumerRecord<byte[], byte[]>> first = new ArrayList<>();
+        readWhile(ranges, batch -> {
+            first.add(batch.get(0));
+            return false;
+        });
+        return first;
+    }
+
+    /** Passes on the records in batches, each of one partition and in its order. The action must not use this reader. */
+    public void read(List<OffsetRange> ranges, Consumer<List<ConsumerRecord<byte[], byte[]>>> action) {
+        readWhile(ranges, batch -> {
+            action.accept(batch);
+            return true;
+        });
+    }
+
+    private void readWhile(List<OffsetRange> ranges, Predicate<List<ConsumerRecord<byte[], byte[]>>> wantsMore) {
+        List<OffsetRange> open = new ArrayList<>(ranges);
+        open.removeIf(range -> range.size() == 0);
+        consumer.assign(open.stream().map(OffsetRange::partition).toList());
+        consumer.resume(consumer.assignment());
+        open.forEach(range -> consumer.seek(range.partition(), range.from()));
+        long total = left(open);
+        long lastProgress = System.nanoTime();
+        while (!open.isEmpty()) {
+            long before = left(open);
+            ConsumerRecords<byte[], byte[]> polled = consumer.poll(POLL);
+            open.removeIf(range -> finishes(range, polled, wantsMore));
+            if (left(open) < before) {
+                lastProgress = System.nanoTime();
+            } else if (System.nanoTime() - lastProgress > SILENCE.toNanos()) {
+                throw new CommandException("Kafka sends nothing of "
+                        + open.get(0).partition() + "; check that the partition has a leader");
+            }
+            report.progress("Reading", total - left(open), total);
+        }
+    }
+
+    private boolean finishes(
+            OffsetRange range,
+            ConsumerRecords<byte[], byte[]> polled,
+            Predicate<List<ConsumerRecord<byte[], byte[]>>> wantsMore) {
+        List<ConsumerRecord<byte[], byte[]>> batch = polled.records(range.partition()).stream()
+                .filter(record -> record.offset() < range.until())
+                .toList();
+        boolean finished =
+                (!batch.isEmpty() && !wantsMore.test(batch)) || consumer.position(range.partition()) >= range.until();
+        if (finished) {
+            consumer.pause(List.of(range.partition()));
+        }
+        return finished;
+    }
+
+    private long left(List<OffsetRange> open) {
+        return open.stream()
+                .mapToLong(range -> range.until() - consumer.position(range.partition()))
+                .sum();
+    }
+
+    @Override
+    public void close() {
+        consumer.close();
+    }
+}

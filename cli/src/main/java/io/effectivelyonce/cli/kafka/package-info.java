@@ -1,0 +1,2 @@
+/** Reading topics and the offsets of groups. */
+package io.effectivelyonce.cli.kafka;

@@ -1,0 +1,54 @@
+package io.effectivelyonce.cli.output;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** How values are written for a terminal. */
+public final class Texts {
+    private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
+
+    private Texts() {}
+
+    /** Escapes, as JSON does, the characters that could move the cursor or reorder the line. */
+    public static String escaped(String text) {
+        return INVISIBLE
+                .matcher(text)
+                .replaceAll(found -> Matcher.quoteReplacement(found.group()
+                        .chars()
+                        .mapToObj(unit -> unit == '\n' ? "\\n" : "\\u%04x".formatted(unit))
+                        .collect(Collectors.joining())));
+    }
+
+    /** Null stays null. */
+    public static String of(byte[] bytes) {
+        return bytes == null ? null : new String(bytes, UTF_8);
+    }
+
+    public static String word(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** The value as a text, number, map or null. */
+    static Object plain(Object value) {
+        if (value instanceof Optional<?> optional) {
+            return plain(optional.orElse(null));
+        }
+        if (value instanceof Instant time) {
+            return time.truncatedTo(ChronoUnit.SECONDS).toString();
+        }
+        if (value instanceof Enum<?> constant) {
+            return word(constant);
+        }
+        return value == null || value instanceof Number || value instanceof Boolean || value instanceof Map
+                ? value
+                : value.toString();
+    }
+}

@@ -1,0 +1,2 @@
+/** Tables, JSON, errors and exit codes. */
+package io.effectivelyonce.cli.output;

@@ -1,0 +1,116 @@
+package io.effectivelyonce.cli.sink;
+
+import io.effectivelyonce.cli.connect.ConfigFiles;
+import io.effectivelyonce.cli.connect.ConnectClient;
+import io.effectivelyonce.cli.connect.ConnectHttp;
+import io.effectivelyonce.cli.connect.Connector;
+import io.effectivelyonce.cli.connect.Plugins;
+import io.effectivelyonce.cli.connect.WorkerConfig;
+import io.effectivelyonce.cli.kafka.KafkaAdmin;
+import io.effectivelyonce.cli.kafka.TopicReader;
+import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.cli.output.Report;
+import io.effectivelyonce.sink.inspect.InspectorProvider;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.ServiceLoader;
+
+/** The clients of one command. Each is made at its first use, and shared by the connectors with the same credentials. */
+public final class Cluster implements AutoCloseable {
+    private final ClusterOptions options;
+    private final Report report;
+    private final WorkerConfig worker;
+    private final Map<Map<String, Object>, KafkaAdmin> admins = new HashMap<>();
+    private final Map<Map<String, Object>, TopicReader> readers = new HashMap<>();
+    private final List<Sink> sinks = new ArrayList<>();
+    private ConnectClient connect;
+
+    public Cluster(ClusterOptions options, Report report) {
+        this.options = options;
+        this.report = report;
+        this.worker = new WorkerConfig(options.workerConfig, options.bootstrap, options.pluginPath);
+    }
+
+    public WorkerConfig worker() {
+        return worker;
+    }
+
+    public ConnectClient connect() {
+        if (connect == null) {
+            String address = options.connect.orElseThrow(() -> CommandException.usage(
+                    "Connect's address is missing; give --connect, or set EFFECTIVELY_ONCE_CONNECT"));
+            connect = new ConnectClient(new ConnectHttp(address, options.login(), worker, options.authorities));
+        }
+        return connect;
+    }
+
+    /** The connectors with these names or files; all if none is given. */
+    public List<Connector> connectors(List<String> chosen) {
+        return chosen.isEmpty()
+                ? connect().connectors()
+                : chosen.stream().map(this::connector).toList();
+    }
+
+    /** The sinks with these names or files; all of ours if none is given. */
+    public List<Sink> sinks(List<String> chosen) {
+        return chosen.isEmpty()
+                ? connect().connectors().stream()
+                        .flatMap(each -> asSink(each).stream())
+                        .toList()
+                : chosen.stream().map(this::sink).toList();
+    }
+
+    public Sink sink(String nameOrFile) {
+        return requireSink(connector(nameOrFile));
+    }
+
+    /** A sink that the command is going to stop, so that only Connect's configuration counts. */
+    public Sink deployedSink(String name) {
+        return requireSink(connect().connector(name));
+    }
+
+    public Optional<Sink> asSink(Connector connector) {
+        Optional<Sink> sink = ServiceLoader.load(InspectorProvider.class).stream()
+                .map(ServiceLoader.Provider::get)
+                .filter(provider -> Plugins.names(
+                        connector.className(), provider.connector().getClass(), "Connector"))
+                .findFirst()
+                .map(provider -> new Sink(connector, provider, this));
+        sink.ifPresent(sinks::add);
+        return sink;
+    }
+
+    private Sink requireSink(Connector connector) {
+        return asSink(connector)
+                .orElseThrow(() -> new CommandException(
+                        connector + " is a " + connector.className() + "; name a sink of Effectively Once"));
+    }
+
+    private Connector connector(String nameOrFile) {
+        return nameOrFile.endsWith(".json") || nameOrFile.endsWith(".properties")
+                ? new Connector(ConfigFiles.connector(Path.of(nameOrFile)), Optional.empty())
+                : connect().connector(nameOrFile);
+    }
+
+    KafkaAdmin admin(Connector connector) {
+        return admins.computeIfAbsent(worker.client("consumer", connector.config()), KafkaAdmin::new);
+    }
+
+    TopicReader reader(Connector connector) {
+        return readers.computeIfAbsent(worker.client("consumer", connector.config()), settings -> {
+            admin(connector).topics(); // fails with the remedy if the address or the login is wrong
+            return new TopicReader(settings, report);
+        });
+    }
+
+    @Override
+    public void close() {
+        sinks.forEach(Sink::close);
+        readers.values().forEach(TopicReader::close);
+        admins.values().forEach(KafkaAdmin::close);
+    }
+}

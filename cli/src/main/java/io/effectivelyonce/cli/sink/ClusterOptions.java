@@ -1,0 +1,65 @@
+package io.effectivelyonce.cli.sink;
+
+import io.effectivelyonce.cli.connect.ConfigFiles;
+import io.effectivelyonce.cli.output.Texts;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** The options that say where the pipeline is. */
+public final class ClusterOptions {
+    @Option(
+            names = "--connect",
+            paramLabel = "URL",
+            defaultValue = "${env:EFFECTIVELY_ONCE_CONNECT}",
+            description = "Address of any worker. Default: EFFECTIVELY_ONCE_CONNECT.")
+    Optional<String> connect = Optional.empty();
+
+    @Option(
+            names = "--worker-config",
+            paramLabel = "FILE",
+            defaultValue = "${env:EFFECTIVELY_ONCE_WORKER_CONFIG}",
+            description =
+                    "The worker's properties, for Kafka, converters and config providers. Default: EFFECTIVELY_ONCE_WORKER_CONFIG.")
+    Optional<Path> workerConfig = Optional.empty();
+
+    @Option(
+            names = "--bootstrap-server",
+            paramLabel = "HOST:PORT",
+            description = "Kafka's address, if not the worker's.")
+    Optional<String> bootstrap = Optional.empty();
+
+    @Option(
+            names = "--plugin-path",
+            paramLabel = "FOLDER",
+            description = "Other converters and transforms, if not in the worker's plugin.path.")
+    List<Path> pluginPath = new ArrayList<>();
+
+    @Option(
+            names = "--user",
+            paramLabel = "NAME",
+            defaultValue = "${env:EFFECTIVELY_ONCE_USER}",
+            description = "User of Connect's REST API. Default: EFFECTIVELY_ONCE_USER.")
+    Optional<String> user = Optional.empty();
+
+    @Option(
+            names = "--password-file",
+            paramLabel = "FILE",
+            description = "That user's password, if not in EFFECTIVELY_ONCE_PASSWORD.")
+    Optional<Path> passwordFile = Optional.empty();
+
+    @Option(
+            names = "--ca-file",
+            paramLabel = "FILE",
+            description = "PEM certificates to trust for Connect, if not the worker's trust store.")
+    Optional<Path> authorities = Optional.empty();
+
+    Optional<String> login() {
+        return user.map(name -> name + ":"
+                + passwordFile
+                        .map(file -> Texts.of(ConfigFiles.bytes(file)).replaceFirst("\\R$", ""))
+                        .orElseGet(() -> System.getenv().getOrDefault("EFFECTIVELY_ONCE_PASSWORD", "")));
+    }
+}

@@ -1,0 +1,101 @@
+package io.effectivelyonce.cli.sink;
+
+import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.kafka.TopicReader;
+import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.cli.output.Texts;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.header.Header;
+import picocli.CommandLine.Option;
+
+/** The options that choose events of a topic, and the search for them. */
+public final class EventSearch {
+    private static final int MOST = 1_000;
+
+    @Option(
+            names = "--key",
+            paramLabel = "KEY",
+            description = "Records with this key; of a structure, its values with commas. Repeatable.")
+    Set<String> keys = new HashSet<>();
+
+    @Option(
+            names = "--id",
+            paramLabel = "ID",
+            description = "Records with this event id, or this header id. Repeatable.")
+    Set<String> ids = new LinkedHashSet<>();
+
+    @Option(
+            names = "--record",
+            paramLabel = "RECORD",
+            description = "The record at TOPIC:PARTITION:OFFSET. Repeatable.")
+    Set<Place> places = new LinkedHashSet<>();
+
+    @Option(
+            names = "--since",
+            paramLabel = "TIME",
+            description = "Search only from this time on, such as 2h, 3d or 2026-12-01T08:00:00Z.")
+    Instant since = Instant.EPOCH;
+
+    public Set<String> ids() {
+        return ids;
+    }
+
+    public Instant since() {
+        return since;
+    }
+
+    public boolean isEmpty() {
+        return keys.isEmpty() && ids.isEmpty() && places.isEmpty();
+    }
+
+    public void requireChoice() {
+        if (isEmpty()) {
+            throw CommandException.usage("choose events with --key, --id or --record");
+        }
+    }
+
+    /** The records of a topic that are chosen in the eyes of any of its readers. */
+    public List<ConsumerRecord<byte[], byte[]>> in(String topic, TopicReader reader, List<Events> sinks) {
+        if (keys.isEmpty() && ids.isEmpty()) {
+            return places.stream()
+                    .filter(place -> place.partition().topic().equals(topic))
+                    .map(reader::at)
+                    .toList();
+        }
+        List<ConsumerRecord<byte[], byte[]>> found = new ArrayList<>();
+        reader.read(reader.ranges(List.of(topic), since), batch -> {
+            batch.stream().filter(record -> chooses(record, sinks)).forEach(found::add);
+            if (found.size() > MOST) {
+                throw new CommandException(
+                        "more than " + MOST + " records of " + topic + " match; narrow the search with --since");
+            }
+        });
+        return found;
+    }
+
+    public boolean chooses(ConsumerRecord<byte[], byte[]> record, List<Events> sinks) {
+        return places.contains(Place.of(record))
+                || (!keys.isEmpty() && hasKey(record, sinks))
+                || (!ids.isEmpty() && hasId(record, sinks));
+    }
+
+    private boolean hasKey(ConsumerRecord<byte[], byte[]> record, List<Events> sinks) {
+        return keys.contains(Texts.of(record.key()))
+                || sinks.stream()
+                        .anyMatch(
+                                sink -> sink.key(record).filter(keys::contains).isPresent());
+    }
+
+    private boolean hasId(ConsumerRecord<byte[], byte[]> record, List<Events> sinks) {
+        Header header = record.headers().lastHeader("id");
+        return (header != null && ids.contains(Texts.of(header.value())))
+                || sinks.stream()
+                        .anyMatch(sink -> sink.id(record).filter(ids::contains).isPresent());
+    }
+}

@@ -1,0 +1,134 @@
+package io.effectivelyonce.cli.sink;
+
+import io.effectivelyonce.cli.connect.ConfigFiles;
+import io.effectivelyonce.cli.connect.WorkerConfig;
+import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.core.config.OptionText;
+import io.effectivelyonce.sink.RecordException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.connect.data.SchemaAndValue;
+import org.apache.kafka.connect.header.ConnectHeaders;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.apache.kafka.connect.storage.Converter;
+import org.apache.kafka.connect.storage.HeaderConverter;
+import org.apache.kafka.connect.transforms.Transformation;
+import org.apache.kafka.connect.transforms.predicates.Predicate;
+
+/** Does with a record what a worker does before the sink gets it: converters, predicates and transforms. */
+final class RecordDecoder {
+    private final Map<String, String> config;
+    private final WorkerConfig worker;
+    private final Converter keys;
+    private final Converter values;
+    private final HeaderConverter headers;
+    private final List<UnaryOperator<SinkRecord>> transforms;
+
+    RecordDecoder(Map<String, String> config, WorkerConfig worker) {
+        this.config = config;
+        this.worker = worker;
+        this.keys = converter(Converter.class, "key.converter", (plugin, options) -> plugin.configure(options, true));
+        this.values =
+                converter(Converter.class, "value.converter", (plugin, options) -> plugin.configure(options, false));
+        this.headers = converter(HeaderConverter.class, "header.converter", (plugin, options) -> {
+            options.put("converter.type", "header");
+            plugin.configure(options);
+        });
+        this.transforms = OptionText.list(config, "transforms").stream()
+                .map(this::transform)
+                .toList();
+    }
+
+    /**
+     * Empty if a transform drops the record.
+     *
+     * @throws RecordException if a converter or a transform fails
+     */
+    Optional<SinkRecord> decode(ConsumerRecord<byte[], byte[]> raw) {
+        Optional<SinkRecord> record = Optional.of(with(
+                raw, stage("value.converter", () -> values.toConnectData(raw.topic(), raw.headers(), raw.value()))));
+        for (UnaryOperator<SinkRecord> transform : transforms) {
+            record = record.map(transform);
+        }
+        return record;
+    }
+
+    /** The record for reading an id that is not in its value. Empty if a transform could change the id, or a converter fails. */
+    Optional<SinkRecord> withoutValue(ConsumerRecord<byte[], byte[]> raw) {
+        try {
+            return transforms.isEmpty() ? Optional.of(with(raw, SchemaAndValue.NULL)) : Optional.empty();
+        } catch (RecordException e) {
+            return Optional.empty();
+        }
+    }
+
+    SchemaAndValue key(ConsumerRecord<byte[], byte[]> raw) {
+        return stage("key.converter", () -> keys.toConnectData(raw.topic(), raw.headers(), raw.key()));
+    }
+
+    private SinkRecord with(ConsumerRecord<byte[], byte[]> raw, SchemaAndValue value) {
+        SchemaAndValue key = key(raw);
+        ConnectHeaders converted = new ConnectHeaders();
+        raw.headers()
+                .forEach(header -> converted.add(
+                        header.key(),
+                        stage(
+                                "header.converter",
+                                () -> headers.toConnectHeader(raw.topic(), header.key(), header.value()))));
+        return new SinkRecord(
+                raw.topic(),
+                raw.partition(),
+                key.schema(),
+                key.value(),
+                value.schema(),
+                value.value(),
+                raw.offset(),
+                raw.timestamp() < 0 ? null : raw.timestamp(),
+                raw.timestampType(),
+                converted);
+    }
+
+    /** The exception's message is left out, because it may quote the record. */
+    private static <T> T stage(String name, Supplier<T> work) {
+        try {
+            return work.get();
+        } catch (RuntimeException e) {
+            throw new RecordException(name + " fails with " + e.getClass().getSimpleName());
+        }
+    }
+
+    /** A connector that names a converter inherits none of the worker's options for it. */
+    private <T> T converter(Class<T> kind, String option, BiConsumer<T, Map<String, String>> configure) {
+        Map<String, String> own = config.containsKey(option) ? ConfigFiles.under(option, config) : worker.under(option);
+        if (!own.containsKey("")) {
+            throw CommandException.usage("the connector uses the worker's " + option + "; give --worker-config");
+        }
+        return worker.plugins()
+                .create(kind, own.get("").trim(), plugin -> configure.accept(plugin, ConfigFiles.under(".", own)));
+    }
+
+    @SuppressWarnings("unchecked") // a transform returns the kind of record that it is given
+    private UnaryOperator<SinkRecord> transform(String name) {
+        Map<String, String> options = ConfigFiles.under("transforms." + name + ".", config);
+        Optional<Predicate<SinkRecord>> condition =
+                Optional.ofNullable(options.remove("predicate")).map(this::predicate);
+        boolean negate = Boolean.parseBoolean(options.remove("negate"));
+        Transformation<SinkRecord> transform = worker.plugins()
+                .create(Transformation.class, OptionText.text(options, "type"), plugin -> plugin.configure(options));
+        return record -> stage(
+                "transform " + name,
+                () -> condition.isEmpty() || condition.get().test(record) != negate ? transform.apply(record) : record);
+    }
+
+    @SuppressWarnings("unchecked") // a predicate takes any kind of record
+    private Predicate<SinkRecord> predicate(String name) {
+        Map<String, String> options = ConfigFiles.under("predicates." + name + ".", config);
+        return worker.plugins()
+                .create(Predicate.class, OptionText.text(options, "type"), plugin -> plugin.configure(options));
+    }
+}

@@ -1,0 +1,127 @@
+package io.effectivelyonce.cli.sink;
+
+import io.effectivelyonce.cli.connect.Connector;
+import io.effectivelyonce.cli.connect.WorkerConfig;
+import io.effectivelyonce.cli.kafka.KafkaAdmin;
+import io.effectivelyonce.cli.kafka.TopicReader;
+import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.core.config.OptionText;
+import io.effectivelyonce.core.connector.ServerCheck;
+import io.effectivelyonce.sink.inspect.InspectorProvider;
+import io.effectivelyonce.sink.inspect.SinkInspector;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+import java.util.regex.Pattern;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.connect.sink.SinkConnector;
+
+/** A connector of one of our sinks. Its secrets are resolved and its servers are reached only when an answer needs them. */
+public final class Sink implements AutoCloseable {
+    private final Connector connector;
+    private final InspectorProvider provider;
+    private final Cluster cluster;
+    private SinkInspector<?> inspector;
+    private Events events;
+
+    Sink(Connector connector, InspectorProvider provider, Cluster cluster) {
+        this.connector = connector;
+        this.provider = provider;
+        this.cluster = cluster;
+    }
+
+    public String name() {
+        return connector.name();
+    }
+
+    public Connector connector() {
+        return connector;
+    }
+
+    public WorkerConfig worker() {
+        return cluster.worker();
+    }
+
+    /** The resolved value; empty if the option isn't set. */
+    public String option(String key) {
+        return worker().resolve(Map.of(key, OptionText.text(connector.config(), key)))
+                .get(key);
+    }
+
+    public SinkInspector<?> inspector() {
+        if (inspector == null) {
+            inspector = provider.inspect(worker().resolve(connector.config()));
+        }
+        return inspector;
+    }
+
+    public Events events() {
+        if (events == null) {
+            events = new Events(new RecordDecoder(worker().resolve(connector.config()), worker()), inspector());
+        }
+        return events;
+    }
+
+    public KafkaAdmin admin() {
+        return cluster.admin(connector);
+    }
+
+    public TopicReader reader() {
+        return cluster.reader(connector);
+    }
+
+    /** The topics that it names, whether they exist or not, or those that match its pattern. */
+    public List<String> topics() {
+        String pattern = option("topics.regex");
+        return pattern.isEmpty()
+                ? OptionText.list(Map.of("topics", option("topics")), "topics")
+                : admin().topics().stream()
+                        .filter(Pattern.compile(pattern).asMatchPredicate())
+                        .sorted()
+                        .toList();
+    }
+
+    public Map<TopicPartition, OffsetAndMetadata> commits() {
+        String group = option("consumer.override.group.id");
+        return admin().committed(group.isEmpty() ? "connect-" + name() : group);
+    }
+
+    /** For each partition the offset that is committed now; 0 if none is. */
+    public ToLongFunction<TopicPartition> committed() {
+        Map<TopicPartition, OffsetAndMetadata> commits = commits();
+        return partition ->
+                commits.containsKey(partition) ? commits.get(partition).offset() : 0;
+    }
+
+    /** What the connector's own validation finds from this machine. */
+    public Optional<String> serverProblem() {
+        Map<String, String> config = new HashMap<>(worker().resolve(connector.config()));
+        config.put(ServerCheck.ENABLED, "true");
+        return provider.connector().validate(config).configValues().stream()
+                .flatMap(value -> value.errorMessages().stream())
+                .map(problem -> problem.replace(ServerCheck.REMEDY, ""))
+                .findFirst();
+    }
+
+    /** Another version could write what the workers' version doesn't expect. */
+    void requireWorkersVersion() {
+        if (connector.status().isPresent()) {
+            SinkConnector own = provider.connector();
+            List<String> installed = cluster.connect().versions(own.getClass().getName());
+            if (!installed.contains(own.version())) {
+                throw CommandException.refused("the workers have the sink in version " + installed
+                        + ", and this command in " + own.version() + "; use the command of their version");
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        if (inspector != null) {
+            inspector.close();
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/** Why a connector moves or doesn't. */
+package io.effectivelyonce.cli.status;

@@ -1,0 +1,117 @@
+package io.effectivelyonce.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.effectivelyonce.localstack.ConnectRest;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Gives each test one name for its connector, topic and table. In commands and SQL, {@code NAME} stands for it. */
+abstract class AbstractCommandIT {
+    static final Duration LIMIT = Duration.ofSeconds(Long.getLong("command.limit", 120));
+    private static final AtomicInteger TESTS = new AtomicInteger();
+
+    final String name = "orders" + TESTS.incrementAndGet();
+    final Map<String, String> config = new HashMap<>();
+    SecuredStack stack;
+
+    @RegisterExtension
+    final BeforeEachCallback shared = context -> stack =
+            context.getRoot().getStore(ExtensionContext.Namespace.GLOBAL).getOrComputeIfAbsent(SecuredStack.class);
+
+    @BeforeEach
+    void createTopic() {
+        stack.servers.kafka().createTopic(name, 1);
+        set("name=NAME", "topics=NAME", "retry.backoff.ms=50", "retry.backoff.max.ms=200");
+    }
+
+    void set(String... options) {
+        for (String option : options) {
+            String[] parts = option.replace("NAME", name).split("=", 2);
+            config.put(parts[0], parts[1]);
+        }
+    }
+
+    void useDatabase(String prefix) {
+        set(
+                prefix + "url=" + stack.database.jdbcUrl(),
+                prefix + "user=" + stack.servers.postgres().user(),
+                prefix + "password=" + stack.secret("database"));
+    }
+
+    void jdbcSink() throws SQLException {
+        sql("create table NAME (amount int constraint small check (amount < 100))");
+        useDatabase("connection.");
+        set(
+                "connector.class=DedupeJdbcSink",
+                "event.id.from=topic,partition,offset",
+                "statements=pay",
+                "statements.pay.sql=insert into NAME values (:amount)");
+    }
+
+    void useQueue() {
+        set(
+                "errors.tolerance=all",
+                "errors.deadletterqueue.topic.name=dead.NAME",
+                "errors.deadletterqueue.topic.replication.factor=1",
+                "errors.deadletterqueue.context.headers.enable=true");
+    }
+
+    ConnectRest connect() {
+        return stack.servers.connect().rest();
+    }
+
+    void deploy() {
+        connect().put(name, config);
+    }
+
+    String configFile() {
+        return stack.file(new ObjectMapper().valueToTree(config).toString());
+    }
+
+    void send(String key, String value) throws Exception {
+        ProducerRecord<String, String> record = new ProducerRecord<>(name, key, value);
+        record.headers().add("id", (name + "-" + key).getBytes(UTF_8));
+        stack.producer.send(record).get();
+    }
+
+    void pay(int... amounts) throws Exception {
+        for (int amount : amounts) {
+            send("k" + amount, "{\"amount\":" + amount + "}");
+        }
+    }
+
+    void sql(String statement) throws SQLException {
+        stack.database.run(statement.replace("NAME", name));
+    }
+
+    List<String> amounts() throws SQLException {
+        return stack.database.rows("select amount from " + name + " order by 1");
+    }
+
+    Run run(String line) {
+        return stack.run(line.replace("NAME", name));
+    }
+
+    void awaitStatus(String... texts) {
+        await().atMost(LIMIT)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(300))
+                .untilAsserted(() -> run("status NAME").prints(texts));
+    }
+
+    List<String> trace(String choice) {
+        return run("trace NAME --json " + choice).exits(0).json().findValuesAsText("outcome");
+    }
+}

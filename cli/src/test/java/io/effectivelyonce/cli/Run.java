@@ -1,0 +1,34 @@
+package io.effectivelyonce.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+
+/** What a command has printed. */
+record Run(int exitCode, String out, String err) {
+    Run exits(int expected) {
+        assertThat(exitCode).as("%s%s", out, err).isEqualTo(expected);
+        return this;
+    }
+
+    Run prints(String... texts) {
+        assertThat(out + err).contains(texts);
+        return this;
+    }
+
+    Run hides(String... texts) {
+        assertThat(out + err).doesNotContain(texts);
+        return this;
+    }
+
+    JsonNode json() {
+        try {
+            return new ObjectMapper().readTree(out);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

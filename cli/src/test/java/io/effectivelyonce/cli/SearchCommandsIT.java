@@ -1,0 +1,62 @@
+package io.effectivelyonce.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import org.junit.jupiter.api.Test;
+
+class SearchCommandsIT extends AbstractCommandIT {
+    @Test
+    void anIndexMovesWithItsVersionsAndTheOldOneStaysUntilItsRemovalIsAskedFor() throws Exception {
+        set(
+                "connector.class=VersionedElasticsearchSinkConnector",
+                "connection.url=" + stack.servers.elasticsearch().url(),
+                "index.name.format=NAME",
+                "document.id.from=key",
+                "version.from=value.v",
+                "behavior.on.null.values=delete");
+        send("a", "{\"v\":5,\"title\":\"old\"}");
+        send("a", "{\"v\":7,\"title\":\"new\"}");
+        deploy();
+        awaitStatus("idle");
+        assertThat(run("preview NAME --json")
+                        .exits(0)
+                        .json()
+                        .at("/effects/0/body")
+                        .asText())
+                .isEqualTo(get(name + "/_source/a"));
+        String move = "move-index NAME --from NAME --to NAME-2";
+        run(move).exits(0);
+        assertThat(get(name + "-2")).contains("index_not_found");
+
+        run(move + "x --remove-old --execute --changes "
+                        + stack.file("{\"mappings\":{\"properties\":{\"title\":{\"type\":\"long\"}}}}"))
+                .exits(3)
+                .prints("0 of 1 documents");
+        run(move + " --execute").exits(0).prints("copied: 1");
+        send("b", "{\"v\":1}");
+        awaitStatus("idle");
+
+        assertThat(trace("--key a --key b")).containsExactly("superseded", "applied", "applied");
+        assertThat(get(name + "/_doc/b")).contains("\"found\":false");
+        run(move + " --remove-old --execute").exits(0);
+        run(move + " --remove-old --execute").exits(0).prints("Nothing is left");
+        assertThat(get(name + "/_doc/a")).contains(name + "-2", "\"_version\":7");
+
+        set("index.name.format=NAME-empty");
+        run("reapply " + configFile() + " --record NAME:0:0 --execute").exits(1).prints("may undo a later event");
+    }
+
+    private String get(String path) throws Exception {
+        return HttpClient.newHttpClient()
+                .send(
+                        HttpRequest.newBuilder(
+                                        URI.create(stack.servers.elasticsearch().url() + "/" + path))
+                                .build(),
+                        HttpResponse.BodyHandlers.ofString())
+                .body();
+    }
+}

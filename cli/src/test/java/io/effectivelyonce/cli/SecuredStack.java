@@ -1,0 +1,207 @@
+package io.effectivelyonce.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.effectivelyonce.cli.command.EffectivelyOnce;
+import io.effectivelyonce.localstack.Database;
+import io.effectivelyonce.localstack.ElasticsearchVersion;
+import io.effectivelyonce.localstack.LocalStack;
+import io.effectivelyonce.localstack.ManagedServer;
+import io.effectivelyonce.localstack.TestCertificates;
+import io.effectivelyonce.localstack.WorkerSettings;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.common.serialization.StringSerializer;
+
+/** The servers of all tests: two workers behind TLS and passwords, and a broker that the command reaches with TLS and SASL. */
+final class SecuredStack implements AutoCloseable {
+    static final String USER = "operator";
+    static final String PASSWORD = "kept-in-a-file";
+    private static final Path ROOT = Path.of(System.getProperty("project.root"));
+
+    final LocalStack servers;
+    final Database database;
+    final KafkaProducer<String, String> producer;
+    private final Path folder = Files.createTempDirectory("effectively-once");
+    private final Map<String, String> worker = new HashMap<>();
+    private final TestCertificates certificates = new TestCertificates(folder);
+    private final Path secrets = folder.resolve("secrets.properties");
+
+    SecuredStack() throws Exception {
+        Path keys = certificates.signed("server", "ip:127.0.0.1");
+        worker.put("config.providers", "file");
+        worker.put("config.providers.file.class", "org.apache.kafka.common.config.provider.FileConfigProvider");
+        worker.put(
+                "rest.extension.classes",
+                "org.apache.kafka.connect.rest.basic.auth.extension.BasicAuthSecurityRestExtension");
+        worker.put("listeners.https.ssl.keystore.location", keys.toString());
+        worker.put(
+                "listeners.https.ssl.truststore.location",
+                certificates.trustStore().toString());
+        List.of("keystore", "key", "truststore")
+                .forEach(name -> worker.put("listeners.https.ssl." + name + ".password", TestCertificates.PASSWORD));
+        List.of("key", "header")
+                .forEach(part -> worker.put(part + ".converter", "org.apache.kafka.connect.storage.StringConverter"));
+        worker.put("value.converter", "org.apache.kafka.connect.json.JsonConverter");
+        worker.put("value.converter.schemas.enable", "false");
+        List.of("offset.flush", "heartbeat").forEach(name -> worker.put(name + ".interval.ms", "200"));
+        List.of("", "consumer.").forEach(client -> worker.put(client + "session.timeout.ms", "30000"));
+        worker.put("consumer.fetch.max.wait.ms", "50");
+        Consumer<WorkerSettings> settings = workerSettings();
+        servers = LocalStack.in(Files.createTempDirectory(ROOT.resolve("cli/target"), "stack"))
+                .postgres()
+                .kafka(broker -> broker.sasl(keys, USER, PASSWORD))
+                // the newer servers of the tests lack the module for _reindex
+                .elasticsearch(node -> node.line(ElasticsearchVersion.ELASTICSEARCH_7))
+                .connect(settings)
+                .connect(settings)
+                .start();
+        database = servers.postgres().database("command");
+        Files.writeString(secrets, "database=" + servers.postgres().password() + "\ntoken=" + PASSWORD);
+        producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", servers.kafka().bootstrapServers()),
+                new StringSerializer(),
+                new StringSerializer());
+        Process tar = new ProcessBuilder("tar", "xzf", archive("cli", ".tar.gz").toString(), "--strip-components=1")
+                .directory(folder.toFile())
+                .start();
+        assertThat(tar.waitFor()).isZero();
+    }
+
+    private Consumer<WorkerSettings> workerSettings() throws IOException, GeneralSecurityException {
+        TrustManagerFactory managers = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        managers.init(TestCertificates.load(certificates.trustStore()));
+        SSLContext trust = SSLContext.getInstance("TLS");
+        trust.init(null, managers.getTrustManagers(), null);
+        String jaas = file(Files.readString(ROOT.resolve("connect-configs/rest-jaas.conf"))
+                .replace("/etc/kafka-connect/secrets/rest-users.properties", file(USER + "=" + PASSWORD)));
+        return settings -> {
+            settings.part("worker-secured")
+                    .properties(worker)
+                    .andJvm("-Djava.security.auth.login.config=" + jaas)
+                    .secured(trust, USER, PASSWORD);
+            List.of("dedupe-jdbc-sink", "es-versioned-sink", "idempotent-http-sink")
+                    .forEach(module -> settings.plugin(archive(module, ".zip")));
+        };
+    }
+
+    private static Path archive(String module, String suffix) {
+        return ROOT.resolve(
+                module + "/target/effectivelyonce-" + module + "-" + System.getProperty("project.version") + suffix);
+    }
+
+    String secret(String name) {
+        return "${file:" + secrets + ":" + name + "}";
+    }
+
+    /** The path of a new file. */
+    String file(String content) {
+        try {
+            return Files.writeString(Files.createTempFile(folder, "input", ".json"), content)
+                    .toString();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    String workerConfig(String kafkaPassword) {
+        Map<String, String> all = new HashMap<>(worker);
+        all.put("bootstrap.servers", servers.kafka().saslServers());
+        all.put(
+                "plugin.path",
+                ROOT.resolve("local-stack/parts/debezium-postgres/target").toString());
+        all.put("security.protocol", "SASL_SSL");
+        all.put("ssl.truststore.location", certificates.trustStore().toString());
+        all.put("ssl.truststore.password", TestCertificates.PASSWORD);
+        all.put("sasl.mechanism", "PLAIN");
+        all.put(
+                "sasl.jaas.config",
+                "org.apache.kafka.common.security.plain.PlainLoginModule required username=\"" + USER + "\" password=\""
+                        + kafkaPassword + "\";");
+        return file(all.entrySet().stream().map(Object::toString).collect(Collectors.joining("\n")));
+    }
+
+    /** Runs a command in this JVM, which saves seconds; with {@code -Dcommand.unpacked=true} from the archive. */
+    Run run(String line) {
+        if (Boolean.getBoolean("command.unpacked")) {
+            return runUnpacked(line);
+        }
+        StringWriter out = new StringWriter();
+        StringWriter err = new StringWriter();
+        int exitCode = EffectivelyOnce.run(
+                new PrintWriter(out), new PrintWriter(err), arguments(line).toArray(String[]::new));
+        return logged(line, new Run(exitCode, out.toString(), err.toString()));
+    }
+
+    ProcessBuilder unpacked(String line) {
+        List<String> command = arguments(line);
+        command.add(0, folder.resolve("bin/effectively-once").toString());
+        ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
+        builder.environment().keySet().retainAll(Set.of("PATH", "JAVA_HOME"));
+        return builder;
+    }
+
+    Run runUnpacked(String line) {
+        try {
+            Path err = Path.of(file(""));
+            Process process = unpacked(line).redirectError(err.toFile()).start();
+            String out = new String(process.getInputStream().readAllBytes(), UTF_8);
+            return logged(line, new Run(process.onExit().join().exitValue(), out, Files.readString(err)));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static Run logged(String line, Run run) {
+        System.out.println("$ " + line + "\n" + run.out() + run.err());
+        return run.hides(PASSWORD, TestCertificates.PASSWORD, "\tat ");
+    }
+
+    private List<String> arguments(String line) {
+        List<String> arguments = new ArrayList<>(List.of(line.split(" ")));
+        Map.of(
+                        "--connect",
+                        servers.workers().get(1).url(),
+                        "--user",
+                        USER,
+                        "--password-file",
+                        file(PASSWORD + "\n"),
+                        "--worker-config",
+                        workerConfig(secret("token")))
+                .forEach((option, value) -> {
+                    if (!arguments.contains(option)) {
+                        arguments.add(option + "=" + value);
+                    }
+                });
+        return arguments;
+    }
+
+    @Override
+    public void close() throws IOException {
+        producer.close();
+        servers.servers().forEach(ManagedServer::kill);
+        try (Stream<Path> files = Files.walk(folder)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        }
+    }
+}

@@ -1,0 +1,134 @@
+package io.effectivelyonce.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.effectivelyonce.localstack.TcpProxy;
+import java.sql.Connection;
+import java.util.Map;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.Test;
+
+class StatusIT extends AbstractCommandIT {
+    @Test
+    void tellsTheReasonsOfARunningSinkApart() throws Exception {
+        jdbcSink();
+        sql("create role NAME superuser login password '" + SecuredStack.PASSWORD
+                + "'; alter role NAME set lock_timeout = 100");
+        try (TcpProxy proxy = new TcpProxy(stack.servers.postgres().port())) {
+            set(
+                    "connection.url=jdbc:postgresql://127.0.0.1:" + proxy.port() + "/command",
+                    "connection.user=NAME",
+                    "connection.password=" + stack.secret("token"),
+                    "when.from=key",
+                    "when.in=k2,k3");
+            deploy();
+            awaitStatus("idle", "nothing was ever written");
+            pay(1);
+            awaitStatus("every record was filtered");
+            pay(2);
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> run("status NAME").exits(0).prints("idle"));
+            try (Connection other = stack.database.connection()) {
+                other.createStatement().execute("begin; lock table " + name);
+                pay(3);
+                awaitStatus("stuck", "a lock");
+                assertThat(trace("--key k1 --key k2 --key k3")).containsExactly("filtered", "applied", "not-read-yet");
+                proxy.disconnect();
+                awaitStatus("the server is down");
+                run("trace NAME --key k3").exits(3).prints("cannot-know");
+            }
+            sql("alter role NAME nologin");
+            proxy.restore();
+            awaitStatus("refuses the credentials");
+            assertThat(stack.runUnpacked("status --json " + name)
+                            .exits(1)
+                            .json()
+                            .at("/connectors/0/lag")
+                            .asInt())
+                    .isEqualTo(1);
+            sql("alter role NAME login");
+            awaitStatus("idle");
+            connect().delete(name);
+        }
+    }
+
+    @Test
+    void suggestsTheTopicThatWasMeant() throws Exception {
+        jdbcSink();
+        stack.servers.kafka().createTopic("shipments", 1);
+        set("topics=shipmnts");
+
+        run("status " + configFile()).exits(1).prints("did you mean shipments?");
+    }
+
+    @Test
+    void asksTheServerItselfIfNoTaskHasLeftANote() throws Exception {
+        jdbcSink();
+        stack.producer
+                .send(new ProducerRecord<>(name, 0, System.currentTimeMillis() - 60_000, "k", "{}"))
+                .get();
+        run("status " + configFile()).exits(1).prints("behind");
+
+        set("connection.user=nobody");
+        run("status " + configFile()).exits(1).prints("stuck", "checked from this machine");
+    }
+
+    @Test
+    void findsATableThatIsNotInThePublication() throws Exception {
+        sql("create table NAME (id int); create publication NAME");
+        useDatabase("database.");
+        set(
+                "connector.class=io.debezium.connector.postgresql.PostgresConnector",
+                "plugin.name=pgoutput",
+                "publication.name=NAME",
+                "table.include.list=public.NAME",
+                "database.hostname=127.0.0.1",
+                "database.port=" + stack.servers.postgres().port(),
+                "database.dbname=command");
+        run("status " + configFile()).exits(1).prints("is not in publication");
+
+        sql("alter publication NAME add table NAME");
+        run("status " + configFile()).exits(0);
+    }
+
+    @Test
+    void aWrongAddressNameOrPasswordGetsOneLine() throws Exception {
+        jdbcSink();
+        try (TcpProxy closed = new TcpProxy(stack.servers.postgres().port())) {
+            closed.disconnect();
+            Map.of(
+                            "status --connect http://127.0.0.1:" + closed.port(),
+                            "check --connect",
+                            "status nobody",
+                            "there is no connector",
+                            "status --password-file " + stack.file("wrong"),
+                            "check --user",
+                            "status --worker-config " + stack.file(""),
+                            "--ca-file",
+                            "status " + configFile() + " --worker-config " + stack.workerConfig("wrong"),
+                            "check sasl")
+                    .forEach((line, remedy) ->
+                            assertThat(run(line).exits(3).err()).hasLineCount(1).contains(remedy));
+        }
+        assertThat(run("replay NAME --from yesterday").exits(2).err()).hasLineCount(1);
+        run("dead-letters redrive --help").exits(0).prints("Examples:");
+    }
+
+    @Test
+    void showsTheBacklogOfAPolledOutbox() throws Exception {
+        sql("create table NAME (id uuid primary key, aggregatetype text, aggregateid text, type text, payload jsonb,"
+                + " created_at timestamptz not null, published_at timestamptz)");
+        useDatabase("connection.");
+        set(
+                "connector.class=PollingOutboxSourceConnector",
+                "table.name=NAME",
+                "order.column=created_at",
+                "transforms=outbox",
+                "transforms.outbox.type=io.effectivelyonce.outbox.OutboxEventRouter");
+        run("status " + configFile()).exits(0).prints("idle");
+
+        sql("insert into NAME (id, created_at) values (gen_random_uuid(), now() - interval '1 hour')");
+        run("status " + configFile()).exits(1).prints("behind", "1 unpublished row");
+    }
+}
