@@ -93,7 +93,8 @@ public final class EffectivelyOnce {
         CommandLine command = problem.getCommandLine();
         err.println("effectively-once: " + Texts.escaped(problem.getMessage()) + "; see "
                 + command.getCommandSpec().qualifiedName() + " --help");
-        if (!command.getSubcommands().isEmpty()) {
+        if (!command.getSubcommands().isEmpty()
+                && !CommandLine.UnmatchedArgumentException.printSuggestions(problem, err)) {
             command.usage(err);
         }
         return ExitCodes.USAGE;

@@ -20,6 +20,7 @@ final class Outcomes implements AutoCloseable {
     Outcomes(Report report, int total) {
         this.report = report;
         this.total = total;
+        report.beginProgress();
     }
 
     /** Returns whether nothing is left to do for the event. */

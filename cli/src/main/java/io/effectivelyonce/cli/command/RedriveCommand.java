@@ -73,7 +73,10 @@ final class RedriveCommand extends AbstractCommand {
                             .toList());
             risks.refuseUnless(force);
             if (!execution.follows(
-                    "write these as " + sink.name() + " from this machine, after any later events of their keys",
+                    valueFile
+                                    .map(file -> "write this with the value from " + file)
+                                    .orElse("write these") + " as " + sink.name()
+                            + " from this machine, after any later events of their keys",
                     report)) {
                 return ExitCodes.OK;
             }

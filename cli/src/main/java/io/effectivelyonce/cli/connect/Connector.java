@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A connector as Connect or a file describes it.
@@ -16,8 +17,10 @@ import java.util.regex.Pattern;
  */
 public record Connector(Map<String, String> config, Optional<JsonNode> status) {
     /** The messages of other exceptions, such as those of parsers and drivers, may quote a record. */
-    private static final Pattern WITHOUT_VALUES =
-            Pattern.compile("(?m)^(?:Caused by: )?[\\w.]+\\.(?:Connect|Config|Record|Debezium)Exception: (.*)");
+    private static final Pattern WITHOUT_VALUES = Pattern.compile(
+            "(?m)^(?:Caused by: )?(?:io\\.effectivelyonce\\.[\\w.]+|[\\w.]+\\.(?:Connect|Config|Debezium))Exception: (.*)");
+
+    private static final String BEFORE_THE_SINK = "Tolerance exceeded in error handler";
 
     public String name() {
         return config.get("name");
@@ -38,19 +41,23 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
 
     /** Why the connector or its tasks have failed. */
     public List<String> failures() {
-        return status.map(node -> node.findValuesAsText("trace")).orElse(List.of()).stream()
-                .map(trace -> WITHOUT_VALUES
+        return traces().map(trace -> WITHOUT_VALUES
                         .matcher(trace)
                         .results()
                         .map(found -> found.group(1))
                         .reduce((outer, inner) -> Place.namedIn(outer).isPresent() ? outer : inner)
                         .orElseGet(() -> trace.split("[:\n]", 2)[0]))
+                .map(why -> why.replace(BEFORE_THE_SINK, "a converter or transform can't read a record"))
                 .toList();
     }
 
     /** Whether a converter or transform has stopped a task, in which case Connect names no record. */
     public boolean failedBeforeTheSink() {
-        return failures().stream().anyMatch(failure -> failure.startsWith("Tolerance exceeded"));
+        return traces().anyMatch(trace -> trace.contains(BEFORE_THE_SINK));
+    }
+
+    private Stream<String> traces() {
+        return status.stream().flatMap(node -> node.findValuesAsText("trace").stream());
     }
 
     @Override

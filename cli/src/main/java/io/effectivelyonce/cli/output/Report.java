@@ -61,6 +61,11 @@ public final class Report implements AutoCloseable {
         print(sentence);
     }
 
+    /** To be called when work begins that reports its progress. */
+    public void beginProgress() {
+        lastProgress = System.nanoTime();
+    }
+
     /** May be called often; work that ends quickly shows nothing. */
     public void progress(String activity, long done, long total) {
         if (done < total && System.nanoTime() - lastProgress > PROGRESS_EVERY.toNanos()) {

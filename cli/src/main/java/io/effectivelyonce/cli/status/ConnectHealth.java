@@ -30,11 +30,15 @@ final class ConnectHealth {
     }
 
     private static Health failed(Connector connector) {
-        String why = connector.failedBeforeTheSink()
-                ? "a converter or transform can't read a record"
-                : connector.failures().get(0);
+        String why = connector.failures().get(0);
         if (why.contains("behavior.on.unknown")) {
             return Health.of(Health.State.FAILED, why, "see: effectively-once unknown list " + connector);
+        }
+        if (connector.status().orElseThrow().toString().contains(".InvalidRowException")) {
+            return Health.of(
+                    Health.State.FAILED,
+                    why,
+                    "choose what happens to such rows with the transform's behavior.on.invalid.row");
         }
         boolean atRecord =
                 connector.status().orElseThrow().path("type").asText().equals("sink")

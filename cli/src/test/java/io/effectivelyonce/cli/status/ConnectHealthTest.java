@@ -1,0 +1,37 @@
+package io.effectivelyonce.cli.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.effectivelyonce.cli.connect.Connector;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class ConnectHealthTest {
+    @Test
+    void theMessageOfOurTransformIsShownWithItsOption() {
+        Health health = failedBy("io.effectivelyonce.outbox.row.InvalidRowException: column type is null");
+
+        assertThat(health.why()).isEqualTo("column type is null");
+        assertThat(health.remedy()).contains("behavior.on.invalid.row");
+    }
+
+    @Test
+    void theMessageOfAParserIsLeftOut() {
+        assertThat(failedBy("com.fasterxml.jackson.core.JsonParseException: Unrecognized token 'private'")
+                        .why())
+                .isEqualTo("a converter or transform can't read a record");
+    }
+
+    private static Health failedBy(String cause) {
+        String trace =
+                "org.apache.kafka.connect.errors.ConnectException: Tolerance exceeded in error handler\nCaused by: "
+                        + cause;
+        JsonNode status = new ObjectMapper().valueToTree(Map.of("tasks", List.of(Map.of("trace", trace))));
+        return ConnectHealth.of(new Connector(Map.of("name", "source"), Optional.of(status)))
+                .orElseThrow();
+    }
+}
