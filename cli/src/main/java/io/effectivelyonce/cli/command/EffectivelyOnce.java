@@ -89,9 +89,16 @@ public final class EffectivelyOnce {
         return line.execute(arguments);
     }
 
+    /** What follows an unknown option, such as --password, may be a secret. */
+    private static String withoutValues(CommandLine.ParameterException problem) {
+        return problem instanceof CommandLine.UnmatchedArgumentException unmatched && unmatched.isUnknownOption()
+                ? "Unknown option: '" + unmatched.getUnmatched().get(0).split("=", 2)[0] + "'"
+                : problem.getMessage();
+    }
+
     private static int wrongUsage(CommandLine.ParameterException problem, PrintWriter err) {
         CommandLine command = problem.getCommandLine();
-        err.println("effectively-once: " + Texts.escaped(problem.getMessage()) + "; see "
+        err.println("effectively-once: " + Texts.escaped(withoutValues(problem)) + "; see "
                 + command.getCommandSpec().qualifiedName() + " --help");
         if (!command.getSubcommands().isEmpty()
                 && !CommandLine.UnmatchedArgumentException.printSuggestions(problem, err)) {

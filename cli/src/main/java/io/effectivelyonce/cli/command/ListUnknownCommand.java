@@ -5,6 +5,7 @@ import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.output.Row;
 import io.effectivelyonce.cli.sink.Cluster;
+import io.effectivelyonce.cli.sink.Secrets;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.sink.inspect.RequestsInDoubt;
 import java.util.ArrayList;
@@ -29,7 +30,8 @@ final class ListUnknownCommand extends AbstractCommand {
         List<Row> rows = new ArrayList<>();
         for (Sink sink : cluster.sinks(connectors)) {
             if (!connectors.isEmpty() || !sink.option("delivery.table").isEmpty()) {
-                requests(sink).list().forEach(request -> rows.add(row(sink, request)));
+                Secrets secrets = new Secrets(sink);
+                requests(sink).list().forEach(request -> rows.add(row(sink, request, secrets)));
             }
         }
         report.field("unknown", rows.size());
@@ -37,13 +39,13 @@ final class ListUnknownCommand extends AbstractCommand {
         return ExitCodes.okIf(rows.isEmpty());
     }
 
-    private Row row(Sink sink, RequestsInDoubt.Request request) {
+    private Row row(Sink sink, RequestsInDoubt.Request request, Secrets secrets) {
         Row row = new Row()
                 .cell("connector", sink.name())
                 .cell("id", request.eventId())
                 .cell("attempt", request.attempt())
                 .cell("since", request.since());
-        return values ? row.below("body", request.body()) : row;
+        return values ? row.below("body", secrets.hiddenIn(request.body())) : row;
     }
 
     static RequestsInDoubt requests(Sink sink) {
