@@ -60,6 +60,7 @@ class DatabaseCommandsIT extends AbstractCommandIT {
         run("skip NAME --record NAME:0:1 --execute").exits(0);
         awaitStatus("failed", "offset 3");
         run("skip NAME").prints(name + ":0:3");
+        run("skip NAME --record NAME:0:4 --execute").exits(1).prints("correct --record");
         run("skip NAME --record NAME:0:3 --execute").exits(0);
         connect().stop(name); // as if the command had been killed before its last step
         run("skip NAME --record NAME:0:3 --execute").exits(0);

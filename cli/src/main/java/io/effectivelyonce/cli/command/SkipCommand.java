@@ -53,7 +53,7 @@ final class SkipCommand extends AbstractCommand {
     @Override
     int run(Cluster cluster, Report report) {
         Sink sink = cluster.deployedSink(connector);
-        Place place = given.or(() -> culprit(sink))
+        Place place = given.or(() -> culprits(sink).stream().findFirst())
                 .orElseThrow(() -> new CommandException(
                         "no task of " + connector + " has stopped at a record; see status, or give --record"));
         if (!sink.topics().contains(place.partition().topic())) {
@@ -67,6 +67,9 @@ final class SkipCommand extends AbstractCommand {
             return execution.execute ? ExitCodes.USAGE : ExitCodes.OK;
         }
         boolean passed = isPassed(sink, place);
+        if (!passed) {
+            requireAmong(culprits(sink), place);
+        }
         if (execution.follows(
                 passed
                         ? "only resume " + connector + ", which is past it"
@@ -80,6 +83,14 @@ final class SkipCommand extends AbstractCommand {
             report.note("Resumed after " + place + ". A replay would meet the record again.");
         }
         return ExitCodes.OK;
+    }
+
+    /** A mistyped place would lose a valid record. If no task has failed at a record, only the operator knows the place. */
+    static void requireAmong(List<Place> culprits, Place place) {
+        if (!culprits.isEmpty() && !culprits.contains(place)) {
+            throw CommandException.refused("nothing was changed: a task has stopped at " + culprits.get(0) + ", not at "
+                    + place + "; correct --record, or stop the connector first to pass another record");
+        }
     }
 
     private static boolean isPassed(Sink sink, Place place) {
@@ -129,7 +140,7 @@ final class SkipCommand extends AbstractCommand {
                 .map(range -> range.notBefore(committed.applyAsLong(range.partition())));
     }
 
-    private static Optional<Place> culprit(Sink sink) {
+    private static List<Place> culprits(Sink sink) {
         List<Place> found = new ArrayList<>();
         sink.connector().failures().forEach(failure -> Place.namedIn(failure).ifPresent(found::add));
         if (found.isEmpty() && sink.connector().failedBeforeTheSink()) {
@@ -144,6 +155,6 @@ final class SkipCommand extends AbstractCommand {
                                     .map(Event::place)
                                     .forEach(found::add));
         }
-        return found.stream().findFirst();
+        return found;
     }
 }

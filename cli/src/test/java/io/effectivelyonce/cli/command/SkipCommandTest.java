@@ -1,0 +1,25 @@
+package io.effectivelyonce.cli.command;
+
+import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.effectivelyonce.cli.kafka.Place;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class SkipCommandTest {
+    private final Place failed = Place.parse("orders:0:41").orElseThrow();
+    private final Place other = Place.parse("orders:1:41").orElseThrow();
+
+    @Test
+    void onlyARecordAtWhichATaskHasFailedIsTaken() {
+        assertThatNoException().isThrownBy(() -> SkipCommand.requireAmong(List.of(failed, other), other));
+        assertThatThrownBy(() -> SkipCommand.requireAmong(List.of(failed), other))
+                .hasMessageContaining("stopped at orders:0:41, not at orders:1:41");
+    }
+
+    @Test
+    void withoutAFailureAnyRecordIsTaken() {
+        assertThatNoException().isThrownBy(() -> SkipCommand.requireAmong(List.of(), other));
+    }
+}
