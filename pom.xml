@@ -96,6 +96,8 @@
     <worker-4.4.version>4.4.0</worker-4.4.version>
 
     <!-- Tests and tools. -->
+    <!-- bin/compatibility runs the tests with this tag -->
+    <excluded.tags>slow</excluded.tags>
     <short-lived.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+UseTransparentHugePages</short-lived.jvm>
     <slf4j.version>2.0.17</slf4j.version>
     <junit.version>5.14.4</junit.version>
@@ -198,6 +200,7 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.5.6</version>
           <configuration>
+            <excludedGroups>${excluded.tags}</excludedGroups>
             <systemPropertyVariables>
               <project.root>${project.root}</project.root>
             </systemPropertyVariables>
@@ -404,6 +407,18 @@
         <maven.javadoc.skip>true</maven.javadoc.skip>
         <maven.source.skip>true</maven.source.skip>
         <error-prone.options>-XepDisableAllChecks</error-prone.options>
+      </properties>
+    </profile>
+    <!-- A test that is asked for by name runs even if it is slow. -->
+    <profile>
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <excluded.tags/>
       </properties>
     </profile>
   </profiles>

@@ -15,8 +15,6 @@
 
   <properties>
     <archive.name>effectivelyonce-cli-${project.version}</archive.name>
-    <!-- bin/compatibility runs these tests -->
-    <excludedGroups>slow</excludedGroups>
   </properties>
 
   <dependencies>

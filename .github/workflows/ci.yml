@@ -4,6 +4,8 @@ on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: "0 3 * * *"
   workflow_call:
 
 permissions:
@@ -12,7 +14,7 @@ permissions:
 jobs:
   verify:
     runs-on: ubuntu-24.04
-    timeout-minutes: 45
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v4
         with:
@@ -35,6 +37,9 @@ jobs:
           path: |
             bundle/target/effectively-once-*
             */target/effectivelyonce-*
+      - name: Test all versions, each night and before a release
+        if: github.event_name == 'schedule' || github.ref_type == 'tag'
+        run: bin/compatibility
       - name: Keep the reports and the servers' logs
         if: failure()
         uses: actions/upload-artifact@v4

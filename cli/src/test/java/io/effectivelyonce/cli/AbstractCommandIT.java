@@ -13,11 +13,13 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Gives each test one name for its connector, topic and table. In commands and SQL, {@code NAME} stands for it. */
+@Tag("command")
 abstract class AbstractCommandIT {
     static final Duration LIMIT = Duration.ofSeconds(Long.getLong("command.limit", 120));
     private static final AtomicInteger TESTS = new AtomicInteger();

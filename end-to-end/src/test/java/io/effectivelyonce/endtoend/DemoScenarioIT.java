@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** A short run of the demo. */
 @Order(3)
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class DemoScenarioIT {
     private static final int ORDERS = 150;
     private static final long SEED = 20_261_130;

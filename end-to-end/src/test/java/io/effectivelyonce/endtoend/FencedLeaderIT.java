@@ -19,6 +19,7 @@ import java.util.UUID;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ExtendWith(SharedPipeline.class)
 @Execution(ExecutionMode.CONCURRENT)
 @ResourceLock("SpareCluster")
+@Tag("slow")
 class FencedLeaderIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     /** The transactional id that the leader writes configurations with; see Connect's {@code DistributedConfig.transactionalProducerId}. */

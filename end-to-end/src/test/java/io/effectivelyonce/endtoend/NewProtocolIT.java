@@ -20,6 +20,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ExtendWith(SharedPipeline.class)
 @Execution(ExecutionMode.CONCURRENT)
 @ResourceLock("SpareCluster")
+@Tag("slow")
 class NewProtocolIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final int PARTITIONS = 2;

@@ -17,12 +17,14 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Runs {@code bin/stack} like a user, in a separate folder. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class StackIT {
     private final Checkout checkout = Checkout.find();
     private final Path folder = checkout.target().resolve("tests").resolve("stack");

@@ -24,6 +24,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ExtendWith(SharedPipeline.class)
 @Execution(ExecutionMode.CONCURRENT)
 @ResourceLock("SpareCluster")
+@Tag("slow")
 class UpgradeIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final int PARTITIONS = 2;

@@ -16,12 +16,14 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests that hanging transactions are aborted in a fault run. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class HangingTransactionsIT {
     private static final TopicPartition PARTITION = new TopicPartition("t", 0);
 

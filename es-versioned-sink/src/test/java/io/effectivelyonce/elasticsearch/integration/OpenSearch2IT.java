@@ -3,7 +3,9 @@ package io.effectivelyonce.elasticsearch.integration;
 import io.effectivelyonce.localstack.ElasticsearchVersion;
 import io.effectivelyonce.localstack.Prerequisites;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 
+@Tag("slow")
 class OpenSearch2IT extends AbstractOpenSearchIT {
     @Override
     ElasticsearchExtension server() {

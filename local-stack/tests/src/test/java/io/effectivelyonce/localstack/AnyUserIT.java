@@ -14,9 +14,11 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Root can be everybody; so these tests need root, and somewhere that everybody may enter. */
+@Tag("slow")
 class AnyUserIT {
     private static final List<String> AS_NOBODY = new UnprivilegedUser.Nobody().prefix();
 

@@ -25,9 +25,11 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class ConnectWorkerIT {
     private static final String POSTGRES_SOURCE = "io.debezium.connector.postgresql.PostgresConnector";
     private static final Duration SOON = Duration.ofMinutes(3);
