@@ -3,7 +3,7 @@ package io.effectivelyonce.compatibility;
 import java.util.EnumSet;
 import java.util.List;
 
-/** The versions that a run tests: the oldest and the newest with every build, and all of them with {@code -Dcompatibility.lines=all}. */
+/** The versions that a run tests: the oldest and the newest by default, and all of them with {@code -Dcompatibility.lines=all}. */
 public final class VersionMatrix {
     private static final boolean ALL = "all".equals(System.getProperty("compatibility.lines"));
 
