@@ -12,7 +12,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
 
-/** The upper limit: sends several requests at a time with Java's HTTP client, without Kafka, ordering and retries. */
+/** The baseline: sends several requests at a time with Java's HTTP client, without Kafka, ordering and retries. */
 final class BareLoop {
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
