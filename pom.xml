@@ -38,13 +38,13 @@
     <module>common/sink</module>
     <module>common/http</module>
     <module>common/database</module>
-    <module>outbox-smt</module>
     <module>local-stack/parts</module>
     <module>local-stack</module>
-    <module>outbox-source</module>
     <module>dedupe-jdbc-sink</module>
     <module>es-versioned-sink</module>
     <module>idempotent-http-sink</module>
+    <module>outbox-smt</module>
+    <module>outbox-source</module>
     <module>bundle/plugin</module>
     <module>bundle</module>
     <!-- the slowest module begins first -->

@@ -15,9 +15,11 @@ import java.nio.file.Files;
 import java.sql.SQLException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The page about moving an index, on Elasticsearch 7: the newer servers of the tests lack the module for {@code _reindex}. */
+@Tag("slow")
 class MoveIndexRunbookIT extends Runbook {
     private static final String SINK = "sink-products";
     private static final int MORE_THAN_ONE_SEARCH = 10_001;

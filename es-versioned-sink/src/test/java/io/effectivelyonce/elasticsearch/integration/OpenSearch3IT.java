@@ -6,8 +6,10 @@ import io.effectivelyonce.localstack.ElasticsearchVersion;
 import io.effectivelyonce.localstack.Prerequisites;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class OpenSearch3IT extends AbstractOpenSearchIT {
     /** It waits for a second node that never comes before it loads its state, so that requests can arrive too early. */
     private static final Map<String, String> READS_ITS_STATE_LATE =
