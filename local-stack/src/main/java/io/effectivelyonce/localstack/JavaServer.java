@@ -11,6 +11,9 @@ abstract class JavaServer extends AbstractServer {
     /** Options that change classes, which can't be archived then. */
     private static final List<String> CHANGES_CLASSES = List.of("-javaagent", "-XX:StartFlightRecording");
 
+    /** A server on JDK 25 can hang for good while it lists its classes. */
+    static final int NO_ARCHIVE_FROM_JDK = 25;
+
     private volatile CdsArchive classes;
 
     JavaServer(String name, Path stack) {
@@ -26,7 +29,8 @@ abstract class JavaServer extends AbstractServer {
     final List<String> java(Jdk jdk, List<String> options, Path target, Path lib, String main, Path argument) {
         List<String> command = new ArrayList<>(List.of(jdk.program("java")));
         command.addAll(options);
-        if (options.stream().noneMatch(option -> CHANGES_CLASSES.stream().anyMatch(option::startsWith))) {
+        if (jdk.feature() < NO_ARCHIVE_FROM_JDK
+                && options.stream().noneMatch(option -> CHANGES_CLASSES.stream().anyMatch(option::startsWith))) {
             command.addAll(archiving(jdk, target, lib));
         }
         command.addAll(List.of("-cp", lib.resolve("*").toString(), main, argument.toString()));

@@ -64,6 +64,8 @@ class KafkaBrokerIT {
 
     @Test
     void afterSomeStartsItNeedNotReadAndCheckItsClasses() {
+        Prerequisites.require(
+                Jdk.current().feature() < JavaServer.NO_ARCHIVE_FROM_JDK, "servers have no archive on this JDK");
         // another module's test may be the one to write them, and not be done yet
         Awaitility.await().atMost(Duration.ofMinutes(5)).untilAsserted(() -> {
             kafka.restart();
