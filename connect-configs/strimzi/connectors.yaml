@@ -31,6 +31,8 @@ spec:
     tombstones.on.delete: false
     poll.interval.ms: 50
     heartbeat.interval.ms: 10000
+    heartbeat.action.query: select pg_logical_emit_message(true, 'heartbeat', '')
+    message.prefix.exclude.list: heartbeat
     producer.override.max.block.ms: 50000
     transforms: outbox
     transforms.outbox.type: io.effectivelyonce.outbox.OutboxEventRouter
@@ -74,6 +76,8 @@ spec:
     tombstones.on.delete: false
     poll.interval.ms: 50
     heartbeat.interval.ms: 10000
+    heartbeat.action.query: select pg_logical_emit_message(true, 'heartbeat', '')
+    message.prefix.exclude.list: heartbeat
     producer.override.max.block.ms: 50000
     transforms: outbox
     transforms.outbox.type: io.effectivelyonce.outbox.OutboxEventRouter
@@ -197,6 +201,8 @@ spec:
     interval.handling.mode: string
     table.include.list: public.orders
     heartbeat.interval.ms: 10000
+    heartbeat.action.query: select pg_logical_emit_message(true, 'heartbeat', '')
+    message.prefix.exclude.list: heartbeat
     key.converter: org.apache.kafka.connect.json.JsonConverter
     key.converter.schemas.enable: true
     value.converter: org.apache.kafka.connect.json.JsonConverter

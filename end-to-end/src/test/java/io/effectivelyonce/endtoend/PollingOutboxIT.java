@@ -272,6 +272,25 @@ class PollingOutboxIT {
         awaitLog("Partition 11 of topic missing_partition");
     }
 
+    @Test
+    void theSampleForDebeziumReleasesTheLogWhileTheOutboxIsQuiet() throws Exception {
+        createOutbox("quiet_outbox");
+        shop.run("create table unpublished (n int)", blocks("sql").get(1));
+        register("quiet", debezium(polling()));
+        awaitRows(
+                "select state from pg_stat_replication join pg_replication_slots on pid = active_pid"
+                        + " where database = current_database()",
+                "streaming");
+
+        shop.run("insert into unpublished select generate_series(1, 1000)");
+        String written = shop.rows("select pg_current_wal_lsn()").get(0);
+
+        awaitRows(
+                "select slot_name from pg_replication_slots where database = current_database()"
+                        + " and confirmed_flush_lsn >= '" + written + "'",
+                shop.name());
+    }
+
     private void createOutbox(String name) throws SQLException, IOException {
         shop = pipeline.stack().postgres().database(name);
         shop.run(blocks("sql").get(0));
