@@ -66,6 +66,7 @@
 
     <!-- What ships inside the plugin archives. -->
     <postgresql.version>42.7.15</postgresql.version>
+    <mariadb-driver.version>3.5.11</mariadb-driver.version>
     <jackson.version>2.21.10</jackson.version>
     <!-- only to compile against the driver; the version that its own pom names -->
     <checker-qual.version>3.55.1</checker-qual.version>
@@ -86,6 +87,8 @@
     <worker-slf4j.version>1.7.36</worker-slf4j.version>
     <!-- the converter and registry client of the Avro tests -->
     <apicurio.version>2.6.13.Final</apicurio.version>
+    <!-- Oracle's driver, which is not shipped: tests supply it as a user would -->
+    <mysql-driver.version>9.7.0</mysql-driver.version>
     <!-- the peer of bin/bench jdbc -->
     <debezium-jdbc.version>3.6.0.Final</debezium-jdbc.version>
     <!-- and the other lines that the packaged plugins must run with -->

@@ -11,7 +11,7 @@
 
   <artifactId>local-stack</artifactId>
   <name>Effectively Once :: local-stack</name>
-  <description>Starts real Kafka, Connect, PostgreSQL and Elasticsearch as separate processes.</description>
+  <description>Starts real Kafka, Connect, PostgreSQL, MySQL, MariaDB and Elasticsearch as separate processes.</description>
 
   <properties>
     <!-- only used within this repository -->
@@ -59,6 +59,18 @@
     <dependency>
       <groupId>io.effectivelyonce</groupId>
       <artifactId>part-debezium-postgres</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.effectivelyonce</groupId>
+      <artifactId>part-debezium-mysql</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
       <exclusions>
@@ -157,6 +169,11 @@
           <artifactId>checker-qual</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.mariadb.jdbc</groupId>
+      <artifactId>mariadb-java-client</artifactId>
+      <version>${mariadb-driver.version}</version>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

@@ -31,6 +31,7 @@
     <module>worker-secured</module>
     <module>jmx-exporter</module>
     <module>debezium-postgres</module>
+    <module>debezium-mysql</module>
     <module>debezium-jdbc</module>
     <module>apicurio-avro</module>
     <module>elasticsearch</module>

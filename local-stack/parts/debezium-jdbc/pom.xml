@@ -28,7 +28,6 @@
         <exclusion><groupId>org.hibernate</groupId><artifactId>hibernate-agroal</artifactId></exclusion>
         <exclusion><groupId>org.hibernate.orm</groupId><artifactId>hibernate-agroal</artifactId></exclusion>
         <!-- drivers of other databases -->
-        <exclusion><groupId>com.mysql</groupId><artifactId>*</artifactId></exclusion>
         <exclusion><groupId>com.microsoft.sqlserver</groupId><artifactId>*</artifactId></exclusion>
         <exclusion><groupId>com.ibm.db2</groupId><artifactId>*</artifactId></exclusion>
         <exclusion><groupId>com.oracle.database.jdbc</groupId><artifactId>*</artifactId></exclusion>

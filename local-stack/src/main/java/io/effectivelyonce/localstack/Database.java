@@ -7,17 +7,17 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One database of a {@link PostgresServer}. */
+/** One database of a {@link DatabaseServer}. */
 public final class Database {
     private static final int ALIVE_SECONDS = 1;
 
-    private final PostgresServer server;
+    private final DatabaseServer server;
     private final String name;
 
     /** Reused for all statements, because a new connection costs the server more than most statements do, and tests run many. */
     private Connection kept;
 
-    Database(PostgresServer server, String name) {
+    Database(DatabaseServer server, String name) {
         this.server = server;
         this.name = name;
     }
@@ -29,7 +29,7 @@ public final class Database {
 
     /** The JDBC URL, without user and password. */
     public String jdbcUrl() {
-        return server.jdbcUrl(name);
+        return server.jdbcUrl(server.port(), name);
     }
 
     /** Opens a connection as the superuser; the caller closes it. */

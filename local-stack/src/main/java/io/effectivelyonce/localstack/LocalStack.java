@@ -30,6 +30,7 @@ public final class LocalStack implements AutoCloseable {
 
     private final Path folder;
     private final Map<String, PostgresServer> postgres;
+    private final Optional<MySqlServer> mysql;
     private final Optional<KafkaBroker> kafka;
     private final Optional<ElasticsearchServer> elasticsearch;
     private final List<ConnectWorker> workers;
@@ -37,11 +38,13 @@ public final class LocalStack implements AutoCloseable {
     LocalStack(
             Path folder,
             Map<String, PostgresServer> postgres,
+            Optional<MySqlServer> mysql,
             Optional<KafkaBroker> kafka,
             Optional<ElasticsearchServer> elasticsearch,
             List<ConnectWorker> workers) {
         this.folder = folder;
         this.postgres = Map.copyOf(postgres);
+        this.mysql = mysql;
         this.kafka = kafka;
         this.elasticsearch = elasticsearch;
         this.workers = List.copyOf(workers);
@@ -60,6 +63,11 @@ public final class LocalStack implements AutoCloseable {
     /** The PostgreSQL server with this name. */
     public PostgresServer postgres(String name) {
         return require(Optional.ofNullable(postgres.get(name)), name);
+    }
+
+    /** The MySQL or MariaDB server. */
+    public MySqlServer mysql() {
+        return require(mysql, MySqlServer.NAME);
     }
 
     /** The Kafka broker. */
@@ -114,7 +122,8 @@ public final class LocalStack implements AutoCloseable {
 
     private Stream<ManagedServer> allButWorkers() {
         return Stream.concat(
-                postgres.values().stream(), Stream.of(kafka, elasticsearch).flatMap(Optional::stream));
+                postgres.values().stream(),
+                Stream.of(mysql, kafka, elasticsearch).flatMap(Optional::stream));
     }
 
     private static <S> S require(Optional<S> server, String name) {

@@ -13,6 +13,7 @@ public final class LocalStackBuilder {
     private final BuildLayout layout = BuildLayout.find();
     private final Path folder;
     private final Map<String, PostgresServer> postgres = new LinkedHashMap<>();
+    private Optional<MySqlServer> mysql = Optional.empty();
     private Optional<KafkaBroker> kafka = Optional.empty();
     private Optional<ElasticsearchServer> elasticsearch = Optional.empty();
     private final List<WorkerSettings> workers = new ArrayList<>();
@@ -37,6 +38,18 @@ public final class LocalStackBuilder {
      */
     public LocalStackBuilder postgres(String name, Consumer<PostgresSettings> changes) {
         postgres.put(name, new PostgresServer(name, layout, folder, changed(new PostgresSettings(), changes)));
+        return this;
+    }
+
+    /** Adds a MySQL or MariaDB server. */
+    public LocalStackBuilder mysql(MySqlVersion version) {
+        return mysql(version, settings -> {});
+    }
+
+    /** Adds a MySQL or MariaDB server with changed settings. */
+    public LocalStackBuilder mysql(MySqlVersion version, Consumer<MySqlSettings> changes) {
+        Map<String, String> settings = changed(new MySqlSettings(), changes).settings();
+        mysql = Optional.of(new MySqlServer(MySqlServer.NAME, layout, folder, version, settings));
         return this;
     }
 
@@ -75,7 +88,7 @@ public final class LocalStackBuilder {
      * @throws ServerFailedException if a server can't be started; then none is left running
      */
     public LocalStack start() {
-        LocalStack stack = new LocalStack(folder, postgres, kafka, elasticsearch, connectWorkers());
+        LocalStack stack = new LocalStack(folder, postgres, mysql, kafka, elasticsearch, connectWorkers());
         stack.start();
         return stack;
     }
@@ -93,14 +106,20 @@ public final class LocalStackBuilder {
 
     private Map<String, String> addresses() {
         Map<String, String> addresses = new LinkedHashMap<>();
-        Optional.ofNullable(postgres.get(PostgresServer.NAME)).ifPresent(server -> {
-            addresses.put("POSTGRES_HOST", server.host());
-            addresses.put("POSTGRES_PORT", Integer.toString(server.port()));
-            addresses.put("POSTGRES_USER", server.user());
-            addresses.put("POSTGRES_PASSWORD", server.password());
-        });
+        Optional.ofNullable(postgres.get(PostgresServer.NAME))
+                .ifPresent(server -> addresses.putAll(address("POSTGRES", server)));
+        mysql.ifPresent(server -> addresses.putAll(address("MYSQL", server)));
+        kafka.ifPresent(broker -> addresses.put("KAFKA_BOOTSTRAP_SERVERS", broker.bootstrapServers()));
         elasticsearch.ifPresent(server -> addresses.put("ELASTICSEARCH_URL", server.url()));
         return addresses;
+    }
+
+    private static Map<String, String> address(String prefix, DatabaseServer server) {
+        return Map.of(
+                prefix + "_HOST", server.host(),
+                prefix + "_PORT", Integer.toString(server.port()),
+                prefix + "_USER", server.user(),
+                prefix + "_PASSWORD", server.password());
     }
 
     private static <S> S changed(S settings, Consumer<S> changes) {

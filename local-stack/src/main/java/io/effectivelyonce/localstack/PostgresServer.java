@@ -3,8 +3,6 @@ package io.effectivelyonce.localstack;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.security.SecureRandom;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -12,19 +10,17 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * A PostgreSQL server with logical decoding ({@code wal_level=logical}). {@code fsync} and {@code synchronous_commit} are on by default, so
  * committed data survive {@link #kill()}. Clients need a password (SCRAM).
  */
-public final class PostgresServer extends AbstractServer {
+public final class PostgresServer extends DatabaseServer {
     /** The default name. */
     static final String NAME = "postgres";
 
@@ -36,11 +32,8 @@ public final class PostgresServer extends AbstractServer {
     private final Path stack;
     private final Optional<String> version;
     private final Map<String, String> settings;
-    private final int port = Ports.free();
-    private final Map<String, Database> databases = new ConcurrentHashMap<>();
     private UnprivilegedUser unprivileged;
     private PostgresPrograms programs;
-    private volatile String password;
 
     PostgresServer(String name, BuildLayout layout, Path stack, PostgresSettings requested) {
         this(name, layout, stack, requested.version(), requested.settings());
@@ -48,7 +41,7 @@ public final class PostgresServer extends AbstractServer {
 
     private PostgresServer(
             String name, BuildLayout layout, Path stack, Optional<String> version, Map<String, String> requested) {
-        super(name, stack);
+        super(name, stack, USER);
         this.layout = layout;
         this.stack = stack;
         this.version = version;
@@ -63,7 +56,7 @@ public final class PostgresServer extends AbstractServer {
         settings.put("log_timezone", "UTC");
         settings.put("log_line_prefix", "%m [%p] ");
         settings.putAll(requested);
-        settings.put("port", Integer.toString(port));
+        settings.put("port", Integer.toString(port()));
     }
 
     /** Whether a server of exactly this version can be started on this machine, which requires {@code micromamba}. */
@@ -71,39 +64,8 @@ public final class PostgresServer extends AbstractServer {
         return PostgresPrograms.isAvailable(BuildLayout.find(), version);
     }
 
-    /** The host that clients connect to. */
-    public String host() {
-        return "127.0.0.1";
-    }
-
-    /** The port that clients connect to. */
-    public int port() {
-        return port;
-    }
-
-    /** The superuser. */
-    public String user() {
-        return USER;
-    }
-
-    /**
-     * The superuser's password, which is generated for each data folder.
-     *
-     * @throws IllegalStateException before the first start
-     */
-    public String password() {
-        if (password == null) {
-            throw new IllegalStateException("The password of " + name() + " is generated at the first start");
-        }
-        return password;
-    }
-
-    /** A database of this server, which is created if it doesn't exist. */
-    public Database database(String name) {
-        return databases.computeIfAbsent(name, this::create);
-    }
-
-    private Database create(String name) {
+    @Override
+    void create(String name) {
         try (Connection connection = connect(SERVICE_DATABASE);
                 Statement statement = connection.createStatement()) {
             statement.execute("create database " + statement.enquoteIdentifier(name, true));
@@ -112,7 +74,6 @@ public final class PostgresServer extends AbstractServer {
                 throw new ServerFailedException("Database " + name + " could not be created", log(), e);
             }
         }
-        return new Database(this, name);
     }
 
     /**
@@ -140,7 +101,7 @@ public final class PostgresServer extends AbstractServer {
     public void copySchema(Database from, Database to, String role) throws IOException {
         Map<String, String> environment = new HashMap<>(programs.environment());
         environment.putAll(
-                Map.of("PGHOST", host(), "PGPORT", Integer.toString(port), "PGUSER", USER, "PGPASSWORD", password()));
+                Map.of("PGHOST", host(), "PGPORT", Integer.toString(port()), "PGUSER", USER, "PGPASSWORD", password()));
         String dump = folder().resolve(to.name() + ".dump").toString();
         for (List<String> command : List.of(
                 List.of(programs.program("pg_dump"), "--schema-only", "--format=custom", "--file", dump, from.name()),
@@ -154,17 +115,19 @@ public final class PostgresServer extends AbstractServer {
         end(Signal.QUIT);
     }
 
-    String jdbcUrl(String database) {
+    @Override
+    public String jdbcUrl(int port, String database) {
         return "jdbc:postgresql://" + host() + ":" + port + "/" + database;
     }
 
+    @Override
     Connection connect(String database) throws SQLException {
         Properties properties = new Properties();
         properties.setProperty("user", USER);
         properties.setProperty("password", password());
         // a frozen server accepts the connection but doesn't respond
         properties.setProperty("loginTimeout", "60");
-        return DriverManager.getConnection(jdbcUrl(database), properties);
+        return DriverManager.getConnection(jdbcUrl(port(), database), properties);
     }
 
     @Override
@@ -174,24 +137,12 @@ public final class PostgresServer extends AbstractServer {
             unprivileged = UnprivilegedUser.here();
             unprivileged.mustReach(programs.home());
         }
-        Path secret = folder().resolve("password");
         boolean first = !Files.exists(data());
-        if (first) {
-            writePassword(secret);
-        }
-        password = Files.readString(secret);
+        Path secret = preparePassword();
         unprivileged.giveFolder(folder());
         if (first) {
             new PostgresData(programs, unprivileged, log()).create(data(), USER, secret);
         }
-    }
-
-    private static void writePassword(Path secret) throws IOException {
-        byte[] bytes = new byte[16];
-        new SecureRandom().nextBytes(bytes);
-        Files.deleteIfExists(secret);
-        Files.createFile(secret, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        Files.writeString(secret, HexFormat.of().formatHex(bytes));
     }
 
     @Override
@@ -205,10 +156,6 @@ public final class PostgresServer extends AbstractServer {
     @Override
     Map<String, String> environment() {
         return programs.environment();
-    }
-
-    private Path data() {
-        return folder().resolve("data");
     }
 
     /** Requests a fast shutdown. SIGTERM would request a smart one, which waits for clients to disconnect. */

@@ -47,6 +47,7 @@ class AnyUserIT {
         // what an ordinary user would have fetched into a checkout of their own, but this one is root's
         LocalStack.in(folder.resolve("prepared"))
                 .postgres()
+                .mysql(MySqlVersion.MARIADB)
                 .kafka()
                 .elasticsearch()
                 .start()
@@ -54,7 +55,15 @@ class AnyUserIT {
         Path own = Files.createDirectory(folder.resolve("own"));
         Files.setPosixFilePermissions(own, PosixFilePermissions.fromString("rwxrwxrwx"));
         try (ChildJvm child = ChildJvm.start(
-                AS_NOBODY, publicClassPath(), Map.of(), own, "postgres", "kafka", "elasticsearch", "returning")) {
+                AS_NOBODY,
+                publicClassPath(),
+                Map.of(),
+                own,
+                "postgres",
+                "mariadb",
+                "kafka",
+                "elasticsearch",
+                "returning")) {
             assertThat(child.nextLine()).isEqualTo("ready");
             assertThat(Files.getOwner(own.resolve("postgres/data")).getName()).isEqualTo("nobody");
             child.awaitNothingLeft();

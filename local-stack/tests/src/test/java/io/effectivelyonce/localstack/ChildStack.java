@@ -19,6 +19,9 @@ final class ChildStack {
         if (wanted.contains("old-postgres")) {
             plan.postgres(settings -> settings.version("13.23"));
         }
+        if (wanted.contains("mariadb")) {
+            plan.mysql(MySqlVersion.MARIADB);
+        }
         if (wanted.contains("elasticsearch")) {
             plan.elasticsearch();
         }

@@ -1,0 +1,67 @@
+package io.effectivelyonce.localstack;
+
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** A MySQL or MariaDB server for the tests of one class, with a new database for each test. */
+public final class MySqlExtension extends DatabaseExtension {
+    private static final Pattern WAITING_FOR_ROW = Pattern.compile("LOCK WAIT .*\\n\\w+ thread id (\\d+)");
+
+    private final MySqlVersion version;
+    private final Consumer<MySqlSettings> changes;
+
+    /** Each database is empty at first. */
+    public MySqlExtension(MySqlVersion version) {
+        this(version, "");
+    }
+
+    /** Each database contains at first what these statements create. */
+    public MySqlExtension(MySqlVersion version, String tables) {
+        this(version, tables, settings -> {});
+    }
+
+    /** A server with changed settings. */
+    public MySqlExtension(MySqlVersion version, Consumer<MySqlSettings> changes) {
+        this(version, "", changes);
+    }
+
+    /** A server with changed settings, on which each database contains at first what these statements create. */
+    public MySqlExtension(MySqlVersion version, String tables, Consumer<MySqlSettings> changes) {
+        super(tables);
+        this.version = version;
+        this.changes = changes;
+    }
+
+    @Override
+    public MySqlExtension start() {
+        super.start();
+        return this;
+    }
+
+    @Override
+    LocalStackBuilder addServer(LocalStackBuilder builder) {
+        Prerequisites.require(version.isAvailable(), version.missing());
+        // without the sync only a crash of the machine loses the end of the log, and not the end of a process
+        return builder.mysql(version, settings -> changes.accept(settings.set("sync_binlog", 0)));
+    }
+
+    @Override
+    public MySqlServer server() {
+        return stack().mysql();
+    }
+
+    @Override
+    public List<String> blockedBackends() {
+        // information_schema.innodb_trx is a cache, which is never refreshed while it is polled
+        String status = rows("SHOW ENGINE INNODB STATUS").get(0);
+        String waitingForRows = WAITING_FOR_ROW
+                .matcher(status.substring(status.indexOf("\nTRANSACTIONS\n")))
+                .results()
+                .map(match -> " OR id = " + match.group(1))
+                .collect(Collectors.joining());
+        return rows("SELECT id FROM information_schema.processlist WHERE db = database()"
+                + " AND (state = 'User lock' OR state LIKE 'Waiting for % lock'" + waitingForRows + ")");
+    }
+}

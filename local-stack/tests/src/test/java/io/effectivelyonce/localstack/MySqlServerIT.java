@@ -1,0 +1,66 @@
+package io.effectivelyonce.localstack;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+@Tag("slow")
+class MySqlServerIT {
+    private static final String TABLE = "CREATE TABLE t (id int PRIMARY KEY); INSERT INTO t VALUES (1)";
+
+    @ParameterizedTest
+    @EnumSource
+    void aCommitWhoseAnswerIsLostSurvivesAKillAndACopy(MySqlVersion version) throws Exception {
+        try (MySqlExtension database = new MySqlExtension(version, TABLE).start();
+                LostCommitProxy proxy = new LostCommitProxy(database.server().port(), () -> true)) {
+            MySqlServer server = database.server();
+            String url = server.jdbcUrl(proxy.port(), database.name());
+            assertThatThrownBy(() -> DriverManager.getConnection(url, server.user(), ""))
+                    .hasMessageContaining("Access denied");
+            try (Connection connection = DriverManager.getConnection(url, server.user(), server.password())) {
+                connection.setAutoCommit(false);
+                connection.createStatement().execute("INSERT INTO t VALUES (2)");
+                assertThatThrownBy(connection::commit).isInstanceOf(SQLException.class);
+            }
+            assertThat(proxy.lost()).isOne();
+
+            server.kill();
+            MySqlServer copy = server.copy("copy");
+            server.start();
+            copy.start();
+            try {
+                assertThat(database.rows("SELECT id FROM t")).containsExactly("1", "2");
+                assertThat(copy.database(database.name()).rows("SELECT id FROM t"))
+                        .containsExactly("1", "2");
+            } finally {
+                copy.kill();
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aSessionThatWaitsForARowIsFound(MySqlVersion version) throws Exception {
+        try (MySqlExtension database = new MySqlExtension(version, TABLE).start();
+                Connection owner = database.connection();
+                Connection waiter = database.connection()) {
+            owner.setAutoCommit(false);
+            owner.createStatement().execute("DELETE FROM t");
+            assertThat(database.blockedBackends()).isEmpty();
+            FutureTask<Integer> waiting =
+                    new FutureTask<>(() -> waiter.createStatement().executeUpdate("DELETE FROM t"));
+            new Thread(waiting).start();
+
+            database.run("KILL QUERY " + database.awaitBlockedBackend());
+
+            assertThatThrownBy(waiting::get).hasMessageContaining("interrupted");
+        }
+    }
+}
