@@ -6,42 +6,24 @@ import io.effectivelyonce.jdbc.config.DedupeOptions;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.OffsetOptions;
 import io.effectivelyonce.jdbc.config.OffsetsConfig;
-import io.effectivelyonce.jdbc.config.StatementConfig;
-import io.effectivelyonce.jdbc.config.StatementOptions;
-import io.effectivelyonce.jdbc.config.TableModeOptions;
+import io.effectivelyonce.jdbc.dialect.Dialect;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable;
-import io.effectivelyonce.jdbc.sql.IntegerArithmetic;
-import io.effectivelyonce.jdbc.statement.StatementExecutor;
-import io.effectivelyonce.jdbc.table.CopyRules;
-import io.effectivelyonce.jdbc.table.TableValidator;
-import io.effectivelyonce.postgres.Catalog;
 import io.effectivelyonce.postgres.DatabaseCheck;
-import io.effectivelyonce.postgres.SqlStateClassifier;
-import io.effectivelyonce.postgres.TableName;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.sql.Types;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Checks a configuration against the database, and reports each problem for the option that causes it. */
 final class DatabaseValidator {
-    private static final Logger LOG = LoggerFactory.getLogger(DatabaseValidator.class);
-
-    /** Errors that only planning a statement shows, whatever its parameters are, and their remedies. */
-    private static final Map<String, String> PLANNED = Map.of(
-            "42501", "grant it to the role",
-            "42P10", "create the unique index, or name the columns of an existing one");
 
     private final JdbcSinkConfig config;
     private final DatabaseCheck database;
+    private final Dialect dialect;
 
     private DatabaseValidator(JdbcSinkConfig config) {
         this.config = config;
+        this.dialect = Dialects.of(config);
         this.database = new DatabaseCheck(config.connection());
     }
 
@@ -55,106 +37,27 @@ final class DatabaseValidator {
         if (config.claims().isPresent()) {
             checkTable(connection, config.claims().get());
         }
-        if (config.table().isPresent()) {
-            checkRows(connection, new TableValidator(config.table().get(), connection));
-        }
+
         if (config.offsets().isPresent()) {
             checkTable(connection, config.offsets().get());
         }
-        for (StatementConfig statement : config.statements()) {
-            checkStatement(connection, statement);
-        }
+        dialect.validate(database, connection);
     }
 
     private void checkTable(Connection connection, ClaimsConfig claims) throws SQLException {
-        ClaimsTable table = new ClaimsTable(claims);
+        ClaimsTable table = dialect.claimsTable().orElseThrow();
         database.run(connection, DedupeOptions.TABLE, "looking at claims table " + claims.table(), () -> {
-            Optional<String> loss = table.lossProblem(connection, config.offsets());
+            Optional<String> loss = table.lossProblem(connection, dialect.offsetsTable());
             Optional<String> problem = loss.isPresent() ? loss : table.problem(connection);
             return problem.isPresent() || table.exists(connection) ? problem : table.creationProblem(connection);
         });
     }
 
-    private void checkRows(Connection connection, TableValidator check) throws SQLException {
-        database.run(connection, TableModeOptions.GUARD_TABLE, "looking at the guard table", () -> {
-            database.add(check.guardProblems(OffsetsTable.consumerHasWritten(connection, config.offsets())));
-            return Optional.empty();
-        });
-        database.run(connection, TableModeOptions.REPLICATION_ROLE, "looking at foreign keys and triggers", () -> {
-            CopyRules rules = CopyRules.read(connection, config.table().orElseThrow());
-            rules.warning().ifPresent(LOG::warn);
-            return rules.problem();
-        });
-        for (TableName table : check.tables()) {
-            database.run(connection, TableModeOptions.TABLE_NAME_FORMAT, "looking at table " + table, () -> {
-                database.add(check.problems(table));
-                return Optional.empty();
-            });
-        }
-    }
-
     private void checkTable(Connection connection, OffsetsConfig offsets) throws SQLException {
-        OffsetsTable table = new OffsetsTable(offsets);
+        OffsetsTable table = dialect.offsetsTable().orElseThrow();
         database.run(connection, OffsetOptions.TABLE, "looking at offsets table " + offsets.table(), () -> {
             Optional<String> problem = table.problem(connection);
-            return problem.isPresent() || table.exists(connection)
-                    ? problem
-                    : Catalog.creationProblem(connection, offsets.table(), "offsets table", table.definition());
+            return problem.isPresent() || table.exists(connection) ? problem : table.creationProblem(connection);
         });
-    }
-
-    private void checkStatement(Connection connection, StatementConfig statement) throws SQLException {
-        database.run(connection, StatementOptions.sqlOf(statement.name()), "statement '" + statement + "'", () -> {
-            StatementExecutor.describe(connection, statement);
-            warnOfIntegerParameters(connection, statement);
-            return planned(connection, statement);
-        });
-    }
-
-    /** Such a parameter may be intended, so it is only a warning. Without it, the cause would be hard to find when values are refused. */
-    private static void warnOfIntegerParameters(Connection connection, StatementConfig statement) throws SQLException {
-        Set<Integer> suspects = IntegerArithmetic.in(statement.sql());
-        if (suspects.isEmpty()) {
-            return;
-        }
-        try (PreparedStatement described =
-                connection.prepareStatement(statement.sql().driverText())) {
-            for (int index : suspects) {
-                String type = described.getParameterMetaData().getParameterTypeName(index + 1);
-                if (type.startsWith("int")) {
-                    LOG.warn(
-                            "Statement '{}': PostgreSQL gives parameter :{} the type {}, because it is used in arithmetic with an"
-                                    + " integer, and refuses fractions and larger numbers. If these can occur, add a cast such as"
-                                    + " ::numeric or ::bigint.",
-                            statement,
-                            statement.sql().parameters().get(index),
-                            type);
-                }
-            }
-        }
-    }
-
-    /**
-     * Describing a statement checks neither privileges nor the index of a conflict target, but EXPLAIN does. Its other errors are ignored,
-     * because they may be caused by the parameters, which are all NULL.
-     */
-    private static Optional<String> planned(Connection connection, StatementConfig statement) throws SQLException {
-        if (statement.sql().verb().equals("CALL")) {
-            return Optional.empty();
-        }
-        try (PreparedStatement explain =
-                connection.prepareStatement("EXPLAIN " + statement.sql().driverText())) {
-            for (int i = 1; i <= statement.sql().parameters().size(); i++) {
-                explain.setNull(i, Types.OTHER);
-            }
-            explain.execute();
-            return Optional.empty();
-        } catch (SQLException e) {
-            return Optional.ofNullable(e.getSQLState())
-                    .map(PLANNED::get)
-                    .map(remedy -> SqlStateClassifier.beforeAnyRecord("statement '" + statement + "'", e)
-                                    .getMessage()
-                            + "; " + remedy);
-        }
     }
 }

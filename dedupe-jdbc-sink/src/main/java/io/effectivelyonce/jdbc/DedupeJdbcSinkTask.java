@@ -37,6 +37,7 @@ public final class DedupeJdbcSinkTask extends AbstractSinkTask<JdbcEvent> {
         connection = new RefreshableConnectionConfig(config.connection());
         JdbcSinkWriter writer = JdbcSinkWriter.start(
                 config,
+                Dialects.of(config),
                 connection,
                 tolerance,
                 props.getOrDefault("name", "task"),

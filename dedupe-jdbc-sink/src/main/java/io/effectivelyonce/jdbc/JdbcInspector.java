@@ -6,6 +6,7 @@ import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.JdbcSinkOptions;
 import io.effectivelyonce.jdbc.config.OffsetOptions;
 import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.jdbc.dialect.Dialect;
 import io.effectivelyonce.jdbc.offsets.PartitionStarts;
 import io.effectivelyonce.jdbc.statement.RowPreEncoder;
 import io.effectivelyonce.jdbc.writer.JdbcEvent;
@@ -50,8 +51,10 @@ public final class JdbcInspector extends SinkInspector<JdbcEvent> {
         super(props, new JdbcRecordConverter(config, new RowPreEncoder()), Optional.of(config.eventId()));
         this.config = config;
         this.database = new OnDemandConnection(config.connection());
+        JdbcSinkConfig claiming = JdbcSinkConfig.of(withoutOffsets(props));
+        Dialect dialect = Dialects.of(claiming);
         this.claims =
-                config.claims().map(present -> new StoredClaims(JdbcSinkConfig.of(withoutOffsets(props)), database));
+                dialect.claimsTable().map(table -> new StoredClaims(claiming, database, table, dialect::claimsOnly));
     }
 
     /** The stored offsets belong to the running tasks. */
@@ -72,7 +75,8 @@ public final class JdbcInspector extends SinkInspector<JdbcEvent> {
             return Collections.nCopies(events.size(), withoutClaims());
         }
         LocalDate cutoff = claims.get().cutoff();
-        Optional<PartitionStarts> starts = config.offsets()
+        Optional<PartitionStarts> starts = Dialects.of(config)
+                .offsetsTable()
                 .map(offsets -> database.run(
                         "reading where the claims begin", connection -> PartitionStarts.stored(connection, offsets)));
         return events.stream().map(read -> unclaimed(read, cutoff, starts)).toList();

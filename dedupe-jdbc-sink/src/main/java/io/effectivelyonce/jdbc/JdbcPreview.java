@@ -5,9 +5,9 @@ import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.row.ColumnValue;
 import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.sql.ParsedSql;
-import io.effectivelyonce.jdbc.statement.PreparedStatements;
 import io.effectivelyonce.jdbc.statement.StatementExplanation;
 import io.effectivelyonce.jdbc.statement.StatementRun;
+import io.effectivelyonce.jdbc.statement.Statements;
 import io.effectivelyonce.jdbc.writer.JdbcEvent;
 import io.effectivelyonce.postgres.OnDemandConnection;
 import io.effectivelyonce.sink.inspect.Effect;
@@ -34,11 +34,9 @@ final class JdbcPreview {
         if (event.row().isPresent()) {
             return List.of(row(event.row().get()));
         }
-        PreparedStatements described;
+        Statements described;
         try {
-            described = database.run(
-                    "describing the statements",
-                    connection -> PreparedStatements.describe(connection, config.statements()));
+            described = database.run("describing the statements", Dialects.of(config)::describe);
         } catch (ConnectException e) {
             String note = "The values are not converted to their parameters' types: " + e.getMessage();
             return event.runs().stream()

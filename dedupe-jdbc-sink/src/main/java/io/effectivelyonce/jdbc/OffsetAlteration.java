@@ -4,13 +4,12 @@ import io.effectivelyonce.jdbc.config.DatabaseHints;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.OffsetOptions;
 import io.effectivelyonce.jdbc.config.OffsetsConfig;
-import io.effectivelyonce.jdbc.offsets.OffsetsTable;
+import io.effectivelyonce.jdbc.dialect.Dialect;
 import io.effectivelyonce.postgres.ConnectionFactory;
 import io.effectivelyonce.postgres.DatabaseException;
 import io.effectivelyonce.postgres.SqlStateClassifier;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -18,9 +17,6 @@ import org.apache.kafka.connect.errors.ConnectException;
 /** Writes offsets that an operator sets or resets to the offsets table. Otherwise the tasks would return to the old ones. */
 final class OffsetAlteration {
     private static final int CONNECT_SECONDS = 5;
-
-    /** Short, because the operator waits for the result. */
-    private static final String BOUNDS = "SET LOCAL lock_timeout = '5s'; SET LOCAL statement_timeout = '10s'";
 
     private OffsetAlteration() {}
 
@@ -34,10 +30,9 @@ final class OffsetAlteration {
         try (Connection connection =
                 ConnectionFactory.connect(config.connection().within(CONNECT_SECONDS))) {
             connection.setAutoCommit(false);
-            try (Statement bounds = connection.createStatement()) {
-                bounds.execute(BOUNDS);
-            }
-            new OffsetsTable(table).alter(connection, offsets);
+            Dialect dialect = Dialects.of(config);
+            dialect.limitWaits(connection);
+            dialect.offsetsTable().orElseThrow().alter(connection, offsets);
             connection.commit();
         } catch (SQLException e) {
             DatabaseException error = SqlStateClassifier.beforeAnyRecord("changing offsets table " + table.table(), e);

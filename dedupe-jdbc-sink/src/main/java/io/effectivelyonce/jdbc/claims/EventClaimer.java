@@ -3,6 +3,7 @@ package io.effectivelyonce.jdbc.claims;
 import io.effectivelyonce.jdbc.config.RetentionConfig;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
 import io.effectivelyonce.postgres.DatabaseException;
+import io.effectivelyonce.postgres.FailureCause;
 import io.effectivelyonce.postgres.SqlStateClassifier;
 import io.effectivelyonce.sink.event.EventId;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
@@ -29,7 +30,6 @@ import java.util.TreeSet;
  * read after the claims. If it has moved past one of the events in the meantime, the transaction is rolled back and repeated.
  */
 public final class EventClaimer {
-    private static final String UNIQUE_VIOLATION = "23505";
 
     /** A series of duplicates ends after this many transactions without one. */
     private static final int RUN_OF_DUPLICATES = 20;
@@ -68,7 +68,7 @@ public final class EventClaimer {
      * @return empty if the retention cutoff has moved past one of the events; the transaction has to be rolled back and repeated
      */
     public Optional<ClaimResult> claim(
-            BeginStatement begin,
+            TransactionStart begin,
             Optional<OffsetUpdates> offsets,
             SortedMap<EventId, Optional<LocalDate>> ids,
             Set<EventId> beforeClaims,
@@ -91,14 +91,14 @@ public final class EventClaimer {
     }
 
     private Optional<ClaimResult> claimed(
-            BeginStatement begin,
+            TransactionStart begin,
             Optional<OffsetUpdates> offsets,
             Map<EventId, Optional<LocalDate>> ids,
             int events,
             Map<EventId, Optional<LocalDate>> old,
             Set<LocalDate> days)
-            throws SQLException {
-        BeginStatement.ClaimedIds result = claim(begin, offsets, ids, events == 1);
+            throws SQLException, DatabaseException {
+        TransactionStart.ClaimedIds result = claim(begin, offsets, ids, events == 1);
         result.cutoff().filter(cutoff::isBefore).ifPresent(moved -> cutoff = moved);
         if (days.stream().anyMatch(this::isBeforeCutoff)) {
             return Optional.empty();
@@ -148,17 +148,20 @@ public final class EventClaimer {
                 : Optional.empty();
     }
 
-    private BeginStatement.ClaimedIds claim(
-            BeginStatement begin, Optional<OffsetUpdates> offsets, Map<EventId, Optional<LocalDate>> ids, boolean alone)
-            throws SQLException {
+    private TransactionStart.ClaimedIds claim(
+            TransactionStart begin,
+            Optional<OffsetUpdates> offsets,
+            Map<EventId, Optional<LocalDate>> ids,
+            boolean alone)
+            throws SQLException, DatabaseException {
         if (carefulFor == 0) {
-            Optional<BeginStatement.ClaimedIds> allNew = allNew(begin, offsets, ids, alone);
+            Optional<TransactionStart.ClaimedIds> allNew = allNew(begin, offsets, ids, alone);
             if (allNew.isPresent()) {
                 return allNew.get();
             }
             carefulFor = RUN_OF_DUPLICATES;
         }
-        BeginStatement.ClaimedIds result = begin.claim(offsets, ids, alone);
+        TransactionStart.ClaimedIds result = begin.claim(offsets, ids, alone);
         if (ids.isEmpty()) {
             // a transaction with only offsets doesn't show whether duplicates follow
             return result;
@@ -170,16 +173,19 @@ public final class EventClaimer {
     }
 
     /** Claims all ids as new. If one isn't, rolls back the transaction and returns empty. */
-    private static Optional<BeginStatement.ClaimedIds> allNew(
-            BeginStatement begin, Optional<OffsetUpdates> offsets, Map<EventId, Optional<LocalDate>> ids, boolean alone)
+    private static Optional<TransactionStart.ClaimedIds> allNew(
+            TransactionStart begin,
+            Optional<OffsetUpdates> offsets,
+            Map<EventId, Optional<LocalDate>> ids,
+            boolean alone)
             throws SQLException {
         try {
-            Optional<BeginStatement.ClaimedIds> result = begin.insertAll(offsets, ids, alone);
+            Optional<TransactionStart.ClaimedIds> result = begin.insertAll(offsets, ids, alone);
             if (result.isPresent()) {
                 return result;
             }
         } catch (SQLException e) {
-            if (!UNIQUE_VIOLATION.equals(e.getSQLState())) {
+            if (SqlStateClassifier.ofStatement("the claim", e).reason() != FailureCause.DUPLICATE_KEY) {
                 throw e;
             }
         }

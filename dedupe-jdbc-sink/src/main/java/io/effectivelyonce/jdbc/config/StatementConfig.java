@@ -129,4 +129,14 @@ public record StatementConfig(
     public String toString() {
         return name;
     }
+
+    /** Throws if an execution has affected another number of rows than it must. */
+    public void checkRows(int affected) {
+        if (!rows.allow(affected)) {
+            throw new RecordException("statement '" + name + "' affected " + affected + " rows, but "
+                            + StatementOptions.rowsOf(name) + " is " + rows
+                            + "; repair the record, or the rows it refers to")
+                    .withReason("rows");
+        }
+    }
 }

@@ -1,16 +1,16 @@
 package io.effectivelyonce.jdbc.offsets;
 
 import io.effectivelyonce.sink.PendingRecord;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
 
@@ -35,34 +35,19 @@ public final class OffsetUpdates {
         this.updates = updates;
     }
 
-    /** Binds the {@link OffsetsTable#PARAMETERS} parameters of {@link OffsetsTable#update()}, which come first. */
-    public void bind(PreparedStatement statement) throws SQLException {
-        Connection connection = statement.getConnection();
-        statement.setArray(
-                1,
-                connection.createArrayOf(
-                        "text",
-                        updates.stream().map(update -> update.row().topic()).toArray()));
-        statement.setArray(
-                2,
-                connection.createArrayOf(
-                        "int4",
-                        updates.stream()
-                                .map(update -> update.assignment().partition().partition())
-                                .toArray()));
-        statement.setArray(
-                3,
-                connection.createArrayOf(
-                        "int8", updates.stream().map(OffsetUpdates::nextOrNull).toArray()));
-        statement.setString(4, consumer);
-        statement.setString(5, consumer);
+    public String consumer() {
+        return consumer;
     }
 
-    private static Long nextOrNull(OffsetUpdate update) {
-        return update.next().isPresent() ? (Long) update.next().getAsLong() : null;
+    /** The rows by name, each with the value to write; empty if it is only checked. All tasks get them in the same order. */
+    public Map<TopicPartition, OptionalLong> rows() {
+        Map<TopicPartition, OptionalLong> rows =
+                new TreeMap<>(Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition));
+        updates.forEach(update -> rows.put(update.row(), update.next()));
+        return rows;
     }
 
-    /** Reads the table's previous offsets. */
+    /** Reads the table's previous rows: topic, partition, offset, and the time in seconds since 1970. */
     public void read(ResultSet rows) throws SQLException {
         previous.clear();
         while (rows.next()) {

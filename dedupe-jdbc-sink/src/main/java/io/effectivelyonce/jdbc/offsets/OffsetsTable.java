@@ -9,56 +9,54 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
 
-/**
- * The offsets table: {@code (consumer text, topic text, partition int, next_offset bigint,
- * updated_at timestamptz, primary key (consumer, topic, partition))}. All records below {@code next_offset} were applied, rejected
- * or filtered.
- */
-public final class OffsetsTable {
-    /** How many parameters {@link #update()} has. */
-    public static final int PARAMETERS = 5;
+/** The offsets table has a row for each consumer, topic and partition. All records below its {@code next_offset} were applied, rejected or filtered. */
+public abstract class OffsetsTable {
+    /** A regular expression for what follows the topic's name in the row of a marker. */
+    protected static final String ANY_MARKER = OffsetUpdate.ANY_MARKER;
 
-    private static final String LAYOUT = """
-            SELECT NOT EXISTS (
-                    SELECT FROM (VALUES ('consumer', 'text'), ('topic', 'text'), ('partition', 'integer'),
-                                        ('next_offset', 'bigint'), ('updated_at', 'timestamp with time zone'))
-                                AS wanted(name, type)
-                    WHERE NOT EXISTS (SELECT FROM pg_attribute WHERE attrelid = named.oid AND attname = name
-                                      AND format_type(atttypid, NULL) = type AND NOT attisdropped))
-               AND EXISTS (
-                    SELECT FROM pg_index WHERE indrelid = named.oid AND indisunique AND indimmediate AND indisvalid
-                        AND indpred IS NULL AND indexprs IS NULL
-                        AND (SELECT string_agg(attname, ' ' ORDER BY attname) FROM pg_attribute
-                             WHERE attrelid = indrelid AND attnum = ANY ((indkey::int2[])[0:indnkeyatts - 1]))
-                            = 'consumer partition topic')
-            FROM to_regclass(?) AS named(oid)""";
+    protected final OffsetsConfig config;
 
-    /**
-     * Lost commits can't be detected if a crash or a failover loses the rows, or if a rule or trigger changes them. Only triggers BEFORE
-     * (bit 2) INSERT or UPDATE (bits 4 and 16) can change them; pg_repack uses AFTER triggers.
-     */
-    private static final String RELIABLE = """
-            SELECT NOT EXISTS (SELECT FROM pg_class WHERE pg_class.oid = named.oid AND relpersistence <> 'p')
-               AND NOT EXISTS (SELECT FROM pg_trigger WHERE tgrelid = named.oid AND NOT tgisinternal
-                               AND tgenabled <> 'D' AND tgtype & 2 <> 0 AND tgtype & 20 <> 0)
-               AND NOT EXISTS (SELECT FROM pg_rewrite WHERE ev_class = named.oid AND ev_enabled <> 'D')
-            FROM to_regclass(?) AS named(oid)""";
-
-    private static final String PRIVILEGES = """
-            SELECT has_table_privilege(named.oid, 'INSERT') AND has_table_privilege(named.oid, 'SELECT')
-               AND has_table_privilege(named.oid, 'UPDATE')
-            FROM to_regclass(?) AS named(oid)""";
-
-    private final OffsetsConfig config;
-
-    public OffsetsTable(OffsetsConfig config) {
+    protected OffsetsTable(OffsetsConfig config) {
         this.config = config;
     }
+
+    /** The offset and the time of a row that is written once: see {@link PartitionStarts}. */
+    public record Start(long offset, long millis) {}
+
+    /** The table's name in SQL. */
+    protected abstract String name();
+
+    /** The table's definition, as an administrator would type it. */
+    protected abstract String definition();
+
+    public abstract boolean exists(Connection connection) throws SQLException;
+
+    protected abstract void create(Connection connection) throws SQLException;
+
+    /** Why the role could not create the table. */
+    public abstract Optional<String> creationProblem(Connection connection) throws SQLException;
+
+    /** Why the existing table can't be used. */
+    protected abstract Optional<String> layoutProblem(Connection connection) throws SQLException;
+
+    /** Inserts a row unless it exists. Its name is the topic's, followed by the kind. */
+    protected abstract void store(Connection connection, TopicPartition partition, String kind, Start start)
+            throws SQLException;
+
+    /** The query for topic, partition, offset and milliseconds of such rows. It takes the consumer and a pattern for LIKE. */
+    protected abstract String selectStarts();
+
+    /** The statement that sets an offset. It takes consumer, topic, partition and offset. */
+    protected abstract String set();
+
+    /** The statement that removes an offset and its markers. It takes consumer, topic and partition. */
+    protected abstract String remove();
 
     /**
      * Checks the table. Creates it if that is configured and this task had none before. Must be called outside of transactions.
@@ -74,7 +72,7 @@ public final class OffsetsTable {
                         + " Restore it under this name, or restart the task to create a new one");
             }
             if (config.create() && !exists(connection)) {
-                Catalog.create(connection, config.table(), definition());
+                create(connection);
             }
             Optional<String> problem = problem(connection);
             if (problem.isPresent()) {
@@ -83,31 +81,6 @@ public final class OffsetsTable {
         } catch (SQLException e) {
             throw SqlStateClassifier.beforeAnyRecord("preparing offsets table " + config.table(), e);
         }
-    }
-
-    /** The table's definition, as an administrator would type it. */
-    public String definition() {
-        return "CREATE TABLE IF NOT EXISTS " + config.table().sql() + " (consumer text NOT NULL, topic text NOT NULL,"
-                + " partition int NOT NULL, next_offset bigint NOT NULL, updated_at timestamptz NOT NULL DEFAULT now(),"
-                + " PRIMARY KEY (consumer, topic, partition))";
-    }
-
-    /**
-     * The statement that writes offsets and returns the previous ones. It never lowers an offset, because a task that has lost its partition
-     * may still be writing. All tasks lock the rows in the same order.
-     */
-    public String update() {
-        return """
-            WITH moved AS (SELECT * FROM unnest(?::text[], ?::int[], ?::bigint[]) AS one(topic, partition, next_offset)),
-            kept AS (INSERT INTO %1$s AS held (consumer, topic, partition, next_offset)
-            SELECT ?::text, topic, partition, next_offset FROM moved WHERE next_offset IS NOT NULL
-            ORDER BY topic, partition
-            ON CONFLICT (consumer, topic, partition) DO UPDATE
-            SET next_offset = excluded.next_offset, updated_at = excluded.updated_at
-            WHERE held.next_offset < excluded.next_offset)
-            SELECT before.topic, before.partition, before.next_offset, extract(epoch FROM before.updated_at)::bigint
-            FROM moved JOIN %1$s AS before
-            ON before.topic = moved.topic AND before.partition = moved.partition AND before.consumer = ?""".formatted(config.table().sql().replace("%", "%%")).replace('\n', ' ');
     }
 
     /** Why the table can't be used; empty if it can, or if it is missing and may be created. */
@@ -119,30 +92,13 @@ public final class OffsetsTable {
                             "offsets table " + config.table() + " does not exist and may not be created; create it"
                                     + " with: " + definition() + ", or switch it off with offsets.mode=none");
         }
-        String name = config.table().sql();
-        if (!Catalog.isTrue(connection, LAYOUT, name)) {
-            return Optional.of(
-                    "offsets table " + config.table() + " has other columns or another key; expected: " + definition());
-        }
-        if (!Catalog.isTrue(connection, RELIABLE, name)) {
-            return Optional.of(
-                    "offsets table " + config.table() + " is unlogged or temporary, or has rules or triggers BEFORE"
-                            + " INSERT or UPDATE:"
-                            + " its offsets could be wrong after a failover; make it a permanent table without them");
-        }
-        return Catalog.isTrue(connection, PRIVILEGES, name)
-                ? Optional.empty()
-                : Optional.of("the role needs INSERT, SELECT and UPDATE on offsets table " + config.table());
-    }
-
-    public boolean exists(Connection connection) throws SQLException {
-        return Catalog.exists(connection, config.table());
+        return layoutProblem(connection);
     }
 
     /** The sum of the consumer's offsets and markers. */
     public String sum(Connection connection) throws SQLException {
         try (PreparedStatement query = connection.prepareStatement(
-                "SELECT coalesce(sum(next_offset), 0) FROM " + config.table().sql() + " WHERE consumer = ?")) {
+                "SELECT coalesce(sum(next_offset), 0) FROM " + name() + " WHERE consumer = ?")) {
             query.setString(1, config.consumer());
             try (ResultSet row = query.executeQuery()) {
                 row.next();
@@ -152,9 +108,8 @@ public final class OffsetsTable {
     }
 
     /** Whether the offsets table shows that the consumer has written before; false without such a table. */
-    public static boolean consumerHasWritten(Connection connection, Optional<OffsetsConfig> config)
-            throws SQLException {
-        return config.isPresent() && new OffsetsTable(config.get()).knowsConsumer(connection);
+    public static boolean consumerHasWritten(Connection connection, Optional<OffsetsTable> table) throws SQLException {
+        return table.isPresent() && table.get().knowsConsumer(connection);
     }
 
     /** Whether the table contains an offset of this consumer. */
@@ -164,7 +119,7 @@ public final class OffsetsTable {
         }
         return Catalog.isTrue(
                 connection,
-                "SELECT EXISTS (SELECT FROM " + config.table().sql() + " WHERE consumer = ? AND topic NOT LIKE '% (%')",
+                "SELECT EXISTS (SELECT 1 FROM " + name() + " WHERE consumer = ? AND topic NOT LIKE '% (%')",
                 config.consumer());
     }
 
@@ -200,30 +155,31 @@ public final class OffsetsTable {
      * must not look new afterwards, so its claims begin at 0 unless something else is stored.
      */
     private void storeClaimsBegin(Connection connection, TopicPartition partition, Long offset) throws SQLException {
-        String sql = """
-                INSERT INTO %1$s (consumer, topic, partition, next_offset)
-                SELECT who, name || '%2$s', number, first FROM (VALUES (?::text, ?::text, ?::int, ?::bigint)) AS one(who, name, number, first)
-                WHERE ? = EXISTS (SELECT FROM %1$s WHERE consumer = who AND topic = name AND partition = number)
-                ON CONFLICT DO NOTHING""";
-        try (PreparedStatement insert =
-                connection.prepareStatement(sql.formatted(config.table().sql(), PartitionStarts.CLAIMS_BEGIN))) {
-            insert.setString(1, config.consumer());
-            insert.setString(2, partition.topic());
-            insert.setInt(3, partition.partition());
-            insert.setLong(4, offset == null ? 0 : offset);
-            insert.setBoolean(5, offset == null);
-            insert.executeUpdate();
+
+        boolean known = read(connection, partition.topic()).containsKey(partition);
+        if (known == (offset == null)) {
+            store(
+                    connection,
+                    partition,
+                    PartitionStarts.CLAIMS_BEGIN,
+                    new Start(offset == null ? 0 : offset, System.currentTimeMillis()));
         }
     }
 
-    private String remove() {
-        return "DELETE FROM " + config.table().sql() + " WHERE consumer = ? AND regexp_replace(topic, '"
-                + OffsetUpdate.ANY_MARKER + "', '') = ? AND partition = ?";
-    }
-
-    private String set() {
-        return "INSERT INTO " + config.table().sql() + " (consumer, topic, partition, next_offset) VALUES (?, ?, ?, ?)"
-                + " ON CONFLICT (consumer, topic, partition) DO UPDATE SET next_offset = excluded.next_offset,"
-                + " updated_at = excluded.updated_at";
+    /** The rows whose names match a pattern for LIKE, by topic and partition. */
+    Map<TopicPartition, Start> read(Connection connection, String pattern) throws SQLException {
+        try (PreparedStatement query = connection.prepareStatement(selectStarts())) {
+            query.setString(1, config.consumer());
+            query.setString(2, pattern);
+            Map<TopicPartition, Start> starts = new HashMap<>();
+            try (ResultSet rows = query.executeQuery()) {
+                while (rows.next()) {
+                    starts.put(
+                            new TopicPartition(rows.getString(1), rows.getInt(2)),
+                            new Start(rows.getLong(3), rows.getLong(4)));
+                }
+            }
+            return starts;
+        }
     }
 }

@@ -1,18 +1,14 @@
 package io.effectivelyonce.jdbc.offsets;
 
-import io.effectivelyonce.jdbc.config.OffsetsConfig;
+import io.effectivelyonce.jdbc.offsets.OffsetsTable.Start;
 import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.replay.ReusedOffsets;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -42,27 +38,25 @@ public final class PartitionStarts {
     /** Generous, because a record that is wrongly taken for a later one is applied twice. */
     private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
 
-    /** Kafka accepts later timestamps than PostgreSQL does. */
+    /** Kafka accepts later timestamps than a database does. */
     private static final long LATEST = Instant.parse("9999-01-01T00:00:00Z").toEpochMilli();
 
-    private record Start(long offset, long millis) {}
-
-    private final OffsetsConfig config;
+    private final OffsetsTable table;
     private final boolean storesFirstRecords;
     private final Set<PartitionAssignment> known = new HashSet<>();
     private final Set<PartitionAssignment> uncommitted = new HashSet<>();
     private Map<TopicPartition, Start> claimsBegin = Map.of();
     private Map<TopicPartition, Start> firstRecords = Map.of();
 
-    public PartitionStarts(OffsetsConfig config, boolean storesFirstRecords) {
-        this.config = config;
+    public PartitionStarts(OffsetsTable table, boolean storesFirstRecords) {
+        this.table = table;
         this.storesFirstRecords = storesFirstRecords;
     }
 
     /** Reads where the claims begin, and stores nothing. */
-    public static PartitionStarts stored(Connection connection, OffsetsConfig config) throws SQLException {
-        PartitionStarts starts = new PartitionStarts(config, false);
-        starts.claimsBegin = starts.read(connection, CLAIMS_BEGIN);
+    public static PartitionStarts stored(Connection connection, OffsetsTable table) throws SQLException {
+        PartitionStarts starts = new PartitionStarts(table, false);
+        starts.claimsBegin = table.read(connection, "%" + CLAIMS_BEGIN);
         return starts;
     }
 
@@ -70,7 +64,7 @@ public final class PartitionStarts {
     public void storeClaimsBegin(Connection connection, OffsetUpdates offsets) throws SQLException {
         for (Map.Entry<TopicPartition, Long> begin : offsets.newPartitions().entrySet()) {
             if (begin.getValue() > 0) {
-                store(
+                table.store(
                         connection,
                         begin.getKey(),
                         CLAIMS_BEGIN,
@@ -98,9 +92,9 @@ public final class PartitionStarts {
         }
         if (storesFirstRecords) {
             storeFirstRecords(connection, firsts.values());
-            firstRecords = read(connection, FIRST_RECORD);
+            firstRecords = table.read(connection, "%" + FIRST_RECORD);
         }
-        claimsBegin = read(connection, CLAIMS_BEGIN);
+        claimsBegin = table.read(connection, "%" + CLAIMS_BEGIN);
         claimsBegin.values().removeIf(start -> start.offset() == 0);
         return true;
     }
@@ -143,39 +137,9 @@ public final class PartitionStarts {
         for (PendingRecord<?> first : firsts) {
             Long timestamp = first.record().timestamp();
             if (timestamp != null && timestamp < LATEST) {
-                store(connection, first.assignment().partition(), FIRST_RECORD, new Start(first.offset(), timestamp));
+                table.store(
+                        connection, first.assignment().partition(), FIRST_RECORD, new Start(first.offset(), timestamp));
             }
-        }
-    }
-
-    private void store(Connection connection, TopicPartition partition, String kind, Start start) throws SQLException {
-        try (PreparedStatement insert = connection.prepareStatement(
-                "INSERT INTO " + config.table().sql()
-                        + " (consumer, topic, partition, next_offset, updated_at) VALUES (?, ?, ?, ?, ?) ON CONFLICT DO NOTHING")) {
-            insert.setString(1, config.consumer());
-            insert.setString(2, partition.topic() + kind);
-            insert.setInt(3, partition.partition());
-            insert.setLong(4, start.offset());
-            insert.setObject(5, Instant.ofEpochMilli(start.millis()).atOffset(ZoneOffset.UTC));
-            insert.executeUpdate();
-        }
-    }
-
-    private Map<TopicPartition, Start> read(Connection connection, String kind) throws SQLException {
-        try (PreparedStatement query = connection.prepareStatement(
-                "SELECT split_part(topic, ' ', 1), partition, next_offset, (extract(epoch FROM updated_at) * 1000)::bigint FROM "
-                        + config.table().sql() + " WHERE consumer = ? AND topic LIKE ?")) {
-            query.setString(1, config.consumer());
-            query.setString(2, "%" + kind);
-            Map<TopicPartition, Start> starts = new HashMap<>();
-            try (ResultSet rows = query.executeQuery()) {
-                while (rows.next()) {
-                    starts.put(
-                            new TopicPartition(rows.getString(1), rows.getInt(2)),
-                            new Start(rows.getLong(3), rows.getLong(4)));
-                }
-            }
-            return starts;
         }
     }
 }

@@ -1,55 +1,28 @@
 package io.effectivelyonce.jdbc.statement;
 
-import io.effectivelyonce.jdbc.encoding.BinaryFormat;
 import io.effectivelyonce.jdbc.encoding.GrowableBuffer;
-import java.util.Arrays;
-import java.util.List;
-import java.util.Optional;
 
-/** A row in the binary format of COPY. It isn't a record class, because their toString() contains the values. */
+/** A row as it is sent to the server. It isn't a record class, because their toString() contains the values. */
 public final class BinaryRow {
-    private static final int INITIAL_CAPACITY = 1 << 9;
 
     private final byte[] bytes;
     private final String key;
 
-    private BinaryRow(byte[] bytes, String key) {
+    public BinaryRow(byte[] bytes, String key) {
         this.bytes = bytes;
         this.key = key;
-    }
-
-    /**
-     * How the rows of a statement are encoded.
-     *
-     * @param columns the format of each column, in the order of the statement
-     * @param order the order in which rows that are sent together are inserted; empty to keep theirs
-     */
-    record Format(List<BinaryFormat> columns, Optional<KeyOrder> order) {
-
-        /** Encodes a row; empty if one of the values has to be sent as text. */
-        Optional<BinaryRow> row(List<String> textValues) {
-            GrowableBuffer buffer = new GrowableBuffer(INITIAL_CAPACITY).putShort(textValues.size());
-            for (int i = 0; i < textValues.size(); i++) {
-                if (!columns.get(i).field(textValues.get(i), buffer)) {
-                    return Optional.empty();
-                }
-            }
-            return Optional.of(new BinaryRow(
-                    Arrays.copyOf(buffer.array(), buffer.size()),
-                    order.map(key -> key.key(textValues)).orElse(null)));
-        }
-
-        /** Sorts rows if there is an order. */
-        List<BinaryRow> sorted(List<BinaryRow> rows) {
-            return order.isPresent() ? KeySort.sorted(rows, row -> row.key) : rows;
-        }
     }
 
     public int size() {
         return bytes.length;
     }
 
-    void copy(GrowableBuffer to) {
+    /** The value that rows are sorted by; may be null. */
+    public String key() {
+        return key;
+    }
+
+    public void copy(GrowableBuffer to) {
         to.put(bytes);
     }
 }

@@ -33,7 +33,7 @@ public final class DistinctKeyBatches {
     }
 
     /** Divides the rows without changing their order: a batch ends before a key that it already has. */
-    static <R> List<List<R>> inOrder(List<R> rows, Function<R, Object> key) {
+    public static <R> List<List<R>> inOrder(List<R> rows, Function<R, Object> key) {
         List<List<R>> batches = new ArrayList<>();
         Map<Object, Integer> positions = new HashMap<>();
         int from = 0;

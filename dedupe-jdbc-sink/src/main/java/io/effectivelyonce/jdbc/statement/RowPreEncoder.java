@@ -22,7 +22,10 @@ public final class RowPreEncoder {
     private boolean worthwhile = true;
 
     /** Everything that determines the bytes of a statement's rows, apart from their values. */
-    public record RowEncoding(ArgumentEncoder encoder, BinaryRow.Format format) {}
+    public interface RowEncoding {
+        /** Empty if one of the values has to be sent as text. */
+        Optional<BinaryRow> row(List<SelectedValue> arguments);
+    }
 
     /** A row and its encoding. Another connection may need a different encoding, because the table may have been altered. */
     public record PreEncodedRow(RowEncoding encoding, BinaryRow row) {}
@@ -52,7 +55,7 @@ public final class RowPreEncoder {
 
     private static Optional<BinaryRow> row(RowEncoding encoding, List<SelectedValue> arguments) {
         try {
-            return encoding.format().row(encoding.encoder().of(arguments));
+            return encoding.row(arguments);
         } catch (RecordException error) {
             // a duplicate needs no row, and for a new event the writer's thread finds the error again
             return Optional.empty();

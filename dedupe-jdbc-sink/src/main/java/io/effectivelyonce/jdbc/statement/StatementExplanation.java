@@ -26,7 +26,7 @@ public record StatementExplanation(String statement, Method method, boolean summ
         }
     }
 
-    StatementExplanation with(List<String> moreLimits) {
+    public StatementExplanation with(List<String> moreLimits) {
         return new StatementExplanation(
                 statement,
                 method,

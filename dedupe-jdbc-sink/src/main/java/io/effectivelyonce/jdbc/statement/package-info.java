@@ -1,2 +1,2 @@
-/** Runs the configured statements, many rows at a time. */
+/** Executions of the configured statements, and their order. */
 package io.effectivelyonce.jdbc.statement;

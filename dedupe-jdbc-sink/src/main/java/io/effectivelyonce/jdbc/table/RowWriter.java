@@ -1,9 +1,9 @@
 package io.effectivelyonce.jdbc.table;
 
+import io.effectivelyonce.jdbc.postgres.statement.TextCopy;
 import io.effectivelyonce.jdbc.sql.SqlFragments;
 import io.effectivelyonce.jdbc.statement.DistinctKeyBatches;
 import io.effectivelyonce.jdbc.statement.KeySort;
-import io.effectivelyonce.jdbc.statement.TextCopy;
 import io.effectivelyonce.jdbc.table.RowWrite.Form;
 import io.effectivelyonce.jdbc.table.RowWrite.Kind;
 import io.effectivelyonce.postgres.DatabaseException;

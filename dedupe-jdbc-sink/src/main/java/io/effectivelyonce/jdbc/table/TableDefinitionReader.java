@@ -1,7 +1,7 @@
 package io.effectivelyonce.jdbc.table;
 
 import io.effectivelyonce.jdbc.encoding.PostgresType;
-import io.effectivelyonce.jdbc.sql.RowOrder;
+import io.effectivelyonce.jdbc.postgres.statement.RowOrder;
 import io.effectivelyonce.jdbc.sql.SqlFragments;
 import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
 import io.effectivelyonce.postgres.Catalog;

@@ -1,7 +1,7 @@
 package io.effectivelyonce.jdbc.table;
 
+import io.effectivelyonce.jdbc.postgres.statement.CatalogVersion;
 import io.effectivelyonce.jdbc.row.RowChange;
-import io.effectivelyonce.jdbc.sql.CatalogVersion;
 import io.effectivelyonce.postgres.DatabaseException;
 import io.effectivelyonce.postgres.TableName;
 import java.sql.Connection;

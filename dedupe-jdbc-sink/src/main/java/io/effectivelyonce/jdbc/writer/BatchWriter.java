@@ -4,6 +4,7 @@ import io.effectivelyonce.core.Outage;
 import io.effectivelyonce.core.metrics.WaitCause;
 import io.effectivelyonce.jdbc.config.DatabaseHints;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
+import io.effectivelyonce.jdbc.dialect.WriteSession;
 import io.effectivelyonce.jdbc.offsets.JdbcOffsetStore;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
 import io.effectivelyonce.postgres.DatabaseException;

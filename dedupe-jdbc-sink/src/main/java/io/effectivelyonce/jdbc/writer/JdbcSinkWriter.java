@@ -1,11 +1,10 @@
 package io.effectivelyonce.jdbc.writer;
 
 import io.effectivelyonce.core.metrics.WaitCause;
-import io.effectivelyonce.jdbc.claims.ClaimsCleaner;
 import io.effectivelyonce.jdbc.claims.ClaimsCleanerThread;
-import io.effectivelyonce.jdbc.claims.SharedConsumerCheck;
-import io.effectivelyonce.jdbc.config.ClaimsConfig;
+import io.effectivelyonce.jdbc.claims.ClaimsTable;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
+import io.effectivelyonce.jdbc.dialect.Dialect;
 import io.effectivelyonce.jdbc.offsets.JdbcOffsetStore;
 import io.effectivelyonce.jdbc.statement.ExplanationLog;
 import io.effectivelyonce.jdbc.statement.RowPreEncoder;
@@ -64,6 +63,7 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
      */
     public static JdbcSinkWriter start(
             JdbcSinkConfig config,
+            Dialect dialect,
             RefreshableConnectionConfig connection,
             ErrorTolerance tolerance,
             String task,
@@ -72,8 +72,9 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
         BatchQueue first = new BatchQueue(config.batchSize(), config.linger());
         Optional<JdbcOffsetStore<JdbcEvent>> offsets =
                 config.offsets().map(table -> new JdbcOffsetStore<>(table, first::wakeUp));
-        Optional<ClaimsCleanerThread> cleaner =
-                config.claims().flatMap(claims -> startCleaner(claims, connection, task));
+        Optional<ClaimsCleanerThread> cleaner = dialect.claimsTable()
+                .flatMap(ClaimsTable::cleaner)
+                .map(steps -> ClaimsCleanerThread.start(connection, steps, task));
         metrics.showDays(
                 () -> cleaner.flatMap(ClaimsCleanerThread::cutoff),
                 () -> cleaner.flatMap(ClaimsCleanerThread::oldestDay));
@@ -86,17 +87,22 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
         RecreatedTopicCheck recreatedTopics = new RecreatedTopicCheck(config, metrics.ofTask());
         for (int i = 0; i < config.writers(); i++) {
             BatchQueue queue = i == 0 ? first : new BatchQueue(config.batchSize(), config.linger());
-            Optional<SharedConsumerCheck> sharedConsumer = i == 0 ? SharedConsumerCheck.of(config) : Optional.empty();
-            SessionProvider sessions = new SessionProvider(config, connection, connectedBefore, session -> {
+
+            SessionProvider sessions = new SessionProvider(dialect, connection, connectedBefore, session -> {
                 preEncoder.useEncodings(session.statements().encodings());
                 explanations.update(session.statements().explain(config.runOrder()));
-                sharedConsumer.ifPresent(session::warnOf);
+                if (queue == first) {
+                    session.warnOfSharedConsumer();
+                }
             });
             CommitFence fence = new CommitFence();
             SlowTransactionMonitor monitor = new SlowTransactionMonitor(InstantSource.system());
             metrics.waiting().add(monitor::slowSince, () -> WaitCause.LOCK);
             TransactionWriter transactions = new TransactionWriter(
-                    new NewEventFilter(config, tolerance, tooOld, recreatedTopics), config.runOrder(), fence, monitor);
+                    new NewEventFilter(config, dialect.offsetsTable(), tolerance, tooOld, recreatedTopics),
+                    config.runOrder(),
+                    fence,
+                    monitor);
             BatchWriter batches =
                     new BatchWriter(queue, sessions, transactions, results, tolerance, config, metrics, offsets, i);
             String name = "dedupe-jdbc-sink-" + task + (i == 0 ? "" : "-" + (i + 1));
@@ -106,13 +112,6 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
         }
         writer.threads.forEach(WriterThread::start);
         return writer;
-    }
-
-    private static Optional<ClaimsCleanerThread> startCleaner(
-            ClaimsConfig claims, RefreshableConnectionConfig connection, String task) {
-        return claims.retention()
-                .map(retention -> ClaimsCleanerThread.start(
-                        connection, new ClaimsCleaner(claims.table(), retention, claims.consumer()), task));
     }
 
     @Override

@@ -1,10 +1,12 @@
 package io.effectivelyonce.jdbc.writer;
 
-import io.effectivelyonce.jdbc.claims.BeginStatement;
 import io.effectivelyonce.jdbc.claims.ClaimResult;
 import io.effectivelyonce.jdbc.claims.EventClaimer;
+import io.effectivelyonce.jdbc.claims.TransactionStart;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
+import io.effectivelyonce.jdbc.dialect.WriteSession;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
+import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.jdbc.offsets.PartitionStarts;
 import io.effectivelyonce.postgres.DatabaseException;
 import io.effectivelyonce.sink.DeadLetterConverter;
@@ -42,11 +44,12 @@ final class NewEventFilter {
 
     NewEventFilter(
             JdbcSinkConfig config,
+            Optional<OffsetsTable> offsets,
             ErrorTolerance tolerance,
             TooOldRecords tooOld,
             RecreatedTopicCheck recreatedTopics) {
         this.claimer = config.claims().map(claims -> new EventClaimer(claims.retention(), tooOld.behavior()));
-        this.starts = config.offsets().map(table -> new PartitionStarts(table, recreatedTopics.isNeeded()));
+        this.starts = offsets.map(table -> new PartitionStarts(table, recreatedTopics.isNeeded()));
         this.redrives = config.redrives();
         this.tolerance = tolerance;
         this.tooOld = tooOld;
@@ -64,19 +67,19 @@ final class NewEventFilter {
      * @return the records to apply; empty if the transaction has to be repeated
      */
     Optional<List<PendingRecord<JdbcEvent>>> begin(
-            BeginStatement begin,
+            WriteSession session,
             List<PendingRecord<JdbcEvent>> records,
             Optional<OffsetUpdates> offsets,
             List<WriteResult<JdbcEvent>> results)
             throws DatabaseException {
         unreported.clear();
         Map<EventId, Long> beforeClaims = beforeClaims(records);
-        Optional<ClaimResult> claimed = claim(begin, records, offsets, beforeClaims.keySet());
+        Optional<ClaimResult> claimed = claim(session.start(), records, offsets, beforeClaims.keySet());
         if (claimed.isEmpty() || (offsets.isPresent() && !offsets.get().verify())) {
             return Optional.empty();
         }
         if (starts.isPresent()) {
-            if (begin.refresh(starts.get(), offsets.orElseThrow(), records)
+            if (session.refresh(starts.get(), offsets.orElseThrow(), records, claimsEvents())
                     && !beforeClaims(records).equals(beforeClaims)) {
                 return Optional.empty();
             }
@@ -107,7 +110,7 @@ final class NewEventFilter {
     }
 
     private Optional<ClaimResult> claim(
-            BeginStatement begin,
+            TransactionStart begin,
             List<PendingRecord<JdbcEvent>> records,
             Optional<OffsetUpdates> offsets,
             Set<EventId> beforeClaims)

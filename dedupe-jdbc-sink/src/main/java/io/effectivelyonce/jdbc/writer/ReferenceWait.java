@@ -5,6 +5,7 @@ import io.effectivelyonce.core.RepeatedWarning;
 import io.effectivelyonce.jdbc.config.BatchOptions;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.TableConfig.InsertMode;
+import io.effectivelyonce.jdbc.dialect.WriteSession;
 import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.postgres.DatabaseException;
 import io.effectivelyonce.postgres.FailureTable;
@@ -166,8 +167,7 @@ final class ReferenceWait {
 
     /** The transactions of another attempt. The first record of each partition goes alone, because it is the most likely to fail. */
     List<List<PendingRecord<JdbcEvent>>> beginRetry() {
-        Optional<String> stored =
-                config.offsets().flatMap(table -> sessions.current().flatMap(session -> session.progress(table)));
+        Optional<String> stored = sessions.current().flatMap(WriteSession::progress);
         if (!stored.equals(storedOffsets)) {
             storedOffsets = stored;
             anyProgress = Instant.now();

@@ -1,15 +1,17 @@
 package io.effectivelyonce.jdbc.writer;
 
 import io.effectivelyonce.core.TaskThread;
-import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
+import io.effectivelyonce.jdbc.dialect.Dialect;
+import io.effectivelyonce.jdbc.dialect.WriteSession;
+import io.effectivelyonce.postgres.ConnectionFactory;
 import io.effectivelyonce.postgres.DatabaseException;
 import io.effectivelyonce.postgres.RefreshableConnectionConfig;
+import io.effectivelyonce.postgres.SqlStateClassifier;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import org.postgresql.PGConnection;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,7 +21,7 @@ import org.slf4j.LoggerFactory;
 final class SessionProvider {
     private static final Logger LOG = LoggerFactory.getLogger(SessionProvider.class);
 
-    private final JdbcSinkConfig config;
+    private final Dialect dialect;
     private final RefreshableConnectionConfig connectionConfig;
     private final Consumer<WriteSession> onOpen;
     private final AtomicBoolean connectedBefore;
@@ -34,11 +36,11 @@ final class SessionProvider {
      * @param onOpen is called with each new session
      */
     SessionProvider(
-            JdbcSinkConfig config,
+            Dialect dialect,
             RefreshableConnectionConfig connectionConfig,
             AtomicBoolean connectedBefore,
             Consumer<WriteSession> onOpen) {
-        this.config = config;
+        this.dialect = dialect;
         this.connectionConfig = connectionConfig;
         this.connectedBefore = connectedBefore;
         this.onOpen = onOpen;
@@ -66,12 +68,30 @@ final class SessionProvider {
     private WriteSession open() throws DatabaseException {
         setConnecting(Thread.currentThread());
         try {
-            return WriteSession.open(config, connectionConfig, connectedBefore.get(), this::connected);
+            return connect();
         } catch (DatabaseException e) {
             connectionConfig.connectionFailed(e);
             throw e;
         } finally {
             setConnecting(null);
+        }
+    }
+
+    private WriteSession connect() throws DatabaseException {
+        Connection opened = null;
+        WriteSession ready = null;
+        try {
+            opened = ConnectionFactory.connect(connectionConfig.current());
+            // at once, so that another thread can close it if a later step hangs
+            connected(opened);
+            ready = dialect.open(opened, connectionConfig, connectedBefore.get());
+            return ready;
+        } catch (SQLException e) {
+            throw SqlStateClassifier.beforeAnyRecord("connecting to the database", e);
+        } finally {
+            if (ready == null) {
+                WriteSession.closeQuietly(opened);
+            }
         }
     }
 
@@ -109,7 +129,7 @@ final class SessionProvider {
     void stop(boolean finishStatement) {
         stopped = true;
         interruptConnecting();
-        inBackground(finishStatement ? SessionProvider::abort : SessionProvider::cancelAndAbort);
+        inBackground(finishStatement ? SessionProvider::abort : this::cancelAndAbort);
     }
 
     /** While it connects to a server that doesn't answer, the driver reacts only to an interrupt. */
@@ -121,7 +141,7 @@ final class SessionProvider {
 
     /** Cancels the statement that the server is running, and ends the connection. Called by other threads than the writer's. */
     void cancelStatement() {
-        inBackground(SessionProvider::cancelAndAbort);
+        inBackground(this::cancelAndAbort);
     }
 
     /** The caller doesn't wait for a server that may not answer. */
@@ -134,9 +154,9 @@ final class SessionProvider {
         }
     }
 
-    private static void cancelAndAbort(Connection running) {
+    private void cancelAndAbort(Connection running) {
         try {
-            running.unwrap(PGConnection.class).cancelQuery();
+            dialect.cancel(running);
         } catch (SQLException e) {
             // the connection is closed even if the server doesn't respond
         } finally {

@@ -1,9 +1,9 @@
 package io.effectivelyonce.jdbc.writer;
 
 import io.effectivelyonce.jdbc.config.BatchOrder;
+import io.effectivelyonce.jdbc.dialect.WriteSession;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
 import io.effectivelyonce.jdbc.row.RowChange;
-import io.effectivelyonce.jdbc.statement.StatementBatcher;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import io.effectivelyonce.jdbc.table.RowOutcome;
 import io.effectivelyonce.postgres.DatabaseException;
@@ -132,8 +132,7 @@ final class TransactionWriter {
             WriteSession session, List<PendingRecord<JdbcEvent>> records, Optional<OffsetUpdates> offsets)
             throws DatabaseException {
         List<WriteResult<JdbcEvent>> results = new ArrayList<>(records.size());
-        Optional<List<PendingRecord<JdbcEvent>>> begun =
-                newEvents.begin(session.beginStatement(), records, offsets, results);
+        Optional<List<PendingRecord<JdbcEvent>>> begun = newEvents.begin(session, records, offsets, results);
         if (begun.isEmpty()) {
             return Optional.empty();
         }
@@ -152,7 +151,7 @@ final class TransactionWriter {
             session.tables().orElseThrow().prepare(changes);
             return apply(session, records, offsets);
         }
-        new StatementBatcher(session.statements(), order, records.size() == 1).run(runs);
+        session.statements().run(runs, order, records.size() == 1);
         if (records.size() > 1 && !runs.isEmpty() && !session.statements().isCurrent()) {
             // the next session plans the statements again
             session.close();

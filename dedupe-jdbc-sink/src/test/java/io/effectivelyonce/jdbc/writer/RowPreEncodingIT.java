@@ -3,7 +3,9 @@ package io.effectivelyonce.jdbc.writer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
+import io.effectivelyonce.jdbc.dialect.WriteSession;
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
+import io.effectivelyonce.jdbc.postgres.PostgresDialect;
 import io.effectivelyonce.jdbc.statement.RowPreEncoder;
 import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.postgres.DatabaseException;
@@ -58,7 +60,7 @@ class RowPreEncodingIT {
         assertThat(written(config, preEncoder, 5)).containsExactly(false, false);
 
         SessionProvider sessions = new SessionProvider(
-                config,
+                new PostgresDialect(config),
                 new RefreshableConnectionConfig(config.connection()),
                 new AtomicBoolean(),
                 opened -> preEncoder.useEncodings(opened.statements().encodings()));

@@ -1,0 +1,15 @@
+package io.effectivelyonce.jdbc;
+
+import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
+import io.effectivelyonce.jdbc.dialect.Dialect;
+import io.effectivelyonce.jdbc.postgres.PostgresDialect;
+
+/** The one place that knows the dialects. */
+final class Dialects {
+    private Dialects() {}
+
+    /** The dialect for the configured URL. */
+    static Dialect of(JdbcSinkConfig config) {
+        return new PostgresDialect(config);
+    }
+}

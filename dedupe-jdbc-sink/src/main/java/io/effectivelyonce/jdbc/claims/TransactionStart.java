@@ -1,0 +1,57 @@
+package io.effectivelyonce.jdbc.claims;
+
+import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
+import io.effectivelyonce.postgres.DatabaseException;
+import io.effectivelyonce.sink.event.EventId;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.LocalDate;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Begins the transactions of one connection: stores offsets, claims events, and then reads the retention cutoff.
+ *
+ * <p>In all methods, {@code offsets} is empty if there is no offsets table, and {@code alone} says that the transaction is for a single event.
+ * The ids are sorted, each with the day of its event if claims have a day.
+ */
+public interface TransactionStart {
+    /**
+     * The result of a claim.
+     *
+     * @param fresh the ids that are new; empty if all are
+     * @param cutoff the retention cutoff: claims of earlier days may be gone
+     */
+    record ClaimedIds(Optional<Set<EventId>> fresh, Optional<LocalDate> cutoff) {}
+
+    /** Creates one for a connection. */
+    @FunctionalInterface
+    interface Factory {
+        TransactionStart on(Connection connection) throws SQLException;
+    }
+
+    /** Begins a transaction without claims. */
+    void begin(Optional<OffsetUpdates> offsets, boolean alone) throws DatabaseException;
+
+    /** Begins a transaction and claims the new ids. The events of the others were applied before. */
+    ClaimedIds claim(Optional<OffsetUpdates> offsets, Map<EventId, Optional<LocalDate>> ids, boolean alone)
+            throws SQLException, DatabaseException;
+
+    /**
+     * Begins a transaction and claims all ids. Fails with a duplicate key if one is claimed already.
+     *
+     * @return empty if the server inserted a different number of claims
+     */
+    Optional<ClaimedIds> insertAll(
+            Optional<OffsetUpdates> offsets, Map<EventId, Optional<LocalDate>> ids, boolean alone) throws SQLException;
+
+    /** Returns those of the ids that are claimed. */
+    Set<EventId> findClaimed(Map<EventId, Optional<LocalDate>> ids) throws SQLException;
+
+    /** Creates the missing partitions for these days, if the claims table is partitioned. Must be called between transactions. */
+    default void createPartitions(Collection<LocalDate> days) throws DatabaseException {}
+
+    void rollback() throws SQLException;
+}

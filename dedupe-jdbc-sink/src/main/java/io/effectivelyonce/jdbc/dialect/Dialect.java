@@ -1,0 +1,55 @@
+package io.effectivelyonce.jdbc.dialect;
+
+import io.effectivelyonce.jdbc.claims.ClaimsTable;
+import io.effectivelyonce.jdbc.claims.TransactionStart;
+import io.effectivelyonce.jdbc.offsets.OffsetsTable;
+import io.effectivelyonce.jdbc.statement.Statements;
+import io.effectivelyonce.postgres.DatabaseCheck;
+import io.effectivelyonce.postgres.DatabaseException;
+import io.effectivelyonce.postgres.RefreshableConnectionConfig;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Optional;
+
+/** What the sink asks of a kind of database. An instance serves one configuration. */
+public interface Dialect {
+    /** Empty if no events are claimed. */
+    Optional<ClaimsTable> claimsTable();
+
+    /** Empty if no offsets are stored. */
+    Optional<OffsetsTable> offsetsTable();
+
+    /** Checks these two tables, and creates them if that is allowed. */
+    default void prepareOwnTables(Connection connection, boolean connectedBefore) throws DatabaseException {
+        if (claimsTable().isPresent()) {
+            claimsTable().get().prepare(connection, connectedBefore, offsetsTable());
+        }
+        if (offsetsTable().isPresent()) {
+            offsetsTable().get().prepare(connection, connectedBefore);
+        }
+    }
+
+    /**
+     * Checks everything that the configuration names, and makes a new connection ready to write.
+     *
+     * @param others opens further connections
+     * @param connectedBefore whether this task has opened a session before; if so, missing tables aren't replaced by empty ones
+     */
+    WriteSession open(Connection connection, RefreshableConnectionConfig others, boolean connectedBefore)
+            throws SQLException, DatabaseException;
+
+    /** Lets the server check the statements, and executes none. Must be called outside of transactions. */
+    Statements describe(Connection connection) throws DatabaseException;
+
+    /** Begins transactions that only claim events, and which the connection commits. */
+    TransactionStart claimsOnly(Connection connection) throws SQLException;
+
+    /** Adds the problems of the statements, or of table mode, to a validation. */
+    void validate(DatabaseCheck check, Connection connection) throws SQLException;
+
+    /** Gives the current transaction short time limits, because an operator waits for its result. */
+    void limitWaits(Connection connection) throws SQLException;
+
+    /** Cancels the statement that another thread is running. */
+    void cancel(Connection connection) throws SQLException;
+}

@@ -1,0 +1,2 @@
+/** The operations in which databases differ. */
+package io.effectivelyonce.jdbc.dialect;

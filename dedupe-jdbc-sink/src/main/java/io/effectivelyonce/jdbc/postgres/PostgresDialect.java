@@ -1,0 +1,77 @@
+package io.effectivelyonce.jdbc.postgres;
+
+import io.effectivelyonce.jdbc.claims.ClaimsTable;
+import io.effectivelyonce.jdbc.claims.TransactionStart;
+import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
+import io.effectivelyonce.jdbc.dialect.Dialect;
+import io.effectivelyonce.jdbc.dialect.WriteSession;
+import io.effectivelyonce.jdbc.offsets.OffsetsTable;
+import io.effectivelyonce.jdbc.postgres.claims.BeginStatement;
+import io.effectivelyonce.jdbc.postgres.claims.PostgresClaimsTable;
+import io.effectivelyonce.jdbc.postgres.claims.PostgresOffsetsTable;
+import io.effectivelyonce.jdbc.postgres.claims.SharedConsumerCheck;
+import io.effectivelyonce.jdbc.postgres.statement.PreparedStatements;
+import io.effectivelyonce.jdbc.sql.SqlFragments;
+import io.effectivelyonce.jdbc.statement.Statements;
+import io.effectivelyonce.postgres.DatabaseCheck;
+import io.effectivelyonce.postgres.DatabaseException;
+import io.effectivelyonce.postgres.PoolerDetector;
+import io.effectivelyonce.postgres.RefreshableConnectionConfig;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Optional;
+import org.postgresql.PGConnection;
+
+/** PostgreSQL, and databases that use its protocol. */
+public final class PostgresDialect implements Dialect {
+    private final JdbcSinkConfig config;
+    private final Optional<SharedConsumerCheck> sharedConsumer;
+
+    public PostgresDialect(JdbcSinkConfig config) {
+        this.config = config;
+        this.sharedConsumer = SharedConsumerCheck.of(config);
+    }
+
+    @Override
+    public Optional<ClaimsTable> claimsTable() {
+        return config.claims().map(PostgresClaimsTable::new);
+    }
+
+    @Override
+    public Optional<OffsetsTable> offsetsTable() {
+        return config.offsets().map(PostgresOffsetsTable::new);
+    }
+
+    @Override
+    public WriteSession open(Connection connection, RefreshableConnectionConfig others, boolean connectedBefore)
+            throws SQLException, DatabaseException {
+        new PoolerDetector(others.current()).adapt(connection);
+        prepareOwnTables(connection, connectedBefore);
+        return new PostgresSession(config, connection, others, connectedBefore, offsetsTable(), sharedConsumer);
+    }
+
+    @Override
+    public Statements describe(Connection connection) throws DatabaseException {
+        return PreparedStatements.describe(connection, config.statements());
+    }
+
+    @Override
+    public TransactionStart claimsOnly(Connection connection) throws SQLException {
+        return BeginStatement.prepare(connection, config, "");
+    }
+
+    @Override
+    public void validate(DatabaseCheck check, Connection connection) throws SQLException {
+        new PostgresValidator(config, check).check(connection);
+    }
+
+    @Override
+    public void limitWaits(Connection connection) throws SQLException {
+        SqlFragments.run(connection, "SET LOCAL lock_timeout = '5s'; SET LOCAL statement_timeout = '10s'");
+    }
+
+    @Override
+    public void cancel(Connection connection) throws SQLException {
+        connection.unwrap(PGConnection.class).cancelQuery();
+    }
+}

@@ -1,0 +1,142 @@
+package io.effectivelyonce.jdbc.postgres;
+
+import io.effectivelyonce.jdbc.claims.TransactionStart;
+import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
+import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.jdbc.dialect.WriteSession;
+import io.effectivelyonce.jdbc.offsets.OffsetsTable;
+import io.effectivelyonce.jdbc.postgres.claims.BeginStatement;
+import io.effectivelyonce.jdbc.postgres.claims.SharedConsumerCheck;
+import io.effectivelyonce.jdbc.postgres.statement.PreparedStatements;
+import io.effectivelyonce.jdbc.row.RowChange;
+import io.effectivelyonce.jdbc.sql.SqlFragments;
+import io.effectivelyonce.jdbc.statement.StatementRun;
+import io.effectivelyonce.jdbc.statement.Statements;
+import io.effectivelyonce.jdbc.table.CopyRules;
+import io.effectivelyonce.jdbc.table.TableWriter;
+import io.effectivelyonce.postgres.ConnectionFactory;
+import io.effectivelyonce.postgres.DatabaseException;
+import io.effectivelyonce.postgres.RefreshableConnectionConfig;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A connection to PostgreSQL.
+ *
+ * <p>Nothing is set on the session itself, because a transaction pooler shares it with other clients. The isolation level and
+ * timeouts are set inside each transaction, in the message of its first statement.
+ */
+final class PostgresSession extends WriteSession {
+    private static final Logger LOG = LoggerFactory.getLogger(PostgresSession.class);
+
+    private final Optional<SharedConsumerCheck> sharedConsumer;
+    private final PreparedStatements statements;
+    private final Optional<TableWriter> tables;
+    private final BeginStatement beginStatement;
+    private final Optional<CopyRules> copyRules;
+
+    PostgresSession(
+            JdbcSinkConfig config,
+            Connection connection,
+            RefreshableConnectionConfig others,
+            boolean connectedBefore,
+            Optional<OffsetsTable> offsets,
+            Optional<SharedConsumerCheck> sharedConsumer)
+            throws SQLException, DatabaseException {
+        super(connection, offsets);
+        this.sharedConsumer = sharedConsumer;
+        this.statements = PreparedStatements.describe(connection, config.statements());
+        this.tables = config.table().map(rows -> new TableWriter(connection, others, rows));
+        if (tables.isPresent()) {
+            tables.get().prepareGuardTable(connectedBefore || OffsetsTable.consumerHasWritten(connection, offsets));
+        }
+        this.copyRules = tables.isPresent()
+                ? Optional.of(copyRules(connection, config.table().orElseThrow()))
+                : Optional.empty();
+        this.beginStatement = BeginStatement.prepare(
+                connection, config, copyRules.map(CopyRules::setting).orElse(""));
+        ConnectionFactory.waitFor(connection, beginStatement.statementLimit(), others.current());
+        connection.setAutoCommit(false);
+    }
+
+    private static CopyRules copyRules(Connection connection, TableConfig config)
+            throws SQLException, DatabaseException {
+        connection.setAutoCommit(false);
+        CopyRules rules = CopyRules.read(connection, config);
+        connection.rollback();
+        connection.setAutoCommit(true);
+        if (rules.problem().isPresent()) {
+            throw DatabaseException.configuration(rules.problem().get());
+        }
+        return rules;
+    }
+
+    @Override
+    public Optional<String> warning() {
+        return copyRules.flatMap(CopyRules::warning);
+    }
+
+    @Override
+    public Map<RowChange, String> blocked(List<RowChange> changes) {
+        return lookUp(() -> tables.orElseThrow().blockedRows().among(changes)).orElse(Map.of());
+    }
+
+    @Override
+    public void warnOfSharedConsumer() {
+        try {
+            if (sharedConsumer.isPresent()) {
+                sharedConsumer.get().warning(connection).ifPresent(LOG::warn);
+            }
+        } catch (SQLException e) {
+            // nothing depends on the warning; if the connection is broken, the next statement fails
+        } finally {
+            rollback();
+        }
+    }
+
+    @Override
+    public TransactionStart start() {
+        return beginStatement;
+    }
+
+    @Override
+    public Statements statements() {
+        return statements;
+    }
+
+    @Override
+    public Optional<TableWriter> tables() {
+        return tables;
+    }
+
+    @Override
+    public boolean givesNoValue(Optional<RowChange> row, List<StatementRun> runs, DatabaseException failure)
+            throws SQLException {
+        try {
+            return new RefusingColumns(row, runs).getNoValue(connection, failure);
+        } finally {
+            rollback();
+        }
+    }
+
+    @Override
+    protected void beginLookUp() throws SQLException {
+        SqlFragments.run(connection, beginStatement.settings());
+    }
+
+    @Override
+    protected void sendCommit() throws SQLException {
+        connection.commit();
+    }
+
+    @Override
+    protected void sendRollback() throws SQLException {
+        statements.clearBatches();
+        connection.rollback();
+    }
+}

@@ -1,0 +1,57 @@
+package io.effectivelyonce.jdbc.postgres;
+
+import io.effectivelyonce.jdbc.row.RowChange;
+import io.effectivelyonce.jdbc.sql.MentionedNames;
+import io.effectivelyonce.jdbc.statement.StatementRun;
+import io.effectivelyonce.postgres.DatabaseException;
+import io.effectivelyonce.postgres.FailureCause;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+
+/** Compares the columns that refused an event with those to which its row or its statements give a value. */
+record RefusingColumns(Optional<RowChange> change, List<StatementRun> runs) {
+    /** Returns the columns of a constraint, or the named column, each with its position in the table that a statement names. */
+    private static final String REFUSING = """
+            SELECT coalesce((SELECT relname FROM pg_class WHERE oid = pg_partition_root(attrelid)), relname), attname,
+                   (SELECT count(*) FROM pg_attribute AS before WHERE before.attrelid = refusing.attrelid
+                        AND before.attnum BETWEEN 1 AND refusing.attnum AND NOT before.attisdropped)
+            FROM pg_attribute AS refusing JOIN pg_class ON pg_class.oid = attrelid
+            WHERE attrelid = to_regclass(?) AND (attname = ? OR attnum = ANY (
+                SELECT unnest(indkey::int2[] || ARRAY(SELECT refobjsubid::int2 FROM pg_depend WHERE indexprs IS NOT NULL
+                    AND classid = 'pg_class'::regclass AND objid = indexrelid AND refobjid = indrelid))
+                FROM pg_index JOIN pg_class AS i ON i.oid = indexrelid
+                WHERE indrelid = attrelid AND i.relname = ?))""";
+
+    boolean getNoValue(Connection connection, DatabaseException failure) throws SQLException {
+        boolean ofKey = failure.reason() == FailureCause.DUPLICATE_KEY;
+        if (failure.table().isEmpty() || !(ofKey || failure.reason() == FailureCause.MISSING_VALUE)) {
+            return false;
+        }
+        try (PreparedStatement statement = connection.prepareStatement(REFUSING)) {
+            statement.setString(1, failure.table().get());
+            statement.setString(2, ofKey ? null : failure.column().orElse(null));
+            statement.setString(3, ofKey ? failure.constraint().orElse(null) : null);
+            try (ResultSet columns = statement.executeQuery()) {
+                while (columns.next()) {
+                    if (hasValueFor(columns.getString(1), columns.getString(2), columns.getInt(3))) {
+                        return false;
+                    }
+                }
+            }
+            // also if the column has been dropped, as by a reverted migration; the record is retried in that case
+            return true;
+        }
+    }
+
+    private boolean hasValueFor(String table, String column, int position) {
+        return change.map(row -> row.columnNames().contains(column))
+                .orElseGet(() -> runs.stream()
+                        .map(StatementRun::statement)
+                        .distinct()
+                        .noneMatch(statement -> new MentionedNames(statement.sql()).leaveOut(table, column, position)));
+    }
+}

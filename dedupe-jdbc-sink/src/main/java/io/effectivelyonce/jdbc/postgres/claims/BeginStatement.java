@@ -1,0 +1,266 @@
+package io.effectivelyonce.jdbc.postgres.claims;
+
+import io.effectivelyonce.jdbc.claims.TransactionStart;
+import io.effectivelyonce.jdbc.config.ClaimsConfig;
+import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
+import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
+import io.effectivelyonce.postgres.ConnectionFactory;
+import io.effectivelyonce.postgres.DatabaseException;
+import io.effectivelyonce.postgres.SqlStateClassifier;
+import io.effectivelyonce.sink.event.EventId;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Begins a transaction: applies the settings, stores offsets, claims events and reads the retention cutoff. Everything is sent as one
+ * message, because a transaction pooler could pass separate messages to different server connections.
+ */
+public final class BeginStatement implements TransactionStart {
+    /**
+     * READ COMMITTED, whatever the database's default is. At a higher level, a claim that waited for the same one of another transaction
+     * would fail instead of finding it.
+     */
+    private static final String BEGIN = "SET TRANSACTION ISOLATION LEVEL READ COMMITTED; SET LOCAL jit = off"
+            // notices aren't read while statements are sent, and a server that can't send them stops reading
+            + "; SET LOCAL client_min_messages = error";
+
+    /**
+     * Returns the settings that have to be changed, and the statement timeout in milliseconds. The timeouts end a transaction that hangs,
+     * because its locks block the task that took over its partitions. A stricter timeout of the role or the server is kept. An existing
+     * statement timeout is never lowered, because a statement that needs longer would never succeed. Without synchronous_commit, a crash
+     * of the server could lose a transaction whose offsets were already committed to Kafka.
+     */
+    private static final String SETTINGS = """
+            SELECT coalesce(string_agg('; SET LOCAL ' || name || ' = ' || most, ''), '')
+                   || CASE WHEN current_setting('synchronous_commit') = 'off'
+                           THEN '; SET LOCAL synchronous_commit = on' ELSE '' END,
+                   (SELECT coalesce(nullif(setting::bigint, 0), 60000) FROM pg_settings WHERE name = 'statement_timeout')
+            FROM (VALUES ('lock_timeout', 10000), ('statement_timeout', 60000),
+                         ('idle_in_transaction_session_timeout', 60000)) AS limits (name, most)
+            WHERE (SELECT setting::bigint NOT BETWEEN 1 AND most AND (setting = '0' OR name <> 'statement_timeout')
+                   FROM pg_settings WHERE pg_settings.name = limits.name)""";
+
+    /**
+     * Checks deferrable constraints after each statement. If they were checked at commit, an event could be accepted only because of a later
+     * one in its batch, or make the whole batch fail. An event that violates a constraint temporarily fails in a batch. It is then written
+     * alone, in a transaction that checks the constraints at commit.
+     */
+    private static final String CONSTRAINTS_IMMEDIATE = "; SET CONSTRAINTS ALL IMMEDIATE";
+
+    private final Connection connection;
+    private final Optional<ClaimsConfig> claims;
+    private final Optional<DailyPartitions> partitions;
+
+    /** How many parameters come before those of the claims. */
+    private final int offsetParameters;
+
+    private Duration statementLimit = Duration.ZERO;
+    private final String begin;
+    private final Form forSeveral;
+    private final Form forSingle;
+
+    private BeginStatement(Connection connection, JdbcSinkConfig config, String moreSettings) throws SQLException {
+        this.connection = connection;
+        this.claims = config.claims();
+        this.partitions = claims.filter(ClaimsConfig::daily).map(one -> new DailyPartitions(one.table()));
+        this.offsetParameters = config.offsets().isPresent() ? PostgresOffsetsTable.PARAMETERS : 0;
+        this.begin = BEGIN + "; SET LOCAL TimeZone = '" + config.timeZone() + "'" + limits() + moreSettings;
+        String move = config.offsets()
+                .map(one -> "; " + new PostgresOffsetsTable(one).update())
+                .orElse("");
+        this.forSeveral = form(begin + CONSTRAINTS_IMMEDIATE + move);
+        this.forSingle = form(begin + move);
+    }
+
+    public static BeginStatement prepare(Connection connection, JdbcSinkConfig config, String moreSettings)
+            throws SQLException {
+        return new BeginStatement(connection, config, moreSettings);
+    }
+
+    /** How long a statement may take before the server ends it. */
+    public Duration statementLimit() {
+        return statementLimit;
+    }
+
+    /** The statements with the settings of each transaction. */
+    public String settings() {
+        return begin;
+    }
+
+    private String limits() throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery(SETTINGS)) {
+            row.next();
+            statementLimit = Duration.ofMillis(row.getLong(2));
+            return row.getString(1);
+        }
+    }
+
+    /**
+     * The message in its two forms.
+     *
+     * @param careful without claims, or with claims that leave existing ones alone
+     * @param optimistic with claims that fail if one is not new
+     */
+    private record Form(PreparedStatement careful, Optional<PreparedStatement> optimistic) {}
+
+    private Form form(String settings) throws SQLException {
+        Optional<PostgresClaimsTable> table = claims.map(PostgresClaimsTable::new);
+        return new Form(
+                prepared(table.map(one -> settings + "; " + one.claim()).orElse(settings)),
+                table.isPresent()
+                        ? Optional.of(prepared(settings + "; " + table.get().claimAll()))
+                        : Optional.empty());
+    }
+
+    private PreparedStatement prepared(String sql) throws SQLException {
+        PreparedStatement message = connection.prepareStatement(sql);
+        message.setFetchSize(ConnectionFactory.ALL_ROWS);
+        return message;
+    }
+
+    private Form of(boolean alone) {
+        return alone ? forSingle : forSeveral;
+    }
+
+    @Override
+    public void createPartitions(Collection<LocalDate> days) throws DatabaseException {
+        if (partitions.isEmpty()) {
+            return;
+        }
+        try {
+            partitions.get().createMissing(connection, days);
+        } catch (SQLException e) {
+            throw SqlStateClassifier.beforeAnyRecord(
+                    "adding a partition to claims table " + claims.orElseThrow().table(), e);
+        }
+    }
+
+    @Override
+    public void rollback() throws SQLException {
+        connection.rollback();
+    }
+
+    @Override
+    public void begin(Optional<OffsetUpdates> offsets, boolean alone) throws DatabaseException {
+        try {
+            PreparedStatement beginning = of(alone).careful();
+            bind(beginning, offsets);
+            send(beginning, offsets);
+        } catch (SQLException e) {
+            throw SqlStateClassifier.beforeAnyRecord("beginning the transaction", e);
+        }
+    }
+
+    /** Sends the message, and reads the previous content of the offsets table. */
+    private static MultiStatementResult send(PreparedStatement message, Optional<OffsetUpdates> offsets)
+            throws SQLException {
+        MultiStatementResult results = MultiStatementResult.to(message);
+        if (offsets.isPresent()) {
+            results.rows(offsets.get()::read);
+        }
+        return results;
+    }
+
+    private static void bind(PreparedStatement message, Optional<OffsetUpdates> offsets) throws SQLException {
+        if (offsets.isPresent()) {
+            PostgresOffsetsTable.bind(message, offsets.get());
+        }
+    }
+
+    @Override
+    public ClaimedIds claim(Optional<OffsetUpdates> offsets, Map<EventId, Optional<LocalDate>> ids, boolean alone)
+            throws SQLException {
+        PreparedStatement claim = of(alone).careful();
+        bindClaims(claim, offsets, ids);
+        Set<EventId> fresh = new HashSet<>();
+        MultiStatementResult results = send(claim, offsets);
+        results.rows(rows -> readIds(rows, fresh));
+        return new ClaimedIds(Optional.of(fresh), cutoff(results));
+    }
+
+    @Override
+    public Optional<ClaimedIds> insertAll(
+            Optional<OffsetUpdates> offsets, Map<EventId, Optional<LocalDate>> ids, boolean alone) throws SQLException {
+        PreparedStatement claim = of(alone).optimistic().orElseThrow();
+        bindClaims(claim, offsets, ids);
+        MultiStatementResult results = send(claim, offsets);
+        int claimed = results.counts();
+        Optional<LocalDate> cutoff = cutoff(results);
+        return claimed == ids.size() ? Optional.of(new ClaimedIds(Optional.empty(), cutoff)) : Optional.empty();
+    }
+
+    private void bindClaims(
+            PreparedStatement claim, Optional<OffsetUpdates> offsets, Map<EventId, Optional<LocalDate>> ids)
+            throws SQLException {
+        bind(claim, offsets);
+        bind(claim, offsetParameters, ids);
+        bindCutoffQuery(claim, offsetParameters);
+    }
+
+    @Override
+    public Set<EventId> findClaimed(Map<EventId, Optional<LocalDate>> ids) throws SQLException {
+        try (PreparedStatement statement =
+                connection.prepareStatement(new PostgresClaimsTable(claims.orElseThrow()).lookUp())) {
+            bind(statement, 0, ids);
+            Set<EventId> claimed = new HashSet<>();
+            MultiStatementResult.to(statement).rows(rows -> readIds(rows, claimed));
+            return claimed;
+        }
+    }
+
+    private void readIds(ResultSet rows, Set<EventId> into) throws SQLException {
+        while (rows.next()) {
+            into.add(claims.orElseThrow().type().parse(rows.getString(1)));
+        }
+    }
+
+    /** Reads the retention cutoff, whose query follows the claims if they have a day. */
+    private Optional<LocalDate> cutoff(MultiStatementResult results) throws SQLException {
+        List<LocalDate> cutoffs = new ArrayList<>();
+        if (claims.orElseThrow().retention().isPresent()) {
+            results.rows(rows -> {
+                if (rows.next() && rows.getString(1) != null) {
+                    cutoffs.add(LocalDate.parse(rows.getString(1)));
+                }
+            });
+        }
+        return cutoffs.stream().findFirst();
+    }
+
+    private void bind(PreparedStatement claim, int offsetParameters, Map<EventId, Optional<LocalDate>> ids)
+            throws SQLException {
+        ClaimsConfig config = claims.orElseThrow();
+        claim.setString(offsetParameters + 1, config.consumer());
+        EventIdArray.bind(config.type(), claim, offsetParameters + 2, ids.keySet());
+        if (config.retention().isPresent()) {
+            claim.setArray(
+                    offsetParameters + 3,
+                    connection.createArrayOf(
+                            "int4",
+                            ids.values().stream()
+                                    .map(day -> (int) day.orElseThrow().toEpochDay())
+                                    .toArray(Integer[]::new)));
+        }
+    }
+
+    /** Binds the query of the retention cutoff, which follows the claims if they have a day. */
+    private void bindCutoffQuery(PreparedStatement claim, int offsetParameters) throws SQLException {
+        ClaimsConfig config = claims.orElseThrow();
+        if (config.retention().isPresent()) {
+            claim.setString(offsetParameters + 4, config.consumer());
+        }
+    }
+}

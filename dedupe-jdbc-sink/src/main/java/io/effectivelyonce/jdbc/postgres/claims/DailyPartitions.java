@@ -1,0 +1,112 @@
+package io.effectivelyonce.jdbc.postgres.claims;
+
+import io.effectivelyonce.postgres.AdvisoryLock;
+import io.effectivelyonce.postgres.TableName;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.LocalDate;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The partitions of a claims table, one for each UTC day. A new partition is created as a separate table and then attached, because
+ * {@code PARTITION OF} would have to wait for open transactions that write claims.
+ */
+final class DailyPartitions {
+    private static final String PARTITIONS = """
+            SELECT inhrelid::regclass::text, substring(bound FROM 'FROM [(]''([^'']+)''[)]'),
+                   substring(bound FROM 'TO [(]''([^'']+)''[)]')
+            FROM (SELECT inhrelid, pg_get_expr(relpartbound, inhrelid) AS bound
+                  FROM pg_inherits JOIN pg_class ON pg_class.oid = inhrelid
+                  WHERE inhparent = to_regclass(?)) AS partitions""";
+
+    /**
+     * A partition in the server's catalog.
+     *
+     * @param name the name for use in SQL
+     * @param from the first day; {@link LocalDate#MIN} if it has none
+     * @param until the day after the last; {@link LocalDate#MAX} if it has none
+     */
+    record Partition(String name, LocalDate from, LocalDate until) {
+        boolean holds(LocalDate day) {
+            return !day.isBefore(from) && day.isBefore(until);
+        }
+    }
+
+    private final TableName table;
+    private final AdvisoryLock lock;
+    private List<Partition> known = List.of();
+
+    DailyPartitions(TableName table) {
+        this.table = table;
+        this.lock = new AdvisoryLock(table);
+    }
+
+    /**
+     * Creates the missing partitions for these days. Must be called outside of transactions: each partition is committed separately, and
+     * tasks that need the same one wait for each other.
+     */
+    void createMissing(Connection connection, Collection<LocalDate> days) throws SQLException {
+        if (allKnown(days)) {
+            return;
+        }
+        for (LocalDate day : days) {
+            lock.run(connection, () -> {
+                if (!allKnown(List.of(day))) {
+                    known = partitions(connection);
+                }
+                if (!allKnown(List.of(day))) {
+                    add(connection, day);
+                    known = partitions(connection);
+                }
+            });
+        }
+    }
+
+    private boolean allKnown(Collection<LocalDate> days) {
+        return days.stream().allMatch(day -> known.stream().anyMatch(partition -> partition.holds(day)));
+    }
+
+    /** The first day of the oldest partition; empty if there is none. A partition without a lower bound doesn't count. */
+    Optional<LocalDate> oldest(Connection connection) throws SQLException {
+        return partitions(connection).stream()
+                .map(Partition::from)
+                .filter(LocalDate.MIN::isBefore)
+                .min(Comparator.naturalOrder());
+    }
+
+    private void add(Connection connection, LocalDate day) throws SQLException {
+        String name =
+                table.with("_" + day.format(DateTimeFormatter.BASIC_ISO_DATE)).sql();
+        try (Statement ddl = connection.createStatement()) {
+            ddl.execute("CREATE TABLE " + name + " (LIKE " + table.sql() + " INCLUDING ALL)");
+            ddl.execute("ALTER TABLE " + table.sql() + " ATTACH PARTITION " + name + " FOR VALUES FROM ('" + day
+                    + "') TO ('" + day.plusDays(1) + "')");
+        }
+    }
+
+    List<Partition> partitions(Connection connection) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(PARTITIONS)) {
+            statement.setString(1, table.sql());
+            try (ResultSet rows = statement.executeQuery()) {
+                List<Partition> partitions = new ArrayList<>();
+                while (rows.next()) {
+                    String from = rows.getString(2);
+                    String until = rows.getString(3);
+                    partitions.add(new Partition(
+                            rows.getString(1),
+                            from == null ? LocalDate.MIN : LocalDate.parse(from),
+                            until == null ? LocalDate.MAX : LocalDate.parse(until)));
+                }
+                return partitions;
+            }
+        }
+    }
+}

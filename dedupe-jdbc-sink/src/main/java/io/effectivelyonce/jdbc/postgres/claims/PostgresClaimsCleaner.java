@@ -1,0 +1,190 @@
+package io.effectivelyonce.jdbc.postgres.claims;
+
+import io.effectivelyonce.jdbc.claims.ClaimsCleaner;
+import io.effectivelyonce.jdbc.config.RetentionConfig;
+import io.effectivelyonce.postgres.AdvisoryLock;
+import io.effectivelyonce.postgres.Catalog;
+import io.effectivelyonce.postgres.TableName;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Moves the retention cutoff, deletes the claims before it, and creates the partitions of the next days. Each step is a short transaction
+ * that only one task runs at a time. A step that would have to wait for a lock gives up, and the next run continues.
+ */
+final class PostgresClaimsCleaner implements ClaimsCleaner {
+    private static final int DAYS_AHEAD = 2;
+
+    private static final int CLAIMS_AT_ONCE = 10_000;
+
+    private static final String RECENT = "processed_at > now() - interval '1 day'";
+
+    private final TableName claims;
+    private final RetentionConfig retention;
+    private final String consumer;
+    private final HorizonTable horizon;
+    private final AdvisoryLock lock;
+    private final DailyPartitions days;
+    private volatile Optional<LocalDate> cutoff = Optional.empty();
+    private volatile Optional<LocalDate> oldestDay = Optional.empty();
+    private Optional<LocalDate> cleanedBefore = Optional.empty();
+
+    PostgresClaimsCleaner(TableName claims, RetentionConfig retention, String consumer) {
+        this.claims = claims;
+        this.retention = retention;
+        this.consumer = consumer;
+        this.horizon = new HorizonTable(claims, retention, consumer);
+        this.lock = new AdvisoryLock(claims);
+        this.days = new DailyPartitions(claims);
+    }
+
+    @Override
+    public boolean run(Connection connection) throws SQLException {
+        if (!tablesExist(connection)) {
+            return false;
+        }
+        if (retention.daily()) {
+            prepareDays(connection);
+            // read here too, in case the deletion doesn't get the lock
+            oldestDay = days.oldest(connection);
+        }
+        boolean done = deleteExpired(connection);
+        if (retention.daily()) {
+            oldestDay = days.oldest(connection);
+        }
+        return done;
+    }
+
+    private boolean deleteExpired(Connection connection) throws SQLException {
+        // committed before anything is deleted: every later claim reads it
+        if (!lock.tryRun(connection, () -> horizon.advance(connection))) {
+            return false;
+        }
+        cutoff = cutoff(connection);
+        if (cutoff.isEmpty() || cutoff.equals(cleanedBefore)) {
+            return true;
+        }
+        LocalDate before = cutoff.get();
+        boolean done = retention.daily() ? dropDays(connection, before) : deleteClaims(connection, before);
+        cleanedBefore = done ? cutoff : cleanedBefore;
+        return done;
+    }
+
+    @Override
+    public Optional<LocalDate> cutoff() {
+        return cutoff;
+    }
+
+    @Override
+    public Optional<LocalDate> oldestDay() {
+        return oldestDay;
+    }
+
+    private boolean tablesExist(Connection connection) throws SQLException {
+        return Catalog.exists(connection, claims) && Catalog.exists(connection, horizon.table());
+    }
+
+    private void prepareDays(Connection connection) throws SQLException {
+        LocalDate today = date(connection, "SELECT (now() AT TIME ZONE 'UTC')::date::text")
+                .orElseThrow();
+        days.createMissing(
+                connection,
+                Stream.iterate(today, day -> day.plusDays(1))
+                        .limit(DAYS_AHEAD + 1L)
+                        .toList());
+    }
+
+    /** The cutoff for the claims that this configuration may delete: the day stored under its own name. */
+    private Optional<LocalDate> cutoff(Connection connection) throws SQLException {
+        return retention.keep().isEmpty()
+                ? Optional.empty()
+                : date(
+                        connection,
+                        "SELECT forgotten_before::text FROM " + horizon.table().sql() + " WHERE consumer = ?",
+                        horizon.key());
+    }
+
+    private boolean dropDays(Connection connection, LocalDate before) throws SQLException {
+        boolean all = true;
+        List<DailyPartitions.Partition> old = days.partitions(connection).stream()
+                .filter(one -> !one.until().isAfter(before))
+                .toList();
+        for (DailyPartitions.Partition day : old) {
+            all &= lock.tryRun(connection, () -> drop(connection, day));
+        }
+        return all;
+    }
+
+    /** Locks only this partition. The lock waits for claims in progress, so that none is missed. */
+    private static void drop(Connection connection, DailyPartitions.Partition day) throws SQLException {
+        execute(connection, "LOCK TABLE " + day.name() + " IN SHARE MODE");
+        if (!Catalog.isTrue(connection, "SELECT EXISTS (SELECT FROM " + day.name() + " WHERE " + RECENT + ")")) {
+            execute(connection, "DROP TABLE " + day.name());
+        }
+    }
+
+    private static void execute(Connection connection, String sql) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            statement.execute();
+        }
+    }
+
+    /** Goes through the table once, in the order of its rows, so that no batch reads again what an earlier one deleted. */
+    private boolean deleteClaims(Connection connection, LocalDate before) throws SQLException {
+        Batch batch = new Batch("(0,0)");
+        while (batch.more) {
+            String from = batch.last;
+            if (!lock.tryRun(connection, () -> batch.delete(connection, from, before))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private final class Batch {
+        private String last;
+        private boolean more = true;
+
+        Batch(String last) {
+            this.last = last;
+        }
+
+        void delete(Connection connection, String from, LocalDate before) throws SQLException {
+            execute(connection, "SET LOCAL synchronize_seqscans = off");
+            try (PreparedStatement delete = connection.prepareStatement("WITH old AS (SELECT ctid FROM " + claims.sql()
+                    + " WHERE ctid > ?::tid AND consumer = ? AND event_day < ?::date AND NOT (" + RECENT + ") LIMIT "
+                    + CLAIMS_AT_ONCE + "), gone AS (DELETE FROM " + claims.sql()
+                    + " WHERE ctid = ANY (ARRAY(SELECT ctid FROM old)) AND consumer = ?"
+                    + " AND event_day < ?::date AND NOT (" + RECENT + ") RETURNING ctid)"
+                    + " SELECT (SELECT ctid::text FROM gone ORDER BY ctid DESC LIMIT 1), count(*) FROM gone")) {
+                delete.setString(1, from);
+                delete.setString(2, consumer);
+                delete.setString(3, before.toString());
+                delete.setString(4, consumer);
+                delete.setString(5, before.toString());
+                try (ResultSet rows = delete.executeQuery()) {
+                    rows.next();
+                    last = rows.getString(1);
+                    more = rows.getLong(2) >= CLAIMS_AT_ONCE;
+                }
+            }
+        }
+    }
+
+    static Optional<LocalDate> date(Connection connection, String sql, String... parameters) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            for (int i = 0; i < parameters.length; i++) {
+                statement.setString(i + 1, parameters[i]);
+            }
+            try (ResultSet rows = statement.executeQuery()) {
+                return rows.next() ? Optional.ofNullable(rows.getString(1)).map(LocalDate::parse) : Optional.empty();
+            }
+        }
+    }
+}

@@ -1,0 +1,227 @@
+package io.effectivelyonce.jdbc.postgres.claims;
+
+import io.effectivelyonce.jdbc.claims.ClaimsCleaner;
+import io.effectivelyonce.jdbc.claims.ClaimsTable;
+import io.effectivelyonce.jdbc.config.ClaimsConfig;
+import io.effectivelyonce.jdbc.config.RetentionConfig;
+import io.effectivelyonce.jdbc.config.RetentionOptions;
+import io.effectivelyonce.postgres.Catalog;
+import io.effectivelyonce.postgres.SqlIdentifier;
+import io.effectivelyonce.sink.event.EventId;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The table of claims:
+ * {@code (consumer text, event_id uuid|text, [event_day date,] processed_at timestamptz default now(), primary key (event_id,
+ * consumer[, event_day]))}. The day exists if claims expire or the table is partitioned; partitioning makes it a part of the key.
+ */
+public final class PostgresClaimsTable extends ClaimsTable {
+
+    /** Which of these privileges the role lacks. */
+    private static final String LACKING = """
+            SELECT string_agg(privilege, ', ') FROM unnest(?::text[]) AS privilege
+            WHERE NOT has_table_privilege(to_regclass(?), privilege)""";
+
+    private static final String OWNED =
+            "SELECT pg_has_role(relowner, 'USAGE') FROM pg_class WHERE oid = to_regclass(?)";
+
+    /** Days are sent as numbers, which the server doesn't have to parse. */
+    private static final String DAY = "date '1970-01-01' + day";
+
+    private final Optional<HorizonTable> horizon;
+
+    public PostgresClaimsTable(ClaimsConfig config) {
+        super(config);
+        this.horizon = HorizonTable.of(config);
+    }
+
+    @Override
+    public boolean exists(Connection connection) throws SQLException {
+        return Catalog.exists(connection, config.table())
+                && (horizon.isEmpty()
+                        || Catalog.exists(connection, horizon.get().table()));
+    }
+
+    @Override
+    public String definition() {
+        boolean daily = config.daily();
+        return "CREATE TABLE IF NOT EXISTS " + config.table().sql() + " (consumer text NOT NULL, event_id "
+                + config.type().columnType() + " NOT NULL, "
+                + (config.retention().isPresent() ? "event_day date NOT NULL, " : "")
+                + "processed_at timestamptz NOT NULL DEFAULT now(), PRIMARY KEY (" + keyColumns() + "))"
+                + (daily ? " PARTITION BY RANGE (event_day)" : "")
+                + horizon.map(table -> "; " + table.definition()).orElse("");
+    }
+
+    private String keyColumns() {
+        return config.daily() ? "event_id, consumer, event_day" : "event_id, consumer";
+    }
+
+    @Override
+    public Optional<String> creationProblem(Connection connection) throws SQLException {
+        return Catalog.creationProblem(connection, config.table(), "claims table", definition());
+    }
+
+    @Override
+    public Optional<String> privilegeProblem(Connection connection) throws SQLException {
+        Optional<RetentionConfig> retention = config.retention();
+        boolean deletes =
+                retention.filter(how -> !how.daily() && how.keep().isPresent()).isPresent();
+        Optional<String> claims = lacking(
+                connection,
+                config.table().sql(),
+                deletes ? "{INSERT,SELECT,DELETE}" : "{INSERT,SELECT}",
+                "claims table " + config.table());
+        if (claims.isPresent()) {
+            return claims;
+        }
+        if (config.daily() && !Catalog.isTrue(connection, OWNED, config.table().sql())) {
+            return Optional.of("the role must own claims table " + config.table() + " to add and drop its partitions ("
+                    + RetentionOptions.LAYOUT + "=daily); run ALTER TABLE "
+                    + config.table().sql()
+                    + " OWNER TO "
+                    + SqlIdentifier.quoted(connection.getMetaData().getUserName()));
+        }
+        return horizon.isEmpty() || !Catalog.exists(connection, horizon.get().table())
+                ? Optional.empty()
+                : lacking(
+                        connection,
+                        horizon.get().table().sql(),
+                        "{INSERT,SELECT,UPDATE}",
+                        "table " + horizon.get().table().sql());
+    }
+
+    private static Optional<String> lacking(Connection connection, String table, String privileges, String name)
+            throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(LACKING)) {
+            statement.setString(1, privileges);
+            statement.setString(2, table);
+            try (ResultSet rows = statement.executeQuery()) {
+                rows.next();
+                String role = connection.getMetaData().getUserName();
+                return Optional.ofNullable(rows.getString(1))
+                        .map(lacking -> "the role lacks " + lacking + " on " + name + "; run GRANT " + lacking + " ON "
+                                + table + " TO " + SqlIdentifier.quoted(role));
+            }
+        }
+    }
+
+    /** Claims many events: returns the new ones and leaves existing claims alone. */
+    String claim() {
+        return claimed() + " ON CONFLICT (" + keyColumns() + ") DO NOTHING RETURNING event_id" + thenCutoffQuery();
+    }
+
+    /** Claims many events, and fails if one is already claimed. */
+    String claimAll() {
+        return claimed() + thenCutoffQuery();
+    }
+
+    private String claimed() {
+        String ids = "?::" + config.type().columnType() + "[]";
+        return config.retention().isEmpty()
+                ? "INSERT INTO " + config.table().sql() + " (consumer, event_id) SELECT ?::text, unnest(" + ids + ")"
+                : "INSERT INTO " + config.table().sql()
+                        + " (consumer, event_id, event_day) SELECT ?::text, id, " + DAY + " FROM unnest(" + ids
+                        + ", ?::int[]) AS claimed (id, day)";
+    }
+
+    /** The cutoff is read after the claims: only then does it show whether one succeeded just because an older one was deleted. */
+    private String thenCutoffQuery() {
+        return horizon.map(table -> "; " + table.cutoffQuery()).orElse("");
+    }
+
+    /** Which of many events are claimed; takes the same parameters as the claim. */
+    String lookUp() {
+        if (config.retention().isEmpty()) {
+            return "SELECT event_id FROM " + config.table().sql() + " WHERE consumer = ? AND event_id = ANY (?::"
+                    + config.type().columnType() + "[])";
+        }
+        return "SELECT event_id FROM " + config.table().sql() + " JOIN (SELECT ?::text AS who, id, " + DAY
+                + " AS day FROM unnest(?::" + config.type().columnType()
+                + "[], ?::int[]) AS requested (id, day)) AS requested"
+                + " ON consumer = who AND event_id = id" + (config.daily() ? " AND event_day = day" : "");
+    }
+
+    @Override
+    protected boolean claimsExist(Connection connection) throws SQLException {
+        return Catalog.exists(connection, config.table());
+    }
+
+    @Override
+    protected void create(Connection connection) throws SQLException {
+        Catalog.create(connection, config.table(), definition());
+    }
+
+    @Override
+    protected Optional<String> layoutProblem(Connection connection) throws SQLException {
+        return new ClaimsTableValidator(config).problem(connection);
+    }
+
+    @Override
+    protected void storeFirstCutoff(Connection connection) throws SQLException {
+        if (horizon.isPresent()) {
+            horizon.get().begin(connection);
+        }
+    }
+
+    @Override
+    protected Optional<LocalDate> cutoff(Connection connection) throws SQLException {
+        return horizon.isEmpty()
+                ? Optional.empty()
+                : PostgresClaimsCleaner.date(connection, horizon.get().cutoffQuery(), config.consumer());
+    }
+
+    @Override
+    protected Map<EventId, Optional<Instant>> find(Connection connection, List<EventId> ids) throws SQLException {
+        // a table that was made by hand may lack the time
+        try (PreparedStatement query = connection.prepareStatement(
+                "SELECT event_id, (to_jsonb(claim) ->> 'processed_at')::timestamptz" + fromIds())) {
+            bind(query, ids);
+            Map<EventId, Optional<Instant>> found = new HashMap<>();
+            ResultSet rows = query.executeQuery();
+            while (rows.next()) {
+                found.put(
+                        config.type().parse(rows.getString(1)),
+                        Optional.ofNullable(rows.getObject(2, OffsetDateTime.class))
+                                .map(OffsetDateTime::toInstant));
+            }
+            return found;
+        }
+    }
+
+    @Override
+    protected int forget(Connection connection, EventId id, Instant before) throws SQLException {
+        try (PreparedStatement delete = connection.prepareStatement("DELETE" + fromIds() + " AND processed_at < ?")) {
+            bind(delete, List.of(id));
+            delete.setObject(3, before.atOffset(ZoneOffset.UTC));
+            return delete.executeUpdate();
+        }
+    }
+
+    private String fromIds() {
+        return " FROM " + config.table().sql() + " AS claim WHERE consumer = ? AND event_id = ANY (?::"
+                + config.type().columnType() + "[])";
+    }
+
+    private void bind(PreparedStatement statement, List<EventId> ids) throws SQLException {
+        statement.setString(1, config.consumer());
+        EventIdArray.bind(config.type(), statement, 2, ids);
+    }
+
+    @Override
+    public Optional<ClaimsCleaner> cleaner() {
+        return config.retention()
+                .map(retention -> new PostgresClaimsCleaner(config.table(), retention, config.consumer()));
+    }
+}

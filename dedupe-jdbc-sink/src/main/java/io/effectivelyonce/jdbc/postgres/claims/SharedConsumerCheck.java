@@ -1,0 +1,60 @@
+package io.effectivelyonce.jdbc.postgres.claims;
+
+import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
+import io.effectivelyonce.postgres.ConnectionConfig;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Finds other connectors that claim events under the same consumer, usually because a configuration was copied. An event that both read is
+ * applied by only one of them. The application name of a session contains its consumer and its connector.
+ */
+public final class SharedConsumerCheck {
+    private static final String OTHERS = """
+            SELECT DISTINCT application_name FROM pg_stat_activity
+            WHERE datname = current_database() AND application_name <> left(?, 63)
+                AND (application_name = ? OR starts_with(application_name, ? || ' by '))""";
+
+    private final String name;
+    private final String shared;
+    private Set<String> lastFound = Set.of();
+
+    /** Empty if no events are claimed. */
+    public static Optional<SharedConsumerCheck> of(JdbcSinkConfig config) {
+        return config.claims().map(claims -> new SharedConsumerCheck(config.connection(), claims.consumer()));
+    }
+
+    private SharedConsumerCheck(ConnectionConfig config, String consumer) {
+        this.name = config.applicationName();
+        this.shared = JdbcSinkConfig.applicationName(consumer, consumer);
+    }
+
+    /** Returns a warning if it finds connectors that it didn't find the last time. Must be called between transactions. */
+    public Optional<String> warning(Connection connection) throws SQLException {
+        Set<String> others = new TreeSet<>();
+        try (PreparedStatement statement = connection.prepareStatement(OTHERS)) {
+            statement.setString(1, name);
+            statement.setString(2, shared);
+            statement.setString(3, shared);
+            try (ResultSet rows = statement.executeQuery()) {
+                while (rows.next()) {
+                    others.add(rows.getString(1));
+                }
+            }
+        }
+        boolean known = lastFound.containsAll(others);
+        lastFound = others;
+        return known
+                ? Optional.empty()
+                : Optional.of(
+                        "Two connectors claim events under one dedupe.consumer; in pg_stat_activity they are '" + name
+                                + "' and '" + String.join("', '", others)
+                                + "'. An event that both read is applied by only one of them."
+                                + " If they write different rows, give each a dedupe.consumer of its own");
+    }
+}

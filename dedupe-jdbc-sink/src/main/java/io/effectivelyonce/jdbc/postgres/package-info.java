@@ -1,0 +1,2 @@
+/** The dialect of PostgreSQL. */
+package io.effectivelyonce.jdbc.postgres;

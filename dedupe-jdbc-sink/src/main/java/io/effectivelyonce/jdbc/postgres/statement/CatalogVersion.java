@@ -1,0 +1,63 @@
+package io.effectivelyonce.jdbc.postgres.statement;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Notices migrations. It is read before the definitions of tables are, and compared after a transaction has written to them. The
+ * transaction's locks then keep migrations away until it ends, so an equal version proves that the definitions were true for its writes.
+ *
+ * @param digests by the name of each table in SQL; of the ids of the transactions that wrote its rows in the catalog
+ * @param functions the names of functions whose definitions matter too
+ */
+public record CatalogVersion(Map<String, String> digests, List<String> functions) {
+    /**
+     * Takes no lock on the tables, unlike pg_partition_tree. A foreign key of another table shows as a trigger. The arrays are in
+     * subqueries, so that the server keeps one plan.
+     */
+    private static final String DIGESTS = """
+            SELECT name, (SELECT concat(count(*), ' ', sum(hashtextextended(concat(id, ' ', written), 0))) FROM (
+                SELECT id, unnest(ARRAY(
+                    SELECT xmin FROM pg_class WHERE oid = id
+                    UNION ALL SELECT xmin FROM pg_attribute WHERE id = named AND attrelid = id AND attnum > 0
+                    UNION ALL SELECT xmin FROM pg_attrdef WHERE id = named AND adrelid = id
+                    UNION ALL SELECT xmin FROM pg_constraint WHERE conrelid = id
+                    UNION ALL SELECT xmin FROM pg_index WHERE indrelid = id
+                    UNION ALL SELECT xmin FROM pg_trigger WHERE tgrelid = id
+                    UNION ALL SELECT xmin FROM pg_publication_rel WHERE prrelid = id)) AS written
+                FROM unnest(ARRAY(WITH RECURSIVE family (member) AS (
+                        SELECT named::oid UNION ALL SELECT inhrelid FROM pg_inherits JOIN family ON inhparent = member)
+                    SELECT member FROM family)) AS id
+                UNION ALL SELECT oid, xmin FROM pg_publication
+                UNION ALL SELECT oid, xmin FROM pg_proc WHERE proname = ANY ((SELECT ?::text[])::name[])) AS entries)
+            FROM unnest((SELECT ?::text[])) AS name, to_regclass(name) AS named""";
+
+    /** Reads the current version. */
+    public static CatalogVersion read(Connection connection, Set<String> tables, List<String> functions)
+            throws SQLException {
+        Map<String, String> digests = new HashMap<>();
+        if (!tables.isEmpty()) {
+            try (PreparedStatement statement = connection.prepareStatement(DIGESTS)) {
+                statement.setArray(1, connection.createArrayOf("text", functions.toArray()));
+                statement.setArray(2, connection.createArrayOf("text", tables.toArray()));
+                try (ResultSet row = statement.executeQuery()) {
+                    while (row.next()) {
+                        digests.put(row.getString(1), row.getString(2));
+                    }
+                }
+            }
+        }
+        return new CatalogVersion(digests, functions);
+    }
+
+    /** Whether nothing has been altered since this version was read. */
+    public boolean isCurrent(Connection connection) throws SQLException {
+        return equals(read(connection, digests.keySet(), functions));
+    }
+}

@@ -1,0 +1,124 @@
+package io.effectivelyonce.jdbc.postgres.statement;
+
+import io.effectivelyonce.jdbc.sql.Expression;
+import io.effectivelyonce.jdbc.sql.TableStatement;
+import io.effectivelyonce.jdbc.statement.DistinctKeyBatches;
+import io.effectivelyonce.jdbc.statement.KeySort;
+import io.effectivelyonce.jdbc.statement.OptimisticWrites;
+import io.effectivelyonce.jdbc.statement.RowToInsert;
+import io.effectivelyonce.postgres.DatabaseException;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Sends adjacent executions of a statement in the fastest way that its plan and their arguments allow. */
+final class CombinedExecution {
+    private static final Logger LOG = LoggerFactory.getLogger(CombinedExecution.class);
+
+    /** One statement would change a row twice. */
+    private static final String CARDINALITY_VIOLATION = "21000";
+
+    private final Connection connection;
+    private final StatementExecutor executor;
+    private final StatementPlan plan;
+    private final OptimisticWrites optimistic = new OptimisticWrites();
+
+    /** Whether a key has been written in two ways. */
+    private boolean ambiguousKeys;
+
+    CombinedExecution(Connection connection, StatementExecutor executor, StatementPlan plan) {
+        this.connection = connection;
+        this.executor = executor;
+        this.plan = plan;
+    }
+
+    /** Has the result of the executions one by one, or fails. It may fail although each of them would succeed. */
+    void run(List<? extends RowToInsert> rows) throws SQLException, DatabaseException {
+        if (plan.copy().isPresent() && !plan.hasOnConflict() && rows.size() >= TextCopy.FEW) {
+            plan.copy().get().run(rows);
+        } else if (plan.copy().isPresent() && optimistic.isDue(rows.size())) {
+            // if COPY succeeds, no row existed, and ON CONFLICT would have had nothing to do
+            optimistic.run(() -> plan.copy().get().run(rows));
+        } else {
+            runStatements(rows.stream().map(RowToInsert::textValues).toList());
+        }
+    }
+
+    private void runStatements(List<List<String>> rows) throws SQLException, DatabaseException {
+        Optional<RowKey> key = plan.independentKey().filter(known -> mayMove(known, rows));
+        Optional<List<List<String>>> summed = plan.sums()
+                .filter(sums -> key.isPresent())
+                .flatMap(sums -> sums.aggregator().aggregate(rows));
+        List<List<String>> executions = summed.orElse(rows);
+        if (key.isPresent() && plan.maySort()) {
+            // tasks that lock rows in the same order don't deadlock, and adjacent keys share pages of the index
+            executions = KeySort.sorted(executions, key.get()::of);
+        }
+        Optional<UnnestInsert> arrays =
+                summed.isPresent() ? plan.sums().orElseThrow().arrays() : plan.arrays();
+        if (arrays.isPresent() && !ambiguousKeys) {
+            int affected = runArrays(arrays.get(), batches(executions, key.isPresent()));
+            // each execution affects one row at most
+            executor.checkRows(affected == executions.size() ? 1 : 0);
+        } else if (summed.isPresent()) {
+            runSums(plan.sums().orElseThrow().text(), executions);
+        } else {
+            executor.runBatch(executions);
+        }
+    }
+
+    /**
+     * Whether executions may overtake those with other keys. An upsert without a condition needs no canonical keys if it takes arrays: its
+     * first statement has each text once, and the server refuses it if two of them are one row.
+     */
+    private boolean mayMove(RowKey key, List<List<String>> rows) {
+        TableStatement statement = plan.footprint().orElseThrow().statement();
+        if (statement.insert().isPresent() && !plan.hasOnConflict()) {
+            // nothing is gained
+            return false;
+        }
+        boolean serverChecks = statement.upserts()
+                && statement.condition().isEmpty()
+                && plan.arrays().isPresent()
+                && !ambiguousKeys;
+        return rows.stream().allMatch(row -> serverChecks ? !key.hasNull(row) : key.isCanonical(row));
+    }
+
+    private List<List<List<String>>> batches(List<List<String>> rows, boolean mayMove) {
+        return plan.conflictKey()
+                .map(key -> mayMove ? DistinctKeyBatches.of(rows, key::of) : DistinctKeyBatches.inOrder(rows, key::of))
+                .orElse(List.of(rows));
+    }
+
+    private int runArrays(UnnestInsert arrays, List<List<List<String>>> batches)
+            throws SQLException, DatabaseException {
+        try {
+            return arrays.run(batches);
+        } catch (SQLException e) {
+            if (!CARDINALITY_VIOLATION.equals(e.getSQLState())) {
+                throw e;
+            }
+            ambiguousKeys = true;
+            LOG.info(
+                    "This connection now sends {} row by row, because records write one key in several ways.",
+                    executor);
+            throw DatabaseException.conflict("records write one key in several ways");
+        }
+    }
+
+    private void runSums(StatementText text, List<List<String>> sums) throws SQLException {
+        Expression all = text.statement().all();
+        List<Integer> used = text.arguments(all);
+        try (PreparedStatement statement = connection.prepareStatement(text.sql(all, index -> "? "))) {
+            executor.runBatch(
+                    statement,
+                    sums.stream()
+                            .map(sum -> used.stream().map(sum::get).toList())
+                            .toList());
+        }
+    }
+}

@@ -1,0 +1,126 @@
+package io.effectivelyonce.jdbc.postgres.statement;
+
+import static io.effectivelyonce.jdbc.sql.NotCombinableException.refuseIf;
+
+import io.effectivelyonce.jdbc.encoding.PostgresType;
+import io.effectivelyonce.jdbc.sql.Expression;
+import io.effectivelyonce.jdbc.sql.NotCombinableException;
+import io.effectivelyonce.jdbc.sql.TableStatement;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Everything that an execution of a statement can read or change: rows of one table, the keys that they refer to, and sources of rising
+ * values. Executions are only combined or moved if their statement has a footprint.
+ *
+ * @param types of the parameters
+ * @param inserted the values of an INSERT by column, in the statement's order
+ * @param sources the sequences that it takes values from, and the clock
+ */
+record Footprint(
+        TableStatement statement,
+        TargetTable table,
+        List<PostgresType> types,
+        Map<String, Expression> inserted,
+        Set<String> sources) {
+    private static final Set<String> SYSTEM_COLUMNS = Set.of("ctid", "xmin", "xmax", "cmin", "cmax");
+
+    /** Finds the footprint in the catalog. */
+    static Footprint of(Connection connection, TableStatement statement, List<PostgresType> types)
+            throws SQLException, NotCombinableException {
+        TargetTable table = new TargetTableReader(connection, statement.table()).read();
+        Map<String, Expression> inserted =
+                statement.insert().map(insert -> byColumn(insert, table)).orElse(Map.of());
+        Set<String> names = CalledFunctions.collect(statement, Expression::names);
+        List<String> defaults = table.columns().values().stream()
+                .filter(column ->
+                        names.contains("default") || !(inserted.isEmpty() || inserted.containsKey(column.name())))
+                .map(TargetTable.Column::defaultValue)
+                .toList();
+        Footprint footprint = new Footprint(
+                statement, table, types, inserted, CalledFunctions.check(connection, statement, table, defaults));
+        Set<String> columns = table.columns().keySet();
+        refuseIf(
+                !columns.containsAll(inserted.keySet())
+                        || !columns.containsAll(statement.assignments().keySet()),
+                "a column has another name in the catalog");
+        refuseIf(!Collections.disjoint(names, SYSTEM_COLUMNS), "it reads a system column");
+        refuseIf(table.inherited() && inserted.isEmpty(), "other tables inherit from " + statement.table());
+        refuseIf(
+                table.foreignKeys().stream().anyMatch(key -> key.parent() == table.root()),
+                statement.table() + " has a foreign key to itself");
+        refuseIf(
+                table.referenced()
+                        && (statement.deletes()
+                                || table.hasKeyIn(statement.assignments().keySet())),
+                "it may remove or change a key of " + statement.table() + ", to which a foreign key refers");
+        return footprint;
+    }
+
+    private static Map<String, Expression> byColumn(TableStatement.Insert insert, TargetTable table) {
+        List<String> columns =
+                insert.columns().isEmpty() ? List.copyOf(table.columns().keySet()) : insert.columns();
+        Map<String, Expression> values = new LinkedHashMap<>();
+        for (int i = 0; i < Math.min(columns.size(), insert.values().size()); i++) {
+            values.put(columns.get(i), insert.values().get(i));
+        }
+        return values;
+    }
+
+    boolean inserts() {
+        return statement.insert().isPresent();
+    }
+
+    /** Whether one can tell afterwards in which order new rows were inserted. */
+    boolean showsOrder() {
+        return !sources.isEmpty() || (inserts() && table.published());
+    }
+
+    /** Whether the statement may give an existing row another value in this column. */
+    boolean changes(String column) {
+        return statement.assignments().containsKey(column)
+                || (!statement.assignments().isEmpty()
+                        && table.columns().get(column).generated());
+    }
+
+    /** Whether an existing row may get another unique key. */
+    boolean changesKey() {
+        Set<String> changed = new HashSet<>(statement.assignments().keySet());
+        changed.removeIf(column -> conflictKey().contains(column)
+                && statement.assignments().get(column).isExcluded(column));
+        return table.hasKeyIn(changed);
+    }
+
+    /** The columns by which an INSERT meets an existing row; empty if they aren't known. */
+    List<String> conflictKey() {
+        return inserts() && hasOneKey()
+                ? table.keys().get(0)
+                : statement.insert().map(TableStatement.Insert::conflictColumns).orElse(List.of());
+    }
+
+    boolean hasOneKey() {
+        return table.plainKeys() && table.keys().size() == 1;
+    }
+
+    /** The foreign keys by which this statement may need a row that the other one inserts. */
+    List<TargetTable.ForeignKey> referencesTo(Footprint other) {
+        return table.foreignKeys().stream()
+                .filter(key -> other.inserts() && key.parent() == other.table.root())
+                .filter(key -> inserts() || key.columns().stream().anyMatch(this::changes))
+                .toList();
+    }
+
+    /** The table or source that both statements change. */
+    Optional<String> sharedWith(Footprint other) {
+        return table.root() == other.table.root()
+                ? Optional.of("table " + statement.table())
+                : sources.stream().filter(other.sources::contains).findFirst();
+    }
+}

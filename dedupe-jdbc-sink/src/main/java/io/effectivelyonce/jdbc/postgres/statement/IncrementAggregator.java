@@ -1,0 +1,236 @@
+package io.effectivelyonce.jdbc.postgres.statement;
+
+import static io.effectivelyonce.jdbc.sql.NotCombinableException.refuseIf;
+
+import io.effectivelyonce.jdbc.sql.Expression;
+import io.effectivelyonce.jdbc.sql.NotCombinableException;
+import io.effectivelyonce.jdbc.sql.TableStatement;
+import io.effectivelyonce.jdbc.sql.Token;
+import io.effectivelyonce.postgres.SqlIdentifier;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * Replaces successive executions on a row that differ only in the amounts they add with one that adds the sums.
+ *
+ * <p>The result is the same, because nothing reads the intermediate values and sums of integers and decimals are exact. Only amounts with
+ * the same sign are summed, so each intermediate value lies between the first and the last. A type or a check that only sets limits would
+ * refuse it only if it refuses the last one.
+ *
+ * <p>A summed execution has one more argument, the number of executions that it replaces. Constant amounts are multiplied by it.
+ */
+final class IncrementAggregator {
+    private static final int ANY_SCALE = 1000;
+    private static final Pattern PLAIN = Pattern.compile("-?[0-9]{1,18}([.][0-9]{1,18})?");
+    private static final String OPERAND =
+            "\\(*(\\w+|\"\\w+\"|[0-9.]+|'-?[0-9.]+')(\\)?::(integer|bigint|numeric))*\\)*";
+    private static final String LIMIT = OPERAND + " [<>]=? " + OPERAND;
+    private static final Pattern LIMITS = Pattern.compile("CHECK " + LIMIT + "( AND " + LIMIT + ")*");
+
+    /** An upsert also checks the row that it would insert. Only this limit treats the amounts and their sum alike. */
+    private static final Pattern NOT_NEGATIVE =
+            Pattern.compile("CHECK \\(\\((\\w+|\"\\w+\") >= (0|\\(0\\)::numeric)\\)\\)");
+
+    private final Footprint footprint;
+    private final TableStatement statement;
+    private final RowKey key;
+
+    /** For each parameter the decimal places that an amount may have; -1 if it is no amount. */
+    private final int[] scales;
+
+    private final Set<Token> constants = new HashSet<>();
+    private final Map<Token, String> replacements = new HashMap<>();
+
+    IncrementAggregator(Footprint footprint, RowKey key) throws NotCombinableException {
+        this.footprint = footprint;
+        this.statement = footprint.statement();
+        this.key = key;
+        this.scales = new int[footprint.types().size()];
+        Arrays.fill(scales, -1);
+        refuseIf(
+                footprint.table().derives(),
+                statement.table() + " has partitions, a generated column, or an index with an expression");
+        refuseIf(
+                footprint.inserts() ? !statement.condition().isEmpty() : readsChanged(statement.condition()),
+                "its WHERE may depend on earlier executions");
+        for (String column : statement.assignments().keySet()) {
+            Optional<TableStatement.Increment> increment = statement.increment(column);
+            if (increment.isPresent()) {
+                checkConstraints(column);
+                addAmount(
+                        column,
+                        footprint.inserts()
+                                ? insertedAmount(column, increment.get())
+                                : increment.get().amount());
+            } else {
+                refuseIf(!isRepeatable(column), "the new value of " + column + " may depend on earlier executions");
+            }
+        }
+    }
+
+    /** Whether the statement adds to a column. */
+    static boolean adds(TableStatement statement) {
+        return statement.assignments().keySet().stream()
+                .anyMatch(column -> statement.increment(column).isPresent());
+    }
+
+    private boolean readsChanged(Expression expression) {
+        return expression.names().stream()
+                .anyMatch(name -> name.equals(statement.alias())
+                        || statement.assignments().containsKey(name));
+    }
+
+    /** Whether a second execution with the same arguments leaves the column as the first one did. */
+    private boolean isRepeatable(String column) {
+        Expression value = statement.assignments().get(column);
+        if (!footprint.inserts()) {
+            return !readsChanged(value);
+        }
+        Expression inserted = footprint.inserted().get(column);
+        return inserted != null && (value.isExcluded(column) || value.sameAs(inserted));
+    }
+
+    private void checkConstraints(String column) throws NotCombinableException {
+        TargetTable table = footprint.table();
+        refuseIf(
+                table.foreignKeys().stream().anyMatch(each -> each.columns().contains(column)),
+                column + " has a foreign key");
+        for (TargetTable.Check check : table.checks()) {
+            boolean onlyLimits = (footprint.inserts() ? NOT_NEGATIVE : LIMITS)
+                            .matcher(check.definition())
+                            .matches()
+                    && check.columns().stream()
+                                    .filter(statement.assignments()::containsKey)
+                                    .count()
+                            == 1;
+            refuseIf(
+                    check.columns().contains(column) && !onlyLimits,
+                    "constraint " + check.name() + " has to see each value");
+        }
+    }
+
+    /** An upsert has to add what it would insert. The amount is then taken from EXCLUDED, so that only the inserted value is summed. */
+    private Expression insertedAmount(String column, TableStatement.Increment increment) throws NotCombinableException {
+        Expression inserted = footprint.inserted().get(column);
+        Expression amount = increment.amount();
+        refuseIf(
+                inserted == null || increment.subtracts() || !(amount.isExcluded(column) || amount.sameAs(inserted)),
+                "it adds another amount to " + column + " than it inserts");
+        amount.tokens().forEach(token -> replacements.put(token, ""));
+        replacements.put(amount.tokens().get(0), "EXCLUDED." + SqlIdentifier.quoted(column));
+        return inserted;
+    }
+
+    private void addAmount(String name, Expression amount) throws NotCombinableException {
+        TargetTable.Column column = footprint.table().columns().get(name);
+        int scale = scale(column.type(), column.modifier());
+        Optional<Token> operand = amount.signedOperand();
+        refuseIf(operand.isEmpty(), "the amount for " + name + " is no plain parameter");
+        if (operand.get().isParameter()) {
+            int parameter = operand.get().parameter();
+            scale = Math.min(scale, scale(footprint.types().get(parameter).name(), -1));
+            scales[parameter] = scale;
+        } else {
+            constants.add(operand.get());
+        }
+        refuseIf(scale < 0, "sums in " + name + " would be rounded");
+    }
+
+    /** The decimal places that a type keeps; -1 if its sums aren't exact. */
+    private static int scale(String type, int modifier) {
+        if (!type.equals("numeric")) {
+            return RowKey.Form.of(type) == RowKey.Form.INTEGER ? 0 : -1;
+        }
+        int scale = modifier == -1 ? ANY_SCALE : (modifier - 4) & 2047;
+        return scale <= ANY_SCALE ? scale : -1;
+    }
+
+    /** The integers that have to be multiplied by the number of executions. */
+    Set<Token> constants() {
+        return constants;
+    }
+
+    /** The other changes to the statement's text. */
+    Map<Token, String> replacements() {
+        return replacements;
+    }
+
+    /** The summed executions, each at the position of its first; empty if an amount isn't a plain number or a key has a null. */
+    Optional<List<List<String>>> aggregate(List<List<String>> rows) {
+        List<Sum> sums = new ArrayList<>();
+        Map<String, Sum> last = new HashMap<>();
+        for (List<String> row : rows) {
+            Optional<BigDecimal[]> amounts = amounts(row);
+            if (amounts.isEmpty() || key.hasNull(row)) {
+                return Optional.empty();
+            }
+            Sum sum = last.get(key.of(row));
+            if (sum == null || !sum.add(row, amounts.get())) {
+                sum = new Sum(row, amounts.get());
+                last.put(key.of(row), sum);
+                sums.add(sum);
+            }
+        }
+        return Optional.of(sums.stream().map(Sum::arguments).toList());
+    }
+
+    private Optional<BigDecimal[]> amounts(List<String> row) {
+        BigDecimal[] amounts = new BigDecimal[scales.length];
+        for (int i = 0; i < scales.length; i++) {
+            if (scales[i] >= 0) {
+                amounts[i] =
+                        row.get(i) != null && PLAIN.matcher(row.get(i)).matches() ? new BigDecimal(row.get(i)) : null;
+                if (amounts[i] == null || amounts[i].scale() > scales[i]) {
+                    return Optional.empty();
+                }
+            }
+        }
+        return Optional.of(amounts);
+    }
+
+    private static final class Sum {
+        private final List<String> first;
+
+        /** Null for the parameters that are no amounts. */
+        private final BigDecimal[] amounts;
+
+        private int executions = 1;
+
+        Sum(List<String> first, BigDecimal[] amounts) {
+            this.first = first;
+            this.amounts = amounts;
+        }
+
+        /** Adds an execution, unless it has other signs or other arguments. */
+        boolean add(List<String> row, BigDecimal[] more) {
+            for (int i = 0; i < amounts.length; i++) {
+                if (amounts[i] == null
+                        ? !Objects.equals(first.get(i), row.get(i))
+                        : amounts[i].signum() * more[i].signum() < 0) {
+                    return false;
+                }
+            }
+            Arrays.setAll(amounts, i -> amounts[i] == null ? null : amounts[i].add(more[i]));
+            executions++;
+            return true;
+        }
+
+        List<String> arguments() {
+            List<String> arguments = new ArrayList<>(amounts.length + 1);
+            for (int i = 0; i < amounts.length; i++) {
+                arguments.add(amounts[i] == null ? first.get(i) : amounts[i].toPlainString());
+            }
+            arguments.add(Integer.toString(executions));
+            return arguments;
+        }
+    }
+}

@@ -1,0 +1,38 @@
+package io.effectivelyonce.jdbc.postgres.statement;
+
+import io.effectivelyonce.jdbc.statement.KeySort;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Sorts rows that are inserted together by the table's key. Random keys are spread over the index, but adjacent keys share pages,
+ * which is a fifth less work for the server.
+ *
+ * <p>Used only if the order of insertion leaves no trace ({@link Footprint#showsOrder}).
+ *
+ * @param place the position of the key among the columns, from 0
+ */
+record KeyOrder(int place) {
+    /** The order by the first column of a unique key whose text has the same order as its values, if there is one. */
+    static Optional<KeyOrder> of(Footprint footprint) {
+        List<String> columns = List.copyOf(footprint.inserted().keySet());
+        return footprint.table().keys().stream()
+                .flatMap(key -> key.stream().limit(1))
+                .filter(columns::contains)
+                .filter(name -> Set.of("uuid", "text", "varchar")
+                        .contains(footprint.table().columns().get(name).type()))
+                .findFirst()
+                .map(name -> new KeyOrder(columns.indexOf(name)));
+    }
+
+    /** The rows in this order. */
+    List<List<String>> sorted(List<List<String>> rows) {
+        return KeySort.sorted(rows, this::key);
+    }
+
+    /** The value that a row is sorted by; may be null. */
+    String key(List<String> row) {
+        return row.get(place);
+    }
+}

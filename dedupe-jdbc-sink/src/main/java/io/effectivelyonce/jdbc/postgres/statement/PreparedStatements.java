@@ -1,0 +1,155 @@
+package io.effectivelyonce.jdbc.postgres.statement;
+
+import io.effectivelyonce.jdbc.config.BatchOrder;
+import io.effectivelyonce.jdbc.config.StatementConfig;
+import io.effectivelyonce.jdbc.sql.TableStatement;
+import io.effectivelyonce.jdbc.statement.RowPreEncoder;
+import io.effectivelyonce.jdbc.statement.StatementExplanation;
+import io.effectivelyonce.jdbc.statement.StatementRun;
+import io.effectivelyonce.jdbc.statement.Statements;
+import io.effectivelyonce.postgres.ConnectionFactory;
+import io.effectivelyonce.postgres.DatabaseException;
+import io.effectivelyonce.postgres.SqlStateClassifier;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.postgresql.PGStatement;
+
+/** The configured statements on one connection, each described by the server. */
+public final class PreparedStatements implements Statements {
+    private final Connection connection;
+    private final List<StatementExecutor> byPosition;
+    private final StatementGroups groups;
+    private final CatalogVersion version;
+
+    private PreparedStatements(Connection connection, List<StatementExecutor> byPosition, CatalogVersion version) {
+        this.connection = connection;
+        this.byPosition = byPosition;
+        this.groups = new StatementGroups(byPosition);
+        this.version = version;
+    }
+
+    /**
+     * Lets the server describe the statements. Must be called outside of transactions.
+     *
+     * @throws DatabaseException if a statement is invalid or the server fails
+     */
+    public static PreparedStatements describe(Connection connection, List<StatementConfig> statements)
+            throws DatabaseException {
+        CatalogVersion version = version(connection, statements);
+        List<StatementExecutor> executors = new ArrayList<>();
+        for (StatementConfig statement : statements) {
+            try {
+                executors.add(new StatementExecutor(connection, statement));
+            } catch (SQLException e) {
+                throw SqlStateClassifier.beforeAnyRecord("statement '" + statement + "'", e);
+            }
+        }
+        return new PreparedStatements(connection, executors, version);
+    }
+
+    private static CatalogVersion version(Connection connection, List<StatementConfig> statements)
+            throws DatabaseException {
+        List<TableStatement> parsed = statements.stream()
+                .flatMap(each -> TableStatement.find(each.sql()).stream())
+                .toList();
+        try {
+            return CatalogVersion.read(
+                    connection,
+                    parsed.stream().map(TableStatement::table).collect(Collectors.toSet()),
+                    parsed.stream()
+                            .map(CalledFunctions::of)
+                            .flatMap(Set::stream)
+                            .toList());
+        } catch (SQLException e) {
+            throw SqlStateClassifier.beforeAnyRecord("looking at the tables of the statements", e);
+        }
+    }
+
+    @Override
+    public boolean isCurrent() throws DatabaseException {
+        try {
+            return version.isCurrent(connection);
+        } catch (SQLException e) {
+            throw SqlStateClassifier.ofStatement("looking for altered tables", e);
+        }
+    }
+
+    @Override
+    public List<StatementExplanation> explain(BatchOrder order) {
+        return byPosition.stream()
+                .map(each -> each.plan()
+                        .explanation()
+                        .with(
+                                order == BatchOrder.EVENT
+                                        ? groups.limit(each).stream().toList()
+                                        : List.of()))
+                .toList();
+    }
+
+    @Override
+    public List<String> arguments(StatementRun run) {
+        return executor(run.statement()).encoder().of(run.arguments());
+    }
+
+    @Override
+    public void run(List<StatementRun> inEventOrder, BatchOrder order, boolean alone) throws DatabaseException {
+        new StatementBatcher(this, order, alone).run(inEventOrder);
+    }
+
+    StatementGroups groups() {
+        return groups;
+    }
+
+    StatementExecutor executor(StatementConfig statement) {
+        return byPosition.get(statement.position());
+    }
+
+    @Override
+    public boolean altered(List<StatementRun> runs) throws DatabaseException {
+        try {
+            for (StatementExecutor executor : runs.stream()
+                    .map(run -> executor(run.statement()))
+                    .distinct()
+                    .toList()) {
+                if (executor.altered(connection)) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (SQLException e) {
+            throw SqlStateClassifier.ofStatement("looking for altered tables", e);
+        }
+    }
+
+    @Override
+    public Map<String, RowPreEncoder.RowEncoding> encodings() {
+        Map<String, RowPreEncoder.RowEncoding> encodings = new HashMap<>();
+        byPosition.forEach(executor -> executor.encoding()
+                .ifPresent(
+                        encoding -> encodings.put(executor.encoder().statement().name(), encoding)));
+        return encodings;
+    }
+
+    /** Combines several statements into one message, which the server parses for this single use. */
+    PreparedStatement combined(List<StatementExecutor> executors) throws SQLException {
+        PreparedStatement combined = connection.prepareStatement(
+                executors.stream().map(StatementExecutor::sql).collect(Collectors.joining("\n;\n")));
+        combined.setFetchSize(ConnectionFactory.ALL_ROWS);
+        combined.unwrap(PGStatement.class).setPrepareThreshold(0);
+        return combined;
+    }
+
+    /** Clears the batches that a transaction left behind when it was rolled back. */
+    public void clearBatches() throws SQLException {
+        for (StatementExecutor executor : byPosition) {
+            executor.clearBatch();
+        }
+    }
+}

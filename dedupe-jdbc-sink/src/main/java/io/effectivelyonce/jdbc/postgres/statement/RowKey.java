@@ -1,0 +1,152 @@
+package io.effectivelyonce.jdbc.postgres.statement;
+
+import static io.effectivelyonce.jdbc.sql.NotCombinableException.refuseIf;
+
+import io.effectivelyonce.jdbc.sql.Expression;
+import io.effectivelyonce.jdbc.sql.NotCombinableException;
+import io.effectivelyonce.jdbc.sql.TableStatement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * The parameters that identify the rows of an execution. Different texts can be one value, as {@code 1} and {@code 01} are. So two
+ * executions are known to have different rows only if their keys are canonical: written in the one form that each value has.
+ */
+record RowKey(List<Part> parts) {
+    /** @param parameter its index in the statement */
+    record Part(String column, int parameter, Form form) {}
+
+    /** The canonical texts of a family of types. */
+    enum Form {
+        INTEGER("0|-?[1-9][0-9]*"),
+        UUID("[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}"),
+        DATE("[0-9]{4}-[0-9]{2}-[0-9]{2}"),
+        /** A column of limited length drops spaces at the end. */
+        TEXT("(?s).*+(?<! )"),
+        /** No text is known to be canonical. */
+        UNKNOWN("(?!)");
+
+        private final Pattern canonical;
+
+        Form(String canonical) {
+            this.canonical = Pattern.compile(canonical);
+        }
+
+        static Form of(String type) {
+            return switch (type) {
+                case "int2", "int4", "int8" -> INTEGER;
+                case "uuid" -> UUID;
+                case "date" -> DATE;
+                case "text", "varchar" -> TEXT;
+                default -> UNKNOWN;
+            };
+        }
+    }
+
+    /** A key such that executions with different keys don't affect each other. It has no parts if all may change the same row. */
+    static RowKey ofIndependentRows(Footprint footprint) throws NotCombinableException {
+        TableStatement statement = footprint.statement();
+        refuseIf(footprint.changesKey(), "it may change a unique key");
+        refuseIf(
+                CalledFunctions.vary(statement) || readsDefaults(footprint),
+                "it uses values that differ with each execution");
+        if (footprint.inserts()) {
+            refuseIf(
+                    !footprint.hasOneKey(),
+                    statement.table() + " doesn't have exactly one unique key of plain columns");
+            return ofInserted(
+                    footprint, footprint.conflictKey().stream().sorted().toList());
+        }
+        Map<String, Integer> equal = new TreeMap<>(statement.equalities());
+        equal.keySet()
+                .removeIf(column -> !footprint.table().columns().containsKey(column) || footprint.changes(column));
+        footprint.table().keys().stream()
+                .filter(equal.keySet()::containsAll)
+                .findFirst()
+                .ifPresent(equal.keySet()::retainAll);
+        return new RowKey(equal.entrySet().stream()
+                .map(entry -> part(footprint, entry.getKey(), entry.getValue()))
+                .filter(part -> part.form() != Form.UNKNOWN)
+                .toList());
+    }
+
+    /** Whether the change of an existing row may use a default, by that word or as a rising value of EXCLUDED. */
+    private static boolean readsDefaults(Footprint footprint) {
+        Set<String> names = CalledFunctions.collect(footprint.statement(), Expression::names);
+        boolean readsOmitted = footprint.table().columns().keySet().stream()
+                .anyMatch(column ->
+                        names.contains(column) && !footprint.inserted().containsKey(column));
+        return names.contains("default")
+                || (!footprint.sources().isEmpty() && (readsOmitted || names.contains("excluded")));
+    }
+
+    /** The parameters that an INSERT writes to these columns. Columns that get a constant are left out. */
+    static RowKey ofInserted(Footprint footprint, List<String> columns) throws NotCombinableException {
+        refuseIf(columns.isEmpty(), "ON CONFLICT names no plain columns");
+        List<Part> parts = new ArrayList<>();
+        for (String column : columns) {
+            Expression value = footprint.inserted().get(column);
+            if (value != null && value.parameter().isPresent()) {
+                parts.add(part(footprint, column, value.parameter().get()));
+            } else {
+                refuseIf(
+                        value == null || !value.isLiteral(),
+                        "the value of key column " + column + " is no plain parameter");
+            }
+        }
+        return new RowKey(parts);
+    }
+
+    private static Part part(Footprint footprint, String name, int parameter) {
+        TargetTable.Column column = footprint.table().columns().get(name);
+        Form form = Form.of(column.type());
+        boolean known = column.deterministic()
+                && form == Form.of(footprint.types().get(parameter).name());
+        return new Part(name, parameter, known ? form : Form.UNKNOWN);
+    }
+
+    List<String> columns() {
+        return parts.stream().map(Part::column).toList();
+    }
+
+    List<Form> forms() {
+        return parts.stream().map(Part::form).toList();
+    }
+
+    /** Whether there are parts, and their texts can be canonical. */
+    boolean separatesRows() {
+        return !parts.isEmpty() && !forms().contains(Form.UNKNOWN);
+    }
+
+    /** The key of an execution as one text. No value can contain the separator. */
+    String of(List<String> arguments) {
+        return parts.size() == 1
+                ? String.valueOf(arguments.get(parts.get(0).parameter()))
+                : parts.stream().map(part -> arguments.get(part.parameter())).collect(Collectors.joining("\0"));
+    }
+
+    boolean hasNull(List<String> arguments) {
+        for (Part part : parts) {
+            if (arguments.get(part.parameter()) == null) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    boolean isCanonical(List<String> arguments) {
+        for (Part part : parts) {
+            String text = arguments.get(part.parameter());
+            if (text == null || !part.form().canonical.matcher(text).matches()) {
+                return false;
+            }
+        }
+        return true;
+    }
+}

@@ -1,0 +1,54 @@
+package io.effectivelyonce.jdbc.postgres.statement;
+
+/**
+ * SQL conditions that tell whether the order in which different rows are inserted into a table can matter, and whether one
+ * statement for many rows has the same result as one for each.
+ */
+public final class RowOrder {
+    /** The table {@code c}, and as {@code family} the table with its partitions. */
+    public static final String FROM_TABLE = " FROM pg_class c CROSS JOIN LATERAL"
+            + " (SELECT ARRAY(SELECT c.oid UNION SELECT relid FROM pg_partition_tree(c.oid)) AS family) AS p";
+
+    /**
+     * Why the order may have an effect, as a sentence without its subject.
+     * Null if the table and its partitions are ordinary tables without triggers, rules and row security. They
+     * have no foreign key to each other, which would be checked at the end of each statement. No default, check or domain uses a
+     * user-defined function or operator, which could read other rows; those of some common extensions don't.
+     */
+    public static final String OBSTACLE = """
+            CASE WHEN EXISTS (SELECT FROM pg_class m WHERE m.oid = ANY (family) AND m.relkind NOT IN ('r', 'p'))
+                    THEN 'is a view or a foreign table'
+                WHEN EXISTS (SELECT FROM pg_class m WHERE m.oid = ANY (family) AND (m.relrowsecurity OR m.relhasrules))
+                    THEN 'has a rule or row security'
+                WHEN EXISTS (SELECT FROM pg_trigger WHERE tgrelid = ANY (family) AND NOT tgisinternal)
+                    THEN 'has a trigger'
+                WHEN EXISTS (SELECT FROM pg_constraint WHERE conrelid = ANY (family) AND confrelid = ANY (family))
+                    THEN 'has a foreign key to itself'
+                WHEN EXISTS (SELECT FROM pg_attribute JOIN pg_type t ON t.oid = atttypid
+                             WHERE attrelid = c.oid AND attnum > 0 AND NOT attisdropped
+                                   AND typtype NOT IN ('b', 'e', 'r', 'm'))
+                    THEN 'has a column of a domain or composite type'
+                WHEN    EXISTS (SELECT FROM pg_depend d
+                                WHERE refclassid IN ('pg_proc'::regclass, 'pg_operator'::regclass)
+                                      AND NOT EXISTS (SELECT FROM pg_depend e JOIN pg_extension x ON x.oid = e.refobjid
+                                                      WHERE e.classid = d.refclassid AND e.objid = d.refobjid
+                                                            AND e.deptype = 'e' AND extname = ANY (
+                                                                '{uuid-ossp,pgcrypto,citext,hstore,ltree}'))
+                                      AND (classid = 'pg_constraint'::regclass
+                                           AND objid IN (SELECT oid FROM pg_constraint WHERE conrelid = ANY (family))
+                                           OR classid = 'pg_attrdef'::regclass
+                                           AND objid IN (SELECT oid FROM pg_attrdef WHERE adrelid = ANY (family))))
+                    THEN 'has a default or check that calls a user-defined function' END
+            """;
+
+    /** True if there is no {@link #OBSTACLE}. */
+    public static final String IRRELEVANT = OBSTACLE + " IS NULL";
+
+    /** True if the table has at most one unique key. With a second one, changes of different rows may conflict. */
+    public static final String ONE_KEY = """
+            NOT EXISTS (SELECT FROM pg_index WHERE indrelid = ANY (family) AND (indisunique OR indisexclusion)
+                        GROUP BY indrelid HAVING count(*) > 1)
+            """;
+
+    private RowOrder() {}
+}

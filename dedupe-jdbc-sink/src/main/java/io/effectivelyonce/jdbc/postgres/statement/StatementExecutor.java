@@ -1,0 +1,251 @@
+package io.effectivelyonce.jdbc.postgres.statement;
+
+import io.effectivelyonce.jdbc.config.StatementConfig;
+import io.effectivelyonce.jdbc.encoding.PostgresType;
+import io.effectivelyonce.jdbc.statement.BinaryRow;
+import io.effectivelyonce.jdbc.statement.RowPreEncoder;
+import io.effectivelyonce.jdbc.statement.RowToInsert;
+import io.effectivelyonce.jdbc.statement.StatementRun;
+import io.effectivelyonce.postgres.BoundValue;
+import io.effectivelyonce.postgres.ConnectionFactory;
+import io.effectivelyonce.postgres.DatabaseException;
+import io.effectivelyonce.sink.selector.SelectedValue;
+import java.sql.Connection;
+import java.sql.ParameterMetaData;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.sql.Types;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** A configured statement on one connection, as the server described it. */
+public final class StatementExecutor {
+    private final StatementConfig statement;
+    private final PreparedStatement prepared;
+    private final ArgumentEncoder encoder;
+    private final boolean returnsRows;
+    private final StatementPlan plan;
+    private final CombinedExecution combined;
+    private final Optional<RowPreEncoder.RowEncoding> encoding;
+
+    /** Describes and plans the statement. Must be called outside of transactions. */
+    StatementExecutor(Connection connection, StatementConfig statement) throws SQLException {
+        this.statement = statement;
+        this.prepared = connection.prepareStatement(statement.sql().driverText());
+        prepared.setFetchSize(ConnectionFactory.ALL_ROWS);
+        List<String> types = types(prepared, statement);
+        this.encoder = new ArgumentEncoder(statement, PostgresType.named(connection, types));
+        this.returnsRows = returnsRows(connection, statement.sql().driverText());
+        this.plan = new StatementPlan(connection, statement, types);
+        this.combined = new CombinedExecution(connection, this, plan);
+        this.encoding = plan.copy().flatMap(TextCopy::format).map(format -> new CopyEncoding(encoder, format));
+    }
+
+    /** Lets the server describe the statement, which reveals missing tables and columns before any record is written. */
+    public static void describe(Connection connection, StatementConfig statement) throws SQLException {
+        returnsRows(connection, statement.sql().driverText());
+    }
+
+    private static List<String> types(PreparedStatement prepared, StatementConfig statement) throws SQLException {
+        ParameterMetaData parameters = prepared.getParameterMetaData();
+        List<String> types = new ArrayList<>();
+        for (int i = 1; i <= statement.sql().parameters().size(); i++) {
+            types.add(parameters.getParameterTypeName(i));
+        }
+        return types;
+    }
+
+    /** Whether the server now gives the parameters other types. The SQL gets a line break, because the driver caches descriptions. */
+    boolean altered(Connection connection) throws SQLException {
+        try (PreparedStatement current = connection.prepareStatement(sql() + "\n")) {
+            return !PostgresType.named(connection, types(current, statement)).equals(encoder.types());
+        }
+    }
+
+    /** The parameters and their types, for messages. */
+    List<BoundValue> given() {
+        return IntStream.range(0, parameters())
+                .mapToObj(i -> new BoundValue(
+                        "parameter :" + statement.sql().parameters().get(i),
+                        encoder.types().get(i).name()))
+                .toList();
+    }
+
+    /**
+     * To describe a statement, the driver prepares it on the server under a name, and doesn't deallocate it. Behind a pooler, another client
+     * may get the same server connection and use the same name. So the statement is described and deallocated in one transaction.
+     */
+    private static boolean returnsRows(Connection connection, String sql) throws SQLException {
+        boolean autocommit = connection.getAutoCommit();
+        connection.setAutoCommit(false);
+        try (Statement command = connection.createStatement();
+                PreparedStatement described = connection.prepareStatement(sql)) {
+            // describing alone would not begin the transaction
+            command.execute("SELECT 1");
+            boolean rows = described.getMetaData() != null;
+            command.execute("DEALLOCATE ALL");
+            return rows;
+        } finally {
+            if (autocommit && !connection.isClosed()) {
+                connection.rollback();
+                connection.setAutoCommit(true);
+            }
+        }
+    }
+
+    /** The statement in the driver's syntax. */
+    String sql() {
+        return statement.sql().driverText();
+    }
+
+    StatementPlan plan() {
+        return plan;
+    }
+
+    int position() {
+        return statement.position();
+    }
+
+    /** Whether this is an execution of this statement. */
+    boolean runs(StatementRun run) {
+        return run.statement().position() == position();
+    }
+
+    /** The key of an execution, if it is canonical. */
+    Optional<String> canonicalKey(RowKey key, StatementRun run) {
+        return Optional.of(encoder.of(run.arguments())).filter(key::isCanonical).map(key::of);
+    }
+
+    int parameters() {
+        return encoder.types().size();
+    }
+
+    /** How the rows that the statement inserts can be encoded in advance; empty if they can't. */
+    ArgumentEncoder encoder() {
+        return encoder;
+    }
+
+    Optional<RowPreEncoder.RowEncoding> encoding() {
+        return encoding;
+    }
+
+    /** Binds the arguments to a message that may begin with other statements, which have {@code offset} parameters. */
+    void bind(PreparedStatement target, int offset, List<SelectedValue> arguments) throws SQLException {
+        bindText(target, offset, encoder.of(arguments));
+    }
+
+    private static void bindText(PreparedStatement target, int offset, List<String> bound) throws SQLException {
+        for (int i = 0; i < bound.size(); i++) {
+            if (bound.get(i) == null) {
+                target.setNull(offset + i + 1, Types.OTHER);
+            } else {
+                target.setObject(offset + i + 1, bound.get(i), Types.OTHER);
+            }
+        }
+    }
+
+    /**
+     * Executes the statement for each run, in this order.
+     *
+     * @param oneByOne whether the runs must not be combined
+     */
+    void run(List<StatementRun> runs, boolean oneByOne) throws SQLException, DatabaseException {
+        if (returnsRows) {
+            runOneByOne(runs);
+        } else if (oneByOne || runs.size() == 1) {
+            runBatch(runs.stream().map(run -> encoder.of(run.arguments())).toList());
+        } else {
+            combined.run(runs.stream().map(InsertedRow::new).toList());
+        }
+    }
+
+    private record CopyEncoding(ArgumentEncoder encoder, BinaryRowFormat format) implements RowPreEncoder.RowEncoding {
+        @Override
+        public Optional<BinaryRow> row(List<SelectedValue> arguments) {
+            return format.row(encoder.of(arguments));
+        }
+    }
+
+    /** The row that a run inserts. */
+    private final class InsertedRow implements RowToInsert {
+        private final StatementRun run;
+
+        InsertedRow(StatementRun run) {
+            this.run = run;
+        }
+
+        @Override
+        public List<String> textValues() {
+            return encoder.of(run.arguments());
+        }
+
+        @Override
+        public Optional<BinaryRow> preEncoded() {
+            return run.preEncoded()
+                    .filter(row -> encoding.filter(row.encoding()::equals).isPresent())
+                    .map(RowPreEncoder.PreEncodedRow::row);
+        }
+    }
+
+    /** The driver refuses statements that return rows in a batch. */
+    private void runOneByOne(List<StatementRun> runs) throws SQLException {
+        for (StatementRun run : runs) {
+            bind(prepared, 0, run.arguments());
+            checkRows(affected(prepared, prepared.execute()));
+        }
+    }
+
+    /** Executes the statement as it was configured, for each list of arguments. */
+    void runBatch(List<List<String>> executions) throws SQLException {
+        runBatch(prepared, executions);
+    }
+
+    void runBatch(PreparedStatement target, List<List<String>> executions) throws SQLException {
+        for (List<String> arguments : executions) {
+            bindText(target, 0, arguments);
+            target.addBatch();
+        }
+        for (int affected : target.executeBatch()) {
+            checkRows(affected);
+        }
+    }
+
+    /**
+     * Reads the result of one run, which may be one of several statements in a message.
+     *
+     * @param rows whether it returned rows
+     */
+    void readResult(PreparedStatement statement, boolean rows) throws SQLException {
+        checkRows(affected(statement, rows));
+    }
+
+    private static int affected(PreparedStatement statement, boolean rows) throws SQLException {
+        if (!rows) {
+            return statement.getUpdateCount();
+        }
+        int count = 0;
+        try (ResultSet result = statement.getResultSet()) {
+            while (result.next()) {
+                count++;
+            }
+        }
+        return count;
+    }
+
+    void checkRows(int affected) {
+        statement.checkRows(affected);
+    }
+
+    void clearBatch() throws SQLException {
+        prepared.clearBatch();
+    }
+
+    @Override
+    public String toString() {
+        return "statement '" + statement.name() + "'";
+    }
+}

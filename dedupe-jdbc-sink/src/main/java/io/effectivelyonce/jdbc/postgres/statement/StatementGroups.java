@@ -1,0 +1,168 @@
+package io.effectivelyonce.jdbc.postgres.statement;
+
+import io.effectivelyonce.jdbc.statement.StatementRun;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Brings executions of the same statement together, so that they can be combined. An execution overtakes another only if neither can notice.
+ * Statements whose {@link Footprint}s overlap form a group that keeps the order of events, and the groups run one after the other.
+ */
+final class StatementGroups {
+    /** By their positions in the configuration. */
+    private final List<StatementExecutor> statements;
+
+    private final List<Dependency> dependencies = new ArrayList<>();
+    private final List<Reference> references = new ArrayList<>();
+
+    /** Two statements whose executions keep their order. */
+    private record Dependency(StatementExecutor one, StatementExecutor other, String reason) {}
+
+    StatementGroups(List<StatementExecutor> statements) {
+        this.statements = statements;
+        for (StatementExecutor later : statements) {
+            for (StatementExecutor earlier : statements.subList(0, later.position())) {
+                relate(earlier, later).ifPresent(reason -> dependencies.add(new Dependency(earlier, later, reason)));
+            }
+        }
+    }
+
+    /** Notes the references between two statements, and returns why they depend on each other in every batch. */
+    private Optional<String> relate(StatementExecutor earlier, StatementExecutor later) {
+        for (StatementExecutor each : List.of(earlier, later)) {
+            if (each.plan().footprint().isEmpty()) {
+                return Optional.of(each + " may read or change any table");
+            }
+        }
+        Footprint first = footprint(earlier);
+        Footprint second = footprint(later);
+        boolean connected = !first.referencesTo(second).isEmpty();
+        for (TargetTable.ForeignKey key : second.referencesTo(first)) {
+            Optional<Reference> reference = Reference.of(earlier, later, key);
+            reference.ifPresent(references::add);
+            connected |= reference.isEmpty();
+        }
+        return connected
+                ? Optional.of("a foreign key connects their tables")
+                : first.sharedWith(second).map(shared -> "both use " + shared);
+    }
+
+    private static Footprint footprint(StatementExecutor statement) {
+        return statement.plan().footprint().orElseThrow();
+    }
+
+    /** The groups of executions, in the order in which they are sent. */
+    List<List<StatementRun>> of(List<StatementRun> inEventOrder) {
+        BitSet used = new BitSet();
+        inEventOrder.forEach(run -> used.set(run.statement().position()));
+        int[] groups = groups(statement -> used.get(statement.position()), inEventOrder);
+        Map<Integer, List<StatementRun>> runs = inEventOrder.stream()
+                .collect(Collectors.groupingBy(
+                        run -> groups[run.statement().position()], TreeMap::new, Collectors.toList()));
+        List<List<StatementRun>> arranged = new ArrayList<>();
+        runs.forEach((group, members) -> arranged.add(sharesKey(groups, group) ? inRounds(members) : members));
+        return arranged;
+    }
+
+    /** For each statement its group, which is the lowest position in it. */
+    private int[] groups(Predicate<StatementExecutor> used, List<StatementRun> runs) {
+        int[] groups = IntStream.range(0, statements.size()).toArray();
+        dependencies.stream()
+                .filter(each -> used.test(each.one()) && used.test(each.other()))
+                .forEach(each -> join(groups, each.one(), each.other()));
+        List<Reference> active = references.stream()
+                .filter(each -> used.test(each.parent()) && used.test(each.child()))
+                .toList();
+        active.stream()
+                .filter(each -> !each.parentsComeFirst(runs))
+                .forEach(each -> join(groups, each.parent(), each.child()));
+        // each join may move another child before its parent
+        for (int pass = 0; pass < active.size(); pass++) {
+            for (Reference each : active) {
+                if (groups[each.child().position()] < groups[each.parent().position()]) {
+                    join(groups, each.parent(), each.child());
+                }
+            }
+        }
+        return groups;
+    }
+
+    private static void join(int[] groups, StatementExecutor one, StatementExecutor other) {
+        int kept = Math.min(groups[one.position()], groups[other.position()]);
+        int given = Math.max(groups[one.position()], groups[other.position()]);
+        Arrays.setAll(groups, i -> groups[i] == given ? kept : groups[i]);
+    }
+
+    /** Whether a group has several statements, all of which change independent rows of one table and name them by the same columns. */
+    private boolean sharesKey(int[] groups, int group) {
+        List<StatementExecutor> members = statements.stream()
+                .filter(each -> groups[each.position()] == group)
+                .toList();
+        return members.size() > 1
+                && members.stream()
+                        .allMatch(each -> each.plan()
+                                        .independentKey()
+                                        .filter(RowKey::separatesRows)
+                                        .isPresent()
+                                && !footprint(each).showsOrder())
+                && members.stream()
+                                .map(each -> Map.entry(
+                                        footprint(each).table().root(),
+                                        key(each).columns()))
+                                .distinct()
+                                .count()
+                        == 1;
+    }
+
+    private static RowKey key(StatementExecutor statement) {
+        return statement.plan().independentKey().orElseThrow();
+    }
+
+    /** The statements take turns. Each execution gets the earliest turn of its statement that keeps the order of its row. */
+    private List<StatementRun> inRounds(List<StatementRun> runs) {
+        Map<String, Integer> lastTurns = new HashMap<>();
+        Map<Integer, List<StatementRun>> turns = new TreeMap<>();
+        for (StatementRun run : runs) {
+            StatementExecutor statement = statements.get(run.statement().position());
+            Optional<String> key = statement.canonicalKey(key(statement), run);
+            if (key.isEmpty()) {
+                return runs;
+            }
+            int turn = lastTurns.merge(
+                    key.get(),
+                    statement.position(),
+                    (last, own) -> last + Math.floorMod(own - last, statements.size()));
+            turns.computeIfAbsent(turn, first -> new ArrayList<>()).add(run);
+        }
+        return turns.values().stream().flatMap(List::stream).toList();
+    }
+
+    /** Why executions of a statement can't be brought together, as a sentence; empty if they can. */
+    Optional<String> limit(StatementExecutor statement) {
+        int[] groups = groups(each -> true, List.of());
+        int group = groups[statement.position()];
+        if (sharesKey(groups, group)) {
+            return Optional.empty();
+        }
+        Stream<Dependency> joined = references.stream()
+                .filter(each ->
+                        groups[each.parent().position()] == groups[each.child().position()])
+                .map(each -> new Dependency(each.parent(), each.child(), "a foreign key connects their tables"));
+        return Stream.concat(dependencies.stream(), joined)
+                .filter(each -> each.one() == statement || each.other() == statement)
+                .findFirst()
+                .map(each -> "In a batch with " + (each.one() == statement ? each.other() : each.one())
+                        + " it runs event by event, which is slow, because " + each.reason()
+                        + "; if their order doesn't matter, set batch.order=statement.");
+    }
+}

@@ -1,0 +1,167 @@
+package io.effectivelyonce.jdbc.postgres.statement;
+
+import static io.effectivelyonce.jdbc.sql.NotCombinableException.refuseIf;
+
+import io.effectivelyonce.jdbc.config.StatementConfig;
+import io.effectivelyonce.jdbc.encoding.PostgresType;
+import io.effectivelyonce.jdbc.sql.Expression;
+import io.effectivelyonce.jdbc.sql.NotCombinableException;
+import io.effectivelyonce.jdbc.sql.TableStatement;
+import io.effectivelyonce.jdbc.statement.StatementExplanation;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The ways in which executions of a statement can be combined, as far as the catalog proves them harmless, and why the others can't. */
+final class StatementPlan {
+    private final Connection connection;
+    private final StatementConfig config;
+    private final List<String> limits = new ArrayList<>();
+    private final Optional<Footprint> footprint;
+    private Optional<RowKey> independentKey = Optional.empty();
+    private Optional<RowKey> conflictKey = Optional.empty();
+    private Optional<TextCopy> copy = Optional.empty();
+    private Optional<UnnestInsert> arrays = Optional.empty();
+    private Optional<Sums> sums = Optional.empty();
+
+    /** How executions are summed, and the statements that take the sums. */
+    record Sums(IncrementAggregator aggregator, StatementText text, Optional<UnnestInsert> arrays) {}
+
+    private interface Proof<T> {
+        T find() throws SQLException, NotCombinableException;
+    }
+
+    /**
+     * Reads the catalog. Must be called outside of transactions.
+     *
+     * @param types the types of the parameters as the driver names them
+     */
+    StatementPlan(Connection connection, StatementConfig config, List<String> types) throws SQLException {
+        this.connection = connection;
+        this.config = config;
+        this.footprint = attempt(
+                "Its executions can't be combined",
+                () -> Footprint.of(
+                        connection,
+                        TableStatement.of(config.sql()),
+                        types.stream().map(PostgresType::named).toList()));
+        if (footprint.isPresent()) {
+            plan(footprint.get(), new StatementText(footprint.get().statement(), types));
+        }
+    }
+
+    private void plan(Footprint known, StatementText text) throws SQLException {
+        independentKey = attempt("", () -> RowKey.ofIndependentRows(known));
+        if (IncrementAggregator.adds(known.statement())) {
+            sums = attempt("Its amounts can't be summed", () -> planSums(known, text));
+        }
+        if (known.inserts()) {
+            boolean sumsHaveArrays = sums.flatMap(Sums::arrays).isPresent();
+            arrays = attempt(sumsHaveArrays ? "" : "It can't take arrays", () -> planArrays(known, text));
+            // upserts that add expect their rows to exist
+            if (arrays.isPresent() && !IncrementAggregator.adds(known.statement())) {
+                copy = attempt("It can't be a COPY", () -> planCopy(known));
+            }
+        } else if (!IncrementAggregator.adds(known.statement())) {
+            limits.add("Only an INSERT can take many rows.");
+        }
+    }
+
+    /** @param limit the beginning of the sentence that explains a failure; empty if it needs no explanation */
+    private <T> Optional<T> attempt(String limit, Proof<T> proof) throws SQLException {
+        try {
+            return Optional.of(proof.find());
+        } catch (NotCombinableException e) {
+            if (!limit.isEmpty()) {
+                limits.add(limit + ", because " + e.getMessage() + ".");
+            }
+            return Optional.empty();
+        }
+    }
+
+    private Sums planSums(Footprint known, StatementText text) throws SQLException, NotCombinableException {
+        RowKey key = RowKey.ofIndependentRows(known);
+        refuseIf(
+                key.parts().isEmpty()
+                        && !text.arguments(known.statement().condition()).isEmpty(),
+                "its WHERE doesn't name rows by an integer, text, uuid or date");
+        IncrementAggregator aggregator = new IncrementAggregator(known, key);
+        StatementText summed = text.summedBy(aggregator);
+        return new Sums(
+                aggregator, summed, known.inserts() ? attempt("", () -> planArrays(known, summed)) : Optional.empty());
+    }
+
+    private UnnestInsert planArrays(Footprint known, StatementText text) throws SQLException, NotCombinableException {
+        if (known.statement().upserts()) {
+            refuseIf(known.changesKey(), "it may change a unique key");
+            conflictKey = Optional.of(RowKey.ofInserted(known, known.conflictKey()));
+        }
+        return UnnestInsert.of(connection, text);
+    }
+
+    private TextCopy planCopy(Footprint known) throws SQLException, NotCombinableException {
+        for (Map.Entry<String, Expression> value : known.inserted().entrySet()) {
+            refuseIf(
+                    value.getValue().bareParameter().isEmpty(),
+                    "the value of " + value.getKey() + " is no plain parameter");
+        }
+        refuseIf(hasOnConflict() && !known.sources().isEmpty(), "it has ON CONFLICT");
+        return TextCopy.of(
+                        connection,
+                        known.statement().table(),
+                        List.copyOf(known.inserted().keySet()),
+                        maySort() ? KeyOrder.of(known) : Optional.empty())
+                .orElseThrow(() -> new NotCombinableException("a column is an interval with fields"));
+    }
+
+    boolean hasOnConflict() {
+        return footprint
+                .flatMap(known -> known.statement().insert())
+                .filter(insert -> !insert.onConflict().isEmpty())
+                .isPresent();
+    }
+
+    /** Whether rows may be sorted by their key. A configured order is kept. */
+    boolean maySort() {
+        return !config.sorts() && footprint.filter(known -> !known.showsOrder()).isPresent();
+    }
+
+    Optional<Footprint> footprint() {
+        return footprint;
+    }
+
+    /** See {@link RowKey#ofIndependentRows}. */
+    Optional<RowKey> independentKey() {
+        return independentKey;
+    }
+
+    /** The key that must not occur twice in one statement with arrays. */
+    Optional<RowKey> conflictKey() {
+        return conflictKey;
+    }
+
+    Optional<TextCopy> copy() {
+        return copy;
+    }
+
+    Optional<UnnestInsert> arrays() {
+        return arrays;
+    }
+
+    Optional<Sums> sums() {
+        return sums;
+    }
+
+    StatementExplanation explanation() {
+        StatementExplanation.Method method = StatementExplanation.Method.ROW_BY_ROW;
+        if (copy.isPresent()) {
+            method = hasOnConflict() ? StatementExplanation.Method.COPY_OR_ARRAYS : StatementExplanation.Method.COPY;
+        } else if (arrays.or(() -> sums.flatMap(Sums::arrays)).isPresent()) {
+            method = StatementExplanation.Method.ARRAYS;
+        }
+        return new StatementExplanation(config.name(), method, sums.isPresent(), List.copyOf(limits));
+    }
+}

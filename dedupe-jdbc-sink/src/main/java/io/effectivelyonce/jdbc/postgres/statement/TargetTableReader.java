@@ -1,0 +1,136 @@
+package io.effectivelyonce.jdbc.postgres.statement;
+
+import static io.effectivelyonce.jdbc.sql.NotCombinableException.refuseIf;
+
+import io.effectivelyonce.jdbc.sql.NotCombinableException;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Reads a {@link TargetTable} from the catalog. */
+final class TargetTableReader {
+    private static final String OF_TABLE = " WHERE c.oid = to_regclass(?)";
+
+    private static final String TABLE = """
+            SELECT coalesce(pg_partition_root(c.oid)::oid, c.oid),
+                NOT EXISTS (SELECT FROM pg_index JOIN pg_class i ON i.oid = indexrelid,
+                                 unnest(indkey::int2[], indclass::oid[], indcollation::oid[]) AS part (number, class, rules)
+                            WHERE indrelid = ANY (family) AND (indisunique OR indisexclusion) AND class IS NOT NULL
+                                AND (indisexclusion OR indpred IS NOT NULL OR indrelid <> c.oid AND NOT i.relispartition
+                                     OR NOT EXISTS (SELECT FROM pg_attribute, pg_opclass o
+                                                    WHERE attrelid = indrelid AND attnum = number AND attgenerated = ''
+                                                        AND attcollation = rules AND o.oid = class AND opcdefault))),
+                EXISTS (SELECT FROM pg_constraint WHERE confrelid = ANY (family)),
+                relkind = 'r' AND relhassubclass,
+                EXISTS (SELECT FROM pg_publication, pg_get_publication_tables(pubname::text) AS member
+                        WHERE member.relid = ANY (family) OR member.relid = pg_partition_root(c.oid)),
+                relkind = 'p' OR relispartition
+                    OR EXISTS (SELECT FROM pg_attribute WHERE attrelid = c.oid AND attgenerated <> '')
+                    OR EXISTS (SELECT FROM pg_index WHERE indrelid = c.oid AND (indexprs IS NOT NULL OR indpred IS NOT NULL))
+            """ + RowOrder.FROM_TABLE + OF_TABLE;
+
+    private static final String COLUMNS = """
+            SELECT attname, CASE WHEN typtype = 'e' THEN 'enum' WHEN typnamespace = 'pg_catalog'::regnamespace THEN typname ELSE '' END,
+                atttypmod, coalesce(collisdeterministic, true), attgenerated <> '',
+                coalesce(pg_get_expr(adbin, adrelid),
+                         (SELECT format('nextval(%L::regclass)', objid::regclass) FROM pg_depend
+                          WHERE attidentity <> '' AND refclassid = 'pg_class'::regclass AND classid = refclassid
+                              AND refobjid = attrelid AND refobjsubid = attnum AND deptype = 'i' LIMIT 1),
+                         CASE WHEN attidentity <> '' THEN 'nextval()' ELSE '' END)
+            FROM pg_attribute JOIN pg_type t ON t.oid = atttypid LEFT JOIN pg_collation o ON o.oid = attcollation
+                LEFT JOIN pg_attrdef ON adrelid = attrelid AND adnum = attnum
+            WHERE attrelid = to_regclass(?) AND attnum > 0 AND NOT attisdropped ORDER BY attnum""";
+
+    private static final String KEYS = "SELECT " + names("indrelid", "(indkey::int2[])[0:indnkeyatts - 1]")
+            + " FROM pg_index WHERE indrelid = to_regclass(?) AND indisunique ORDER BY NOT indisprimary, indexrelid";
+
+    private static final String CONSTRAINTS =
+            RowOrder.FROM_TABLE + " JOIN pg_constraint k ON conrelid = ANY (family)" + OF_TABLE;
+
+    private static final String FOREIGN_KEYS = "SELECT DISTINCT " + names("conrelid", "conkey")
+            + ", coalesce(pg_partition_root(confrelid)::oid, confrelid), " + names("confrelid", "confkey") + CONSTRAINTS
+            + " AND contype = 'f'";
+
+    /** A check of the whole row counts for all columns. */
+    private static final String CHECKS =
+            "SELECT DISTINCT conname, ARRAY(SELECT attname::text FROM pg_attribute WHERE attrelid = conrelid"
+                    + " AND conkey && ARRAY[attnum, 0::int2]), pg_get_constraintdef(k.oid)" + CONSTRAINTS
+                    + " AND contype = 'c'";
+
+    private final Connection connection;
+    private final String table;
+
+    /** @param table its name in SQL */
+    TargetTableReader(Connection connection, String table) {
+        this.connection = connection;
+        this.table = table;
+    }
+
+    private interface RowReader<T> {
+        T read(ResultSet row) throws SQLException;
+    }
+
+    TargetTable read() throws SQLException, NotCombinableException {
+        for (String obstacle :
+                rows("SELECT " + RowOrder.OBSTACLE + RowOrder.FROM_TABLE + OF_TABLE, row -> row.getString(1))) {
+            refuseIf(obstacle != null, table + " " + obstacle);
+        }
+        List<TargetTable> found = rows(TABLE, this::table);
+        refuseIf(found.isEmpty(), table + " is not in the catalog");
+        return found.get(0);
+    }
+
+    private TargetTable table(ResultSet row) throws SQLException {
+        Map<String, TargetTable.Column> columns = new LinkedHashMap<>();
+        rows(COLUMNS, TargetTableReader::column).forEach(column -> columns.put(column.name(), column));
+        return new TargetTable(
+                row.getLong(1),
+                columns,
+                rows(KEYS, key -> list(key, 1)),
+                rows(FOREIGN_KEYS, key -> new TargetTable.ForeignKey(list(key, 1), key.getLong(2), list(key, 3))),
+                rows(CHECKS, check -> new TargetTable.Check(check.getString(1), list(check, 2), check.getString(3))),
+                row.getBoolean(2),
+                row.getBoolean(3),
+                row.getBoolean(4),
+                row.getBoolean(5),
+                row.getBoolean(6));
+    }
+
+    private static TargetTable.Column column(ResultSet row) throws SQLException {
+        return new TargetTable.Column(
+                row.getString(1),
+                row.getString(2),
+                row.getInt(3),
+                row.getBoolean(4),
+                row.getBoolean(5),
+                row.getString(6));
+    }
+
+    private <T> List<T> rows(String query, RowReader<T> reader) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(query)) {
+            statement.setString(1, table);
+            List<T> rows = new ArrayList<>();
+            try (ResultSet row = statement.executeQuery()) {
+                while (row.next()) {
+                    rows.add(reader.read(row));
+                }
+            }
+            return rows;
+        }
+    }
+
+    private static List<String> list(ResultSet row, int column) throws SQLException {
+        return List.of((String[]) row.getArray(column).getArray());
+    }
+
+    /** The SQL for the names of the columns with these numbers, in their order. */
+    private static String names(String relation, String numbers) {
+        return "ARRAY(SELECT attname::text FROM pg_attribute WHERE attrelid = " + relation + " AND attnum = ANY ("
+                + numbers + ") ORDER BY array_position(" + numbers + ", attnum))";
+    }
+}

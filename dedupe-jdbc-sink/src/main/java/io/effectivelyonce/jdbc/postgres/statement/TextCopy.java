@@ -1,0 +1,114 @@
+package io.effectivelyonce.jdbc.postgres.statement;
+
+import io.effectivelyonce.jdbc.encoding.ValueEncoder;
+import io.effectivelyonce.jdbc.sql.SqlFragments;
+import io.effectivelyonce.jdbc.statement.RowToInsert;
+import io.effectivelyonce.postgres.Catalog;
+import io.effectivelyonce.postgres.SqlIdentifier;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import org.postgresql.PGConnection;
+import org.postgresql.copy.CopyIn;
+import org.postgresql.copy.CopyManager;
+
+/**
+ * Inserts many rows with one COPY. For the server that is about half the work of an INSERT from arrays, but
+ * it needs one more round trip.
+ *
+ * <p>The binary format is used if possible ({@link BinaryCopy}). In text format, each value is read by the input function of its column's
+ * type, like a bound parameter. The two differ only for an interval that is declared with fields, where COPY reads a bare number in the unit
+ * of the smallest field.
+ */
+public final class TextCopy {
+    /** Fewer rows than this aren't worth the additional round trip. */
+    public static final int FEW = 50;
+
+    private static final String NO_RESTRICTED_INTERVAL = """
+            SELECT NOT EXISTS (SELECT FROM pg_attribute
+                               WHERE attrelid = to_regclass(?) AND atttypid = ANY ('{interval,_interval}'::regtype[])
+                                   AND atttypmod <> -1)""";
+
+    private static final int CHUNK = 1 << 16;
+
+    private final CopyManager manager;
+    private final String sql;
+    private final Optional<KeyOrder> order;
+    private final Optional<BinaryCopy> binary;
+
+    private TextCopy(CopyManager manager, String sql, Optional<KeyOrder> order, Optional<BinaryCopy> binary) {
+        this.manager = manager;
+        this.sql = sql;
+        this.order = order;
+        this.binary = binary;
+    }
+
+    /**
+     * Creates the COPY that keeps the order of rows, if there is one.
+     *
+     * @param table the name in SQL of a table that has none of the obstacles of {@code RowOrder}
+     */
+    public static Optional<TextCopy> of(Connection connection, String table, List<String> columns) throws SQLException {
+        return of(connection, table, columns, Optional.empty());
+    }
+
+    static Optional<TextCopy> of(Connection connection, String table, List<String> columns, Optional<KeyOrder> order)
+            throws SQLException {
+        if (!Catalog.isTrue(connection, NO_RESTRICTED_INTERVAL, table)) {
+            return Optional.empty();
+        }
+        return Optional.of(new TextCopy(
+                connection.unwrap(PGConnection.class).getCopyAPI(),
+                sql(table, columns),
+                order,
+                BinaryCopy.of(connection, table, columns, order)));
+    }
+
+    static String sql(String table, List<String> columns) {
+        return "COPY " + table + " (" + SqlFragments.listed(columns.size(), i -> SqlIdentifier.quoted(columns.get(i)))
+                + ") FROM STDIN";
+    }
+
+    /** How rows are encoded in binary format; empty if it can't be used. */
+    Optional<BinaryRowFormat> format() {
+        return binary.map(BinaryCopy::format);
+    }
+
+    /** Inserts the rows, in their original order if it matters. */
+    public void run(List<? extends RowToInsert> rows) throws SQLException {
+        int done = binary.isPresent() ? binary.get().run(rows) : 0;
+        if (done < rows.size()) {
+            List<List<String>> rest = rows.subList(done, rows.size()).stream()
+                    .map(RowToInsert::textValues)
+                    .toList();
+            runText(order.map(key -> key.sorted(rest)).orElse(rest));
+        }
+    }
+
+    private void runText(List<List<String>> rows) throws SQLException {
+        CopyIn copy = manager.copyIn(sql);
+        try {
+            StringBuilder text = new StringBuilder();
+            for (List<String> row : rows) {
+                ValueEncoder.line(row, text);
+                if (text.length() >= CHUNK) {
+                    send(text, copy);
+                }
+            }
+            send(text, copy);
+            copy.endCopy();
+        } finally {
+            if (copy.isActive()) {
+                copy.cancelCopy();
+            }
+        }
+    }
+
+    private static void send(StringBuilder text, CopyIn copy) throws SQLException {
+        byte[] bytes = text.toString().getBytes(StandardCharsets.UTF_8);
+        text.setLength(0);
+        copy.writeToCopy(bytes, 0, bytes.length);
+    }
+}

@@ -1,0 +1,97 @@
+package io.effectivelyonce.jdbc.postgres.statement;
+
+import static io.effectivelyonce.jdbc.sql.NotCombinableException.refuseIf;
+
+import io.effectivelyonce.jdbc.encoding.PostgresType;
+import io.effectivelyonce.jdbc.encoding.ValueEncoder;
+import io.effectivelyonce.jdbc.sql.NotCombinableException;
+import io.effectivelyonce.jdbc.sql.SqlFragments;
+import io.effectivelyonce.jdbc.sql.TableStatement;
+import io.effectivelyonce.postgres.Catalog;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.sql.Types;
+import java.util.Arrays;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.function.IntFunction;
+
+/** Executes an INSERT many times with one statement, which takes an array for each parameter and inserts in the order of the elements. */
+final class UnnestInsert {
+    private static final String SYNTAX_ERROR_CLASS = "42";
+
+    private final Connection connection;
+    private final String sql;
+    private final int parameters;
+
+    private UnnestInsert(Connection connection, String sql, int parameters) {
+        this.connection = connection;
+        this.sql = sql;
+        this.parameters = parameters;
+    }
+
+    /** Converts an insert. Must be called outside of transactions, because the server may refuse the new statement. */
+    static UnnestInsert of(Connection connection, StatementText text) throws SQLException, NotCombinableException {
+        TableStatement.Insert insert = text.statement().insert().orElseThrow();
+        List<String> types = text.types();
+        refuseIf(
+                !text.arguments(insert.onConflict()).isEmpty(),
+                "it has a parameter after ON CONFLICT; EXCLUDED.column would do");
+        refuseIf(types.isEmpty(), "it has no parameter");
+        for (String type : new TreeSet<>(types)) {
+            refuseIf(
+                    !Catalog.isTrue(
+                            connection,
+                            "SELECT typarray <> 0 AND typdelim = ',' AND typtype <> 'c' FROM pg_type WHERE oid = to_regtype(?)",
+                            PostgresType.quoted(type)),
+                    "a parameter has the type " + type);
+        }
+        IntFunction<String> element = i -> " \"$" + i + "\"";
+        // in a select list unnest passes elements on at once; in FROM it would store all of them first
+        String sql = text.sql(insert.head(), element) + " SELECT "
+                + SqlFragments.listed(
+                        insert.values().size(), i -> text.sql(insert.values().get(i), element)) + " FROM (SELECT "
+                + SqlFragments.listed(
+                        types.size(),
+                        i -> "unnest(?::" + PostgresType.quoted(types.get(i)) + "[]) AS" + element.apply(i))
+                + ") AS \"$\" " + text.sql(insert.onConflict(), element);
+        try (PreparedStatement described = connection.prepareStatement(sql)) {
+            described.getParameterMetaData();
+        } catch (SQLException e) {
+            refuseIf(
+                    String.valueOf(e.getSQLState()).startsWith(SYNTAX_ERROR_CLASS),
+                    "one of its values, such as DEFAULT, needs VALUES");
+            throw e;
+        }
+        return new UnnestInsert(connection, sql, types.size());
+    }
+
+    /**
+     * Runs one statement for each batch of executions, without waiting in between.
+     *
+     * @return the number of affected rows
+     */
+    int run(List<List<List<String>>> batches) throws SQLException {
+        try (PreparedStatement prepared = connection.prepareStatement(sql)) {
+            for (List<List<String>> rows : batches) {
+                bind(prepared, rows);
+                prepared.addBatch();
+            }
+            return Arrays.stream(prepared.executeBatch()).sum();
+        }
+    }
+
+    private void bind(PreparedStatement prepared, List<List<String>> rows) throws SQLException {
+        StringBuilder[] arrays = new StringBuilder[parameters];
+        Arrays.setAll(arrays, i -> new StringBuilder());
+        for (List<String> row : rows) {
+            for (int i = 0; i < parameters; i++) {
+                ValueEncoder.element(row.get(i), arrays[i].append(arrays[i].isEmpty() ? '{' : ','));
+            }
+        }
+        for (int i = 0; i < parameters; i++) {
+            prepared.setObject(i + 1, arrays[i].append('}').toString(), Types.OTHER);
+        }
+    }
+}

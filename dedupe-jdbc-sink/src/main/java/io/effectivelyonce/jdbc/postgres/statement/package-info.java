@@ -1,0 +1,2 @@
+/** Runs the configured statements in PostgreSQL, many rows at a time. */
+package io.effectivelyonce.jdbc.postgres.statement;
