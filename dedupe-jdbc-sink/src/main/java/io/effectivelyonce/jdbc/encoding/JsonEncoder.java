@@ -24,7 +24,7 @@ public final class JsonEncoder {
     }
 
     /** With all logical types decoded, as in a request. */
-    static String decoded(Schema schema, Object value) {
+    public static String decoded(Schema schema, Object value) {
         return ConnectJsonWriter.text(schema, value, DECODED, DECODED::form);
     }
 

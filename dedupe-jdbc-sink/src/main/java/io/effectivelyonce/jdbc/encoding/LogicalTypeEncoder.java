@@ -12,7 +12,6 @@ import java.util.BitSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 
@@ -21,10 +20,6 @@ import org.apache.kafka.connect.data.Struct;
  * converters. Integers for a numeric column are left as they are.
  */
 final class LogicalTypeEncoder {
-
-    /** Structs with one field for each branch of a union. Only the field of the branch in use is not null. */
-    private static final Set<String> UNIONS =
-            Set.of("io.confluent.connect.avro.Union", "io.confluent.connect.protobuf.Union");
 
     /** The flag in well-known binary (WKB) that marks the extended form, which contains a spatial reference id (SRID). */
     private static final int HAS_SRID = 0x20000000;
@@ -107,13 +102,7 @@ final class LogicalTypeEncoder {
 
     /** The branch of a union that is in use; empty if the struct isn't a union. */
     private static Optional<String> branch(Struct struct, PostgresType type) {
-        if (type.json() || !UNIONS.contains(String.valueOf(struct.schema().name()))) {
-            return Optional.empty();
-        }
-        return struct.schema().fields().stream()
-                .filter(field -> struct.getWithoutDefault(field.name()) != null)
-                .findFirst()
-                .map(field -> ValueEncoder.of(field.schema(), struct.getWithoutDefault(field.name()), type));
+        return type.json() ? Optional.empty() : Unions.branch(struct).map(branch -> ValueEncoder.of(branch, type));
     }
 
     private static Optional<String> geometry(Struct struct, PostgresType type) {

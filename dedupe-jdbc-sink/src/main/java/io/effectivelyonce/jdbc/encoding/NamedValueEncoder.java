@@ -26,19 +26,20 @@ public final class NamedValueEncoder {
      *
      * @throws RecordException if the type can't represent the value
      */
-    public String of(SelectedValue selected, PostgresType type, Supplier<String> name) {
-        if (LocalDateText.dependsOnDateStyle(selected.value(), type) && warned.add(name.get())) {
-            LOG.warn(
-                    "{}: a date such as 04/03/2026 can be read in two ways. The database's DateStyle decides, which is month first"
-                            + " by default. Send it as 2026-03-04, or state its order in a statement, as in to_date(:name, 'DD/MM/YYYY').",
-                    name.get());
-        }
+    public String of(SelectedValue selected, ColumnType type, Supplier<String> name) {
+
         try {
-            return ValueEncoder.of(selected.schema(), selected.value(), type, decodesJson);
+            return type.encode(selected, decodesJson, warning -> warnOnce(name.get(), warning));
         } catch (RecordException error) {
             throw error.withContext(name.get());
         } catch (StackOverflowError | OutOfMemoryError e) {
             throw ExcessiveRecord.exception(e).withContext(name.get());
+        }
+    }
+
+    private void warnOnce(String name, String warning) {
+        if (warned.add(name)) {
+            LOG.warn("{}: {}", name, warning);
         }
     }
 }

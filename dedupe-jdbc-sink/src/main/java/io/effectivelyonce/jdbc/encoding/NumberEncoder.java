@@ -9,7 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Encodes numbers for a PostgreSQL type without losing digits. */
-final class NumberEncoder {
+public final class NumberEncoder {
     private static final Logger LOG = LoggerFactory.getLogger(NumberEncoder.class);
 
     /** A double keeps 15 decimal digits. If its text is longer than that and a decimal point, digits may have been lost. */
@@ -36,11 +36,12 @@ final class NumberEncoder {
             case "numeric" -> number instanceof BigDecimal ? number.toString() : plain(exact(schema, number), number);
             case "float4", "float8" -> exact(schema, number);
             case "int2", "int4", "int8", "oid" -> whole(exact(schema, number));
-            default -> plain(exact(schema, number), number);
+            default -> asText(schema, number);
         };
     }
 
-    private static String exact(Schema schema, Number number) {
+    /** The digits of a number. Warns if a converter may have lost some. */
+    public static String exact(Schema schema, Number number) {
         String text = number.toString();
         if (schema == null && number instanceof Double real) {
             if (real.isInfinite()) {
@@ -53,6 +54,11 @@ final class NumberEncoder {
             }
         }
         return text;
+    }
+
+    /** The number for a column of text. */
+    public static String asText(Schema schema, Number number) {
+        return plain(exact(schema, number), number);
     }
 
     /** Whether it is a date written as eight digits, such as 20261130. As days since 1970 it would be in the year 57000. */

@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.encoding;
 
+import io.effectivelyonce.sink.selector.SelectedValue;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -7,6 +8,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * The type of a parameter, as the server describes the statement. For a domain it is the base type, which determines how values
@@ -14,7 +16,7 @@ import java.util.Set;
  *
  * @param name the type's name in the server's catalog; the name of an array type begins with an underscore
  */
-public record PostgresType(String name) {
+public record PostgresType(String name) implements ColumnType {
     private static final Set<String> TIMES = Set.of("timestamptz", "timestamp", "date");
 
     private static final Set<String> NUMBERS =
@@ -72,6 +74,16 @@ public record PostgresType(String name) {
             }
         }
         return types;
+    }
+
+    @Override
+    public String encode(SelectedValue selected, boolean decodesJson, Consumer<String> warnings) {
+        if (LocalDateText.dependsOnDateStyle(selected.value(), this)) {
+            warnings.accept(
+                    "a date such as 04/03/2026 can be read in two ways. The database's DateStyle decides, which is month first"
+                            + " by default. Send it as 2026-03-04, or state its order in a statement, as in to_date(:name, 'DD/MM/YYYY').");
+        }
+        return ValueEncoder.of(selected.schema(), selected.value(), this, decodesJson);
     }
 
     public boolean array() {

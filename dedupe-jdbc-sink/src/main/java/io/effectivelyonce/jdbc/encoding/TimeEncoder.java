@@ -18,7 +18,7 @@ import org.apache.kafka.connect.data.Struct;
  * Formats dates and times in ISO 8601. Years before 1 or after 9999 are in the format that PostgreSQL reads: without a sign, and
  * with BC before year 1.
  */
-final class TimeEncoder {
+public final class TimeEncoder {
     private static final long DAY = 86_400_000_000_000L;
 
     private static final Instant YEAR_1 = Instant.parse("0001-01-01T00:00:00Z");
@@ -27,7 +27,7 @@ final class TimeEncoder {
     private TimeEncoder() {}
 
     /** The text of a date, time or interval in any of its forms. One of Connect's dates without a schema is a timestamp. */
-    static String of(Schema schema, Object value) {
+    public static String of(Schema schema, Object value) {
         return switch (LogicalType.of(schema)) {
             case DATE -> date(TimeValues.date(schema, value));
             case TIME ->

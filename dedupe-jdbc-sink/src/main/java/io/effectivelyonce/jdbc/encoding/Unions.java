@@ -1,0 +1,25 @@
+package io.effectivelyonce.jdbc.encoding;
+
+import io.effectivelyonce.sink.selector.SelectedValue;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.kafka.connect.data.Struct;
+
+/** The unions of the Avro and Protobuf converters: structs with a field for each branch, of which only the one in use is not null. */
+public final class Unions {
+    private static final Set<String> NAMES =
+            Set.of("io.confluent.connect.avro.Union", "io.confluent.connect.protobuf.Union");
+
+    private Unions() {}
+
+    /** The branch that is in use; empty if the struct isn't a union. */
+    public static Optional<SelectedValue> branch(Struct struct) {
+        if (!NAMES.contains(String.valueOf(struct.schema().name()))) {
+            return Optional.empty();
+        }
+        return struct.schema().fields().stream()
+                .map(field -> SelectedValue.of(field.schema(), struct.getWithoutDefault(field.name())))
+                .filter(SelectedValue::hasValue)
+                .findFirst();
+    }
+}

@@ -1,0 +1,72 @@
+package io.effectivelyonce.jdbc.mysql.value;
+
+import io.effectivelyonce.core.data.ConnectValues;
+import io.effectivelyonce.sink.selector.SelectedValue;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.apache.kafka.connect.data.Struct;
+
+/** Encodes values for columns of bytes, vectors and geometries. */
+final class MySqlBytes {
+    static final Pattern UUID_TEXT = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+    private static final int UUID_BYTES = 16;
+
+    private MySqlBytes() {}
+
+    static byte[] of(SelectedValue selected, MySqlType type) {
+        Object value = selected.value();
+        if (value instanceof Struct shape && ConnectValues.isBytes(ConnectValues.part(shape, "wkb"))) {
+            value = ConnectValues.part(shape, "wkb");
+            if (type.family() == MySqlType.Family.GEOMETRY) {
+                return geometry(ConnectValues.bytes(value), ConnectValues.part(shape, "srid"));
+            }
+        }
+        if (value instanceof List<?> numbers && type.name().equals("vector")) {
+            return vector(numbers, type);
+        }
+        if (value instanceof String text
+                && type.length() == UUID_BYTES
+                && UUID_TEXT.matcher(text).matches()) {
+            return HexFormat.of().parseHex(text.replace("-", ""));
+        }
+        if (!ConnectValues.isBytes(value)) {
+            throw type.refusal(
+                    "a value other than bytes, whose encoding is unknown,",
+                    "use a converter that keeps schemas, or decode it in a statement, as in from_base64(:name) or unhex(:name)");
+        }
+        byte[] bytes = ConnectValues.bytes(value);
+        boolean fits = switch (type.name()) {
+            // the server would append zeros
+            case "binary" -> bytes.length == type.length();
+            case "varbinary" -> bytes.length <= type.length();
+            default -> bytes.length <= type.capacity();
+        };
+        if (!fits) {
+            throw type.refusal(bytes.length + " bytes");
+        }
+        return bytes;
+    }
+
+    /** The server's own format: the spatial reference id, and then well-known binary. */
+    private static byte[] geometry(byte[] wkb, Object srid) {
+        return ByteBuffer.allocate(Integer.BYTES + wkb.length)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .putInt(srid instanceof Integer known ? known : 0)
+                .put(wkb)
+                .array();
+    }
+
+    private static byte[] vector(List<?> numbers, MySqlType type) {
+        ByteBuffer floats = ByteBuffer.allocate(Float.BYTES * numbers.size()).order(ByteOrder.LITTLE_ENDIAN);
+        for (Object item : numbers) {
+            if (!(item instanceof Number number) || !Float.isFinite(number.floatValue())) {
+                throw type.refusal("an element that is no finite number");
+            }
+            floats.putFloat(number.floatValue());
+        }
+        return floats.array();
+    }
+}

@@ -1,0 +1,154 @@
+package io.effectivelyonce.jdbc.mysql.value;
+
+import io.effectivelyonce.core.data.ConnectValues;
+import io.effectivelyonce.core.data.LogicalType;
+import io.effectivelyonce.jdbc.encoding.NumberEncoder;
+import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.selector.SelectedValue;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.BitSet;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/** Encodes values for columns of numbers. Ranges are checked here, because the server doesn't check those of a key that it looks for. */
+final class MySqlNumbers {
+    private static final int MOST_DIGITS = 65;
+    private static final int MOST_PLACES = 30;
+
+    /** Calculating with more digits or a larger exponent could take minutes, and no column holds them. */
+    private static final int LIMIT = 1_000;
+
+    private static final Pattern LEADING_ZERO = Pattern.compile("-?0\\d");
+
+    private MySqlNumbers() {}
+
+    static String of(SelectedValue selected, MySqlType type, Consumer<String> warnings) {
+        BigDecimal number = number(selected, type);
+        if (number.precision() > LIMIT || Math.abs((long) number.scale()) > LIMIT) {
+            throw outOfRange(type);
+        }
+        if (number.signum() < 0 && type.isUnsigned()) {
+            throw type.refusal(
+                    "a negative number",
+                    "correct the record; if Debezium has read it from a bigint unsigned, set bigint.unsigned.handling.mode=precise there");
+        }
+        if (selected.value() instanceof String text
+                && LEADING_ZERO.matcher(text).lookingAt()) {
+            warnings.accept("a text loses its leading zeros in " + type.declared()
+                    + ". Make the column varchar if they matter.");
+        }
+        return switch (type.family()) {
+            case INTEGER -> whole(number, type);
+            case DECIMAL -> decimal(number, type, warnings).toPlainString();
+            default -> floating(type.scale() < 0 ? number : decimal(number, type, warnings), type, warnings);
+        };
+    }
+
+    private static BigDecimal number(SelectedValue selected, MySqlType type) {
+        Object value = selected.value();
+        if (value instanceof Long || value instanceof Integer) {
+            return BigDecimal.valueOf(((Number) value).longValue());
+        }
+        if (value instanceof BigDecimal number) {
+            return number;
+        }
+        if (value instanceof Number number) {
+            return parsed(NumberEncoder.exact(selected.schema(), number), type);
+        }
+        if (value instanceof Boolean flag) {
+            return flag ? BigDecimal.ONE : BigDecimal.ZERO;
+        }
+        if (value instanceof String text) {
+            return ofText(text.strip(), type);
+        }
+        if (ConnectValues.isBytes(value) && LogicalType.of(selected.schema()) == LogicalType.BITS) {
+            long[] words = BitSet.valueOf(ConnectValues.bytes(value)).toLongArray();
+            if (words.length > 1) {
+                throw outOfRange(type);
+            }
+            return new BigDecimal(Long.toUnsignedString(words.length == 0 ? 0 : words[0]));
+        }
+        throw type.refusal("a value that is no number");
+    }
+
+    private static BigDecimal ofText(String text, MySqlType type) {
+        if (type.length() == 1 && (text.equalsIgnoreCase("true") || text.equalsIgnoreCase("false"))) {
+            return text.equalsIgnoreCase("true") ? BigDecimal.ONE : BigDecimal.ZERO;
+        }
+        if (type.name().equals("bit") && text.length() > 1) {
+            throw type.refusal("a text, which may be binary or decimal,", "send a number");
+        }
+        if (text.length() > LIMIT) {
+            throw outOfRange(type);
+        }
+        return parsed(text, type);
+    }
+
+    private static BigDecimal parsed(String text, MySqlType type) {
+        try {
+            return new BigDecimal(text);
+        } catch (NumberFormatException e) {
+            throw type.refusal("a value that is no finite number");
+        }
+    }
+
+    private static String whole(BigDecimal number, MySqlType type) {
+        if (number.scale() > 0 && number.stripTrailingZeros().scale() > 0) {
+            throw type.refusal("a fraction");
+        }
+        BigDecimal whole = number.setScale(0, RoundingMode.UNNECESSARY);
+        int bits = switch (type.name()) {
+            case "bit" -> type.length();
+            case "tinyint" -> 8;
+            case "smallint", "year" -> 16;
+            case "mediumint" -> 24;
+            case "int" -> 32;
+            default -> 64;
+        };
+        if (whole.unscaledValue().bitLength() > (type.isUnsigned() ? bits : bits - 1)
+                || (type.name().equals("year") && !isYear(whole.intValue()))) {
+            throw outOfRange(type);
+        }
+        return whole.toPlainString();
+    }
+
+    /** The server would add a century to a year of two digits. */
+    private static boolean isYear(int year) {
+        return year == 0 || (year >= 1901 && year <= 2155);
+    }
+
+    private static BigDecimal decimal(BigDecimal number, MySqlType type, Consumer<String> warnings) {
+        int places = type.length() < 0 ? MOST_PLACES : Math.max(0, type.scale());
+        BigDecimal kept =
+                (number.scale() > places ? number.setScale(places, RoundingMode.HALF_UP) : number).stripTrailingZeros();
+        int wholeDigits = type.length() < 0 ? MOST_DIGITS - Math.max(0, kept.scale()) : type.length() - places;
+        if (kept.signum() != 0 && kept.precision() - kept.scale() > wholeDigits) {
+            throw outOfRange(type);
+        }
+        if (kept.compareTo(number) != 0) {
+            warnings.accept(type.lossOfDigits());
+        }
+        // without a column, the places of 1.50 may become part of a text
+        return type.length() < 0 && number.scale() <= places && number.precision() <= MOST_DIGITS ? number : kept;
+    }
+
+    /** A float is sent as the double that it equals, because that is what the server compares. */
+    private static String floating(BigDecimal number, MySqlType type, Consumer<String> warnings) {
+        boolean single = type.name().equals("float");
+        double kept = single ? number.floatValue() : number.doubleValue();
+        if (Double.isInfinite(kept) || (kept == 0 && number.signum() != 0)) {
+            throw outOfRange(type);
+        }
+        String text = Double.toString(kept);
+        if (new BigDecimal(text).compareTo(number) != 0
+                && !(single && new BigDecimal(Float.toString((float) kept)).compareTo(number) == 0)) {
+            warnings.accept(type.lossOfDigits());
+        }
+        return text;
+    }
+
+    private static RecordException outOfRange(MySqlType type) {
+        return type.refusal("a number that is out of range");
+    }
+}

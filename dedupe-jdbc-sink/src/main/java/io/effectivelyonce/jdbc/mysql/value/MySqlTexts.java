@@ -1,0 +1,147 @@
+package io.effectivelyonce.jdbc.mysql.value;
+
+import io.effectivelyonce.core.Surrogates;
+import io.effectivelyonce.core.data.ConnectValues;
+import io.effectivelyonce.core.data.LogicalType;
+import io.effectivelyonce.jdbc.encoding.JsonEncoder;
+import io.effectivelyonce.jdbc.encoding.NumberEncoder;
+import io.effectivelyonce.jdbc.encoding.TimeEncoder;
+import io.effectivelyonce.sink.selector.SelectedValue;
+import java.math.BigDecimal;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
+import java.util.Date;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.Struct;
+
+/** Encodes values for columns of text, JSON, enums and sets. */
+final class MySqlTexts {
+    /** MySQL's latin1 is this, and five control characters. */
+    private static final Charset LATIN1 = Charset.forName("windows-1252");
+
+    private static final Pattern LATIN1_CONTROLS = Pattern.compile("[\\x81\\x8d\\x8f\\x90\\x9d]");
+
+    /** A string, or a number that may have more digits than a double. */
+    private static final Pattern JSON_TOKEN =
+            Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"?|(?=[\\d.]{17})(\\d{1,99}(?:\\.\\d{1,99})?)");
+
+    private MySqlTexts() {}
+
+    static String of(SelectedValue selected, MySqlType type, boolean decodesJson, Consumer<String> warnings) {
+        if (type.name().equals("set") && selected.value() instanceof List<?> members) {
+            return labels(members.stream().map(String::valueOf).toList(), type);
+        }
+        String text = text(selected.schema(), selected.value(), type, decodesJson);
+        if (!Surrogates.arePaired(text)) {
+            throw type.refusal("half of a surrogate pair", "have the producer write whole characters");
+        }
+        return switch (type.name()) {
+            case "enum" -> labels(List.of(text), type);
+            case "set" -> text.isEmpty() ? text : labels(List.of(text.split(",", -1)), type);
+            case "json" -> json(text, warnings);
+            case "uuid" -> uuid(text, type);
+            case "char" -> fitting(MySqlValues.withoutPadding(text), type);
+            default -> fitting(text, type);
+        };
+    }
+
+    private static String text(Schema schema, Object value, MySqlType type, boolean decodesJson) {
+        if (value instanceof String text) {
+            return text;
+        }
+        if (!type.name().equals("json")) {
+            if (value instanceof Date || LogicalType.of(schema).isTemporal()) {
+                return time(schema, value, type);
+            }
+            if (value instanceof Number number) {
+                return NumberEncoder.asText(schema, number);
+            }
+            if (ConnectValues.isBytes(value)) {
+                throw type.refusal(
+                        "bytes", "make the column a blob, or encode them in a statement, as in to_base64(:name)");
+            }
+            if (!(value instanceof Struct || value instanceof Map || value instanceof List)) {
+                return value.toString();
+            }
+        }
+        return decodesJson ? JsonEncoder.decoded(schema, value) : JsonEncoder.of(schema, value);
+    }
+
+    private static String time(Schema schema, Object value, MySqlType type) {
+        try {
+            return TimeEncoder.of(schema, value);
+        } catch (DateTimeException | ArithmeticException | ClassCastException e) {
+            throw type.refusal("a time that is out of range");
+        }
+    }
+
+    /** The server would take digits that are no member as the position of one. */
+    private static String labels(List<String> members, MySqlType type) {
+        if (!type.labels().containsAll(members)) {
+            throw type.refusal("a value that is no member");
+        }
+        return type.labels().stream().filter(members::contains).collect(Collectors.joining(","));
+    }
+
+    private static String uuid(String text, MySqlType type) {
+        if (!MySqlBytes.UUID_TEXT.matcher(text).matches()) {
+            throw type.refusal("a text that is no UUID");
+        }
+        return text.toLowerCase(Locale.ROOT);
+    }
+
+    private static String json(String text, Consumer<String> warnings) {
+        Matcher token = JSON_TOKEN.matcher(text);
+        while (token.find()) {
+            if (token.start(1) >= 0 && !isKeptInJson(new BigDecimal(token.group(1)))) {
+                warnings.accept(
+                        "a number has more digits than MySQL's json keeps. Make the column longtext if they matter.");
+                break;
+            }
+        }
+        return text;
+    }
+
+    private static boolean isKeptInJson(BigDecimal number) {
+        return (number.scale() == 0 && number.unscaledValue().bitLength() < Long.SIZE)
+                || BigDecimal.valueOf(number.doubleValue()).compareTo(number) == 0;
+    }
+
+    /** The server would cut off spaces at the end, and would blame the table for a key with a character that it lacks. */
+    private static String fitting(String text, MySqlType type) {
+        boolean tooLong = type.length() >= 0
+                ? text.length() > type.length() && text.codePointCount(0, text.length()) > type.length()
+                : 3L * text.length() > type.capacity()
+                        && (type.collation().startsWith("utf8")
+                                        ? text.getBytes(StandardCharsets.UTF_8).length
+                                        : text.length())
+                                > type.capacity();
+        if (tooLong) {
+            throw type.refusal("a text that is too long");
+        }
+        if (!type.collation().startsWith("utf8mb4") && !hasCharacters(type.charset(), text)) {
+            throw type.refusal("a character outside of " + type.charset(), "convert the column to utf8mb4");
+        }
+        return text;
+    }
+
+    private static boolean hasCharacters(String charset, String text) {
+        return switch (charset) {
+            case "utf8", "utf8mb3", "ucs2" -> text.codePointCount(0, text.length()) == text.length();
+            case "ascii" -> text.chars().allMatch(c -> c < 0x80);
+            case "latin1" ->
+                text.chars().allMatch(c -> c < 0x80)
+                        || LATIN1.newEncoder()
+                                .canEncode(LATIN1_CONTROLS.matcher(text).replaceAll(""));
+            default -> true;
+        };
+    }
+}

@@ -1,0 +1,140 @@
+package io.effectivelyonce.jdbc.mysql.value;
+
+import io.effectivelyonce.core.data.LogicalType;
+import io.effectivelyonce.core.data.TimeValues;
+import io.effectivelyonce.jdbc.encoding.IsoTimestamp;
+import io.effectivelyonce.jdbc.encoding.TimeEncoder;
+import io.effectivelyonce.sink.selector.SelectedValue;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.util.Date;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.kafka.connect.data.Schema;
+
+/**
+ * Encodes dates and times as text in UTC, because drivers shift Java's types by the worker's zone. Digits that the column lacks are cut
+ * off, because MySQL would round 23:59:59.7 to the next day.
+ */
+final class MySqlTimes {
+    private static final String ZONE = " ?(Z|[+-]\\d\\d(?::?\\d\\d)?)?";
+    private static final Pattern MOMENT = Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)(?:[T ]([\\d:.]{5,18}))?" + ZONE);
+    private static final Pattern TIME =
+            Pattern.compile("(-?)(\\d{1,3}):([0-5]\\d)(?::([0-5]\\d(?:\\.\\d{1,9})?))?" + ZONE);
+    private static final Duration LONGEST = Duration.ofHours(839).minusSeconds(1);
+    private static final int SECOND = 1_000_000_000;
+
+    private MySqlTimes() {}
+
+    static String of(SelectedValue selected, MySqlType type, Consumer<String> warnings) {
+        if (selected.value() instanceof Number
+                && !LogicalType.of(selected.schema()).isTemporal()) {
+            throw type.refusal(
+                    "a bare number, whose unit is unknown,",
+                    "use a converter that keeps schemas, or state the unit in a statement, as in from_unixtime(:name / 1000)");
+        }
+        try {
+            return type.family() == MySqlType.Family.TIME
+                    ? time(duration(selected.schema(), selected.value()), type, warnings)
+                    : dateTime(moment(selected.schema(), selected.value(), type), type, warnings);
+        } catch (DateTimeException | ArithmeticException | ClassCastException e) {
+            throw type.refusal("a value that is out of range or not in ISO 8601");
+        }
+    }
+
+    private static LocalDateTime moment(Schema schema, Object value, MySqlType type) {
+        if (value instanceof String text) {
+            return IsoTimestamp.moment(text).map(MySqlTimes::inUtc).orElseGet(() -> parsed(text, type));
+        }
+        LogicalType logical = LogicalType.of(schema);
+        if (logical == LogicalType.DATE) {
+            return TimeValues.date(schema, value).atStartOfDay();
+        }
+        require(logical.isTimestamp() || (logical == LogicalType.NONE && value instanceof Date));
+        return inUtc(TimeValues.instant(schema, value));
+    }
+
+    private static LocalDateTime parsed(String text, MySqlType type) {
+        Matcher parts = MOMENT.matcher(text);
+        require(parts.matches());
+        LocalDateTime local = LocalDate.parse(parts.group(1))
+                .atTime(parts.group(2) == null ? LocalTime.MIDNIGHT : LocalTime.parse(parts.group(2)));
+        return parts.group(3) == null || type.family() == MySqlType.Family.DATE
+                ? local
+                : inUtc(local.toInstant(ZoneOffset.of(parts.group(3))));
+    }
+
+    private static LocalDateTime inUtc(Instant instant) {
+        return LocalDateTime.ofEpochSecond(instant.getEpochSecond(), instant.getNano(), ZoneOffset.UTC);
+    }
+
+    private static Duration duration(Schema schema, Object value) {
+        LogicalType logical = LogicalType.of(schema);
+        require(value instanceof String
+                || logical == LogicalType.TIME
+                || logical == LogicalType.ZONED_TIME
+                || logical == LogicalType.INTERVAL);
+        if (value instanceof Number || value instanceof Date) {
+            return TimeValues.duration(schema, value);
+        }
+        Matcher parts = TIME.matcher(value instanceof String text ? text : TimeEncoder.of(schema, value));
+        require(parts.matches());
+        Duration time = Duration.parse(parts.group(1) + "PT" + parts.group(2) + "H" + parts.group(3) + "M"
+                + Objects.requireNonNullElse(parts.group(4), "0") + "S");
+        int offset = parts.group(5) == null ? 0 : ZoneOffset.of(parts.group(5)).getTotalSeconds();
+        return offset == 0
+                ? time
+                : Duration.ofNanos(LocalTime.ofNanoOfDay(time.toNanos())
+                        .minusSeconds(offset)
+                        .toNanoOfDay());
+    }
+
+    private static String dateTime(LocalDateTime at, MySqlType type, Consumer<String> warnings) {
+        require(at.getYear() >= 1 && at.getYear() <= 9999);
+        if (type.family() == MySqlType.Family.DATE) {
+            if (!at.toLocalTime().equals(LocalTime.MIDNIGHT)) {
+                warnings.accept(type.lossOfDigits());
+            }
+            return at.toLocalDate().toString();
+        }
+        if (type.name().equals("timestamp")) {
+            long second = at.toEpochSecond(ZoneOffset.UTC);
+            require(second > 0 && second <= Integer.MAX_VALUE);
+        }
+        return at.toLocalDate() + " " + time(Duration.ofNanos(at.toLocalTime().toNanoOfDay()), type, warnings);
+    }
+
+    private static String time(Duration signed, MySqlType type, Consumer<String> warnings) {
+        Duration time = signed.abs();
+        require(time.compareTo(LONGEST) <= 0);
+        StringBuilder text = new StringBuilder(signed.isNegative() ? "-" : "");
+        twoDigits(time.toHours(), text).append(':');
+        twoDigits(time.toMinutesPart(), text).append(':');
+        twoDigits(time.toSecondsPart(), text);
+        int lost = time.toNanosPart() % (SECOND / (int) Math.pow(10, Math.max(0, type.length())));
+        if (lost > 0) {
+            warnings.accept(type.lossOfDigits());
+        }
+        if (time.toNanosPart() > lost) {
+            text.append('.').append(Integer.toString(SECOND + time.toNanosPart() - lost), 1, 7);
+        }
+        return text.toString();
+    }
+
+    private static StringBuilder twoDigits(long number, StringBuilder to) {
+        return to.append(number < 10 ? "0" : "").append(number);
+    }
+
+    private static void require(boolean valid) {
+        if (!valid) {
+            throw new DateTimeException("invalid");
+        }
+    }
+}

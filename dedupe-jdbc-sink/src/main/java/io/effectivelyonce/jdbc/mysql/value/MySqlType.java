@@ -1,0 +1,184 @@
+package io.effectivelyonce.jdbc.mysql.value;
+
+import io.effectivelyonce.jdbc.encoding.ColumnType;
+import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.selector.SelectedValue;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Consumer;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/**
+ * The type of a column. Equal values are encoded as the same text, also after the column was widened, unless a collation makes them equal.
+ * The versions of deleted rows are stored under these texts, so they must not change.
+ *
+ * @param declared the type as in CREATE TABLE
+ * @param length its length or precision; -1 if it has none
+ * @param scale its decimal places; -1 if it declares none
+ * @param labels the members of an enum or a set
+ * @param collation empty if it has none, or if it is unknown
+ * @param replacesNull whether the server may store a value of its own instead of null
+ */
+public record MySqlType(
+        String declared,
+        String name,
+        Family family,
+        int length,
+        int scale,
+        List<String> labels,
+        String collation,
+        boolean replacesNull)
+        implements ColumnType {
+    private static final Pattern DECLARED = Pattern.compile("(\\w*)(?:\\((\\d+)(?:,(\\d+))?\\))?");
+    private static final Pattern LABEL = Pattern.compile("'((?:[^']|'')*+)'");
+    private static final int DIGITS_OF_LONG = 18;
+
+    /** For a parameter whose column isn't known. The record's type decides how it is bound. */
+    public static final MySqlType UNKNOWN = of("");
+
+    /** Types whose values are encoded alike. */
+    public enum Family {
+        INTEGER,
+        DECIMAL,
+        FLOAT,
+        DATE,
+        DATETIME,
+        TIME,
+        TEXT,
+        BYTES,
+        GEOMETRY,
+        /** Sent as text, and compared without a collation. */
+        OTHER
+    }
+
+    /** Reads {@code COLUMN_TYPE} of {@code information_schema.COLUMNS}. */
+    public static MySqlType of(String declared) {
+        return of(declared, "", false);
+    }
+
+    static MySqlType of(String declared, String collation, boolean notNull) {
+        MatchResult parts = DECLARED.matcher(declared).results().findFirst().orElseThrow();
+        String name = parts.group(1).toLowerCase(Locale.ROOT);
+        return new MySqlType(
+                declared,
+                name,
+                familyOf(name),
+                parts.group(2) == null ? -1 : Integer.parseInt(parts.group(2)),
+                parts.group(3) == null ? -1 : Integer.parseInt(parts.group(3)),
+                LABEL.matcher(declared)
+                        .results()
+                        .map(label -> label.group(1).replace("''", "'").replace("\\\\", "\\"))
+                        .toList(),
+                collation,
+                notNull && name.equals("timestamp"));
+    }
+
+    private static Family familyOf(String name) {
+        return switch (name) {
+            case "tinyint", "smallint", "mediumint", "int", "bigint", "bit", "year" -> Family.INTEGER;
+            case "decimal" -> Family.DECIMAL;
+            case "float", "double" -> Family.FLOAT;
+            case "date" -> Family.DATE;
+            case "datetime", "timestamp" -> Family.DATETIME;
+            case "time" -> Family.TIME;
+            case "char", "varchar", "tinytext", "text", "mediumtext", "longtext" -> Family.TEXT;
+            case "binary", "varbinary", "tinyblob", "blob", "mediumblob", "longblob", "vector" -> Family.BYTES;
+            case "geometry",
+                    "point",
+                    "linestring",
+                    "polygon",
+                    "multipoint",
+                    "multilinestring",
+                    "multipolygon",
+                    "geomcollection",
+                    "geometrycollection" -> Family.GEOMETRY;
+            default -> Family.OTHER;
+        };
+    }
+
+    @Override
+    public String encode(SelectedValue selected, boolean decodesJson, Consumer<String> warnings) {
+        if (!selected.hasValue()) {
+            if (replacesNull) {
+                throw refusal("null", "send a value, or allow NULL in the column");
+            }
+            return null;
+        }
+        SelectedValue value = name.equals("json") ? selected : MySqlValues.unwrapped(selected);
+        return switch (family) {
+            case INTEGER, DECIMAL, FLOAT -> MySqlNumbers.of(value, this, warnings);
+            case DATE, DATETIME, TIME -> MySqlTimes.of(value, this, warnings);
+            case BYTES, GEOMETRY -> new String(MySqlBytes.of(value, this), StandardCharsets.ISO_8859_1);
+            case TEXT, OTHER -> MySqlTexts.of(value, this, decodesJson, warnings);
+        };
+    }
+
+    /** What to bind for an encoded value. The server would compare a number that is bound as text as a double. */
+    public Object parameter(String encoded) {
+        if (encoded == null) {
+            return null;
+        }
+        return switch (family) {
+            case INTEGER -> encoded.length() <= DIGITS_OF_LONG ? Long.valueOf(encoded) : new BigDecimal(encoded);
+            case DECIMAL -> new BigDecimal(encoded);
+            case FLOAT -> Double.valueOf(encoded);
+            case BYTES, GEOMETRY -> encoded.getBytes(StandardCharsets.ISO_8859_1);
+            default -> encoded;
+        };
+    }
+
+    /** Whether the value is stored as it is. */
+    public boolean holds(SelectedValue value) {
+        List<String> warnings = new ArrayList<>();
+        try {
+            encode(value, false, warnings::add);
+            return warnings.isEmpty();
+        } catch (RecordException e) {
+            return false;
+        }
+    }
+
+    /** The type after the column was altered, which keeps its collation. */
+    public MySqlType changedTo(String other) {
+        return of(other, collation, false);
+    }
+
+    public boolean isNumber() {
+        return family == Family.INTEGER || family == Family.DECIMAL || family == Family.FLOAT;
+    }
+
+    public boolean isUnsigned() {
+        return name.equals("bit") || declared.contains("unsigned");
+    }
+
+    /** The character set; empty if it has none. */
+    public String charset() {
+        return collation.substring(0, Math.max(0, collation.indexOf('_')));
+    }
+
+    /** The most bytes of a text or a blob that declares no length. */
+    int capacity() {
+        return switch (name) {
+            case "tinytext", "tinyblob" -> 0xff;
+            case "text", "blob" -> 0xffff;
+            case "mediumtext", "mediumblob" -> 0xffffff;
+            default -> Integer.MAX_VALUE;
+        };
+    }
+
+    RecordException refusal(String what, String remedy) {
+        return new RecordException(what + " can't be bound where the database expects " + declared + "; " + remedy);
+    }
+
+    RecordException refusal(String what) {
+        return refusal(what, "correct the record, or change the column's type");
+    }
+
+    String lossOfDigits() {
+        return "a value has more digits than " + declared + " keeps. Widen the column if they matter.";
+    }
+}

@@ -1,0 +1,125 @@
+package io.effectivelyonce.jdbc.mysql.value;
+
+import io.effectivelyonce.core.data.ConnectValues;
+import io.effectivelyonce.core.data.LogicalType;
+import io.effectivelyonce.jdbc.encoding.NamedValueEncoder;
+import io.effectivelyonce.jdbc.encoding.Unions;
+import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.selector.SelectedValue;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.Date;
+import java.util.function.Supplier;
+import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.data.Timestamp;
+
+/** Converts values to parameters: by the type of their column if it is known, and otherwise by their own. */
+public final class MySqlValues {
+    private static final MySqlType INTEGER = MySqlType.of("bigint");
+    private static final MySqlType BITS = MySqlType.of("bit(64)");
+    private static final MySqlType DECIMAL = MySqlType.of("decimal");
+    private static final MySqlType DOUBLE = MySqlType.of("double");
+    private static final MySqlType DATE = MySqlType.of("date");
+    private static final MySqlType TIME = MySqlType.of("time(6)");
+    private static final MySqlType DATETIME = MySqlType.of("datetime(6)");
+    private static final MySqlType GEOMETRY = MySqlType.of("geometry");
+    private static final MySqlType BYTES = MySqlType.of("longblob");
+    private static final MySqlType TEXT = MySqlType.of("longtext");
+
+    /** Room for quotes, a prefix and a comma, or for a number that isn't a decimal. */
+    private static final int OVERHEAD = 28;
+
+    /** Only longer values are measured exactly. */
+    private static final int SHORT = 256;
+
+    private MySqlValues() {}
+
+    /**
+     * The value for {@code setObject}: null, a Long, a BigDecimal, a Double, a String or bytes.
+     *
+     * @throws RecordException if the type can't represent the value
+     */
+    public static Object of(SelectedValue value, MySqlType type, NamedValueEncoder encoder, Supplier<String> name) {
+        MySqlType used = type.name().isEmpty() ? typeOf(unwrapped(value)) : type;
+        return used.parameter(encoder.of(value, used, name));
+    }
+
+    /** The record's timestamp, which Connect provides in milliseconds, as a time unless the column holds numbers or text. */
+    public static SelectedValue timestamp(SelectedValue millis, MySqlType type) {
+        return type.isNumber() || type.family() == MySqlType.Family.TEXT
+                ? millis
+                : SelectedValue.of(Timestamp.SCHEMA, millis.value());
+    }
+
+    /** The most bytes that a parameter takes in a statement. A driver may send bytes as two digits each. */
+    public static long size(Object parameter) {
+        if (parameter instanceof String text) {
+            return OVERHEAD + (text.length() <= SHORT ? 3L * text.length() : escapedSize(text));
+        }
+        if (parameter instanceof BigDecimal number) {
+            return OVERHEAD + number.precision() + Math.abs((long) number.scale());
+        }
+        return OVERHEAD + (parameter instanceof byte[] bytes ? 2L * bytes.length : 0);
+    }
+
+    private static long escapedSize(String text) {
+        long size = text.length();
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (c >= 0x800 && !Character.isSurrogate(c)) {
+                size += 2;
+            } else if (c >= 0x80 || c < ' ' || c == '\'' || c == '"' || c == '\\') {
+                size++;
+            }
+        }
+        return size;
+    }
+
+    /** The text without spaces at its end, which char and most collations ignore. */
+    public static String withoutPadding(String text) {
+        int end = text.length();
+        while (end > 0 && text.charAt(end - 1) == ' ') {
+            end--;
+        }
+        return text.substring(0, end);
+    }
+
+    /** The value within a union, or within Debezium's struct for a decimal. */
+    static SelectedValue unwrapped(SelectedValue value) {
+        return value.value() instanceof Struct struct
+                ? ConnectValues.decimal(struct)
+                        .map(number -> SelectedValue.of(null, number))
+                        .or(() -> Unions.branch(struct))
+                        .orElse(value)
+                : value;
+    }
+
+    private static MySqlType typeOf(SelectedValue value) {
+        return switch (LogicalType.of(value.schema())) {
+            case DATE -> DATE;
+            case TIME -> TIME;
+            case TIMESTAMP, ZONED_TIMESTAMP -> DATETIME;
+            case BITS -> BITS;
+            case GEOMETRY -> GEOMETRY;
+            default -> plainTypeOf(value.value());
+        };
+    }
+
+    private static MySqlType plainTypeOf(Object value) {
+        if (value instanceof Double || value instanceof Float) {
+            // a sum with a double is a double, so 0.01 is sent as a decimal
+            double size = Math.abs(((Number) value).doubleValue());
+            return size == 0 || (size > 1e-12 && size < 1e30) ? DECIMAL : DOUBLE;
+        }
+        if (value instanceof BigDecimal || value instanceof BigInteger) {
+            return DECIMAL;
+        }
+        if (value instanceof Number || value instanceof Boolean) {
+            return INTEGER;
+        }
+        if (value instanceof Date) {
+            return DATETIME;
+        }
+        return ConnectValues.isBytes(value) ? BYTES : TEXT;
+    }
+}

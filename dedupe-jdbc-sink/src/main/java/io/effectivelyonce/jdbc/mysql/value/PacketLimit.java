@@ -1,0 +1,57 @@
+package io.effectivelyonce.jdbc.mysql.value;
+
+import io.effectivelyonce.sink.RecordException;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.ToLongFunction;
+
+/**
+ * The server's {@code max_allowed_packet}. It closes the connection after a longer statement, which would look like an endless outage.
+ *
+ * @param bytes the limit
+ */
+public record PacketLimit(long bytes) {
+    /** Longer statements aren't faster, and the driver holds each in memory. */
+    private static final long PREFERRED = 1 << 20;
+
+    /** Room for the text of a statement. */
+    private static final long TEXT = 1 << 16;
+
+    public static PacketLimit read(Connection connection) throws SQLException {
+        try (Statement query = connection.createStatement();
+                ResultSet row = query.executeQuery("SELECT @@max_allowed_packet")) {
+            row.next();
+            return new PacketLimit(row.getLong(1));
+        }
+    }
+
+    /**
+     * Divides rows, in their order, into parts that each fit into a statement.
+     *
+     * @throws RecordException if a row doesn't fit alone
+     */
+    public <T> List<List<T>> split(List<T> rows, ToLongFunction<T> size) {
+        long room = bytes - Math.min(TEXT, bytes / 2);
+        List<List<T>> parts = new ArrayList<>();
+        long used = 0;
+        for (T row : rows) {
+            long needed = size.applyAsLong(row);
+            if (needed > room) {
+                throw new RecordException("the record takes up to " + needed
+                        + " bytes in a statement, and the server's max_allowed_packet leaves " + room
+                        + "; raise it and restart the task, or send smaller records");
+            }
+            if (parts.isEmpty() || used + needed > Math.min(room, PREFERRED)) {
+                parts.add(new ArrayList<>());
+                used = 0;
+            }
+            parts.get(parts.size() - 1).add(row);
+            used += needed;
+        }
+        return parts;
+    }
+}
