@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc;
 
+import io.effectivelyonce.database.DatabaseCheck;
 import io.effectivelyonce.jdbc.claims.ClaimsTable;
 import io.effectivelyonce.jdbc.config.ClaimsConfig;
 import io.effectivelyonce.jdbc.config.DedupeOptions;
@@ -8,7 +9,6 @@ import io.effectivelyonce.jdbc.config.OffsetOptions;
 import io.effectivelyonce.jdbc.config.OffsetsConfig;
 import io.effectivelyonce.jdbc.dialect.Dialect;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable;
-import io.effectivelyonce.postgres.DatabaseCheck;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;

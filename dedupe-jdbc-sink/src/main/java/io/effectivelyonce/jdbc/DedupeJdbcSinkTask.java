@@ -1,6 +1,7 @@
 package io.effectivelyonce.jdbc;
 
 import io.effectivelyonce.core.metrics.TaskMetrics;
+import io.effectivelyonce.database.RefreshableConnectionConfig;
 import io.effectivelyonce.jdbc.config.BatchOptions;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.JdbcSinkOptions;
@@ -9,7 +10,6 @@ import io.effectivelyonce.jdbc.writer.JdbcEvent;
 import io.effectivelyonce.jdbc.writer.JdbcRecordConverter;
 import io.effectivelyonce.jdbc.writer.JdbcSinkWriter;
 import io.effectivelyonce.jdbc.writer.WriterMetrics;
-import io.effectivelyonce.postgres.RefreshableConnectionConfig;
 import io.effectivelyonce.sink.ErrorTolerance;
 import io.effectivelyonce.sink.Limits;
 import io.effectivelyonce.sink.RecordConverter;

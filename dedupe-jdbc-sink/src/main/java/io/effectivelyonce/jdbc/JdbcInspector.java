@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc;
 
+import io.effectivelyonce.database.OnDemandConnection;
 import io.effectivelyonce.jdbc.claims.EventClaimer;
 import io.effectivelyonce.jdbc.claims.StoredClaims;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
@@ -11,7 +12,6 @@ import io.effectivelyonce.jdbc.offsets.PartitionStarts;
 import io.effectivelyonce.jdbc.statement.RowPreEncoder;
 import io.effectivelyonce.jdbc.writer.JdbcEvent;
 import io.effectivelyonce.jdbc.writer.JdbcRecordConverter;
-import io.effectivelyonce.postgres.OnDemandConnection;
 import io.effectivelyonce.sink.inspect.Effect;
 import io.effectivelyonce.sink.inspect.EventTable;
 import io.effectivelyonce.sink.inspect.Evidence;

@@ -1,6 +1,7 @@
 package io.effectivelyonce.jdbc;
 
 import io.effectivelyonce.core.config.ChoiceValidator;
+import io.effectivelyonce.database.OnDemandConnection;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.row.ColumnValue;
 import io.effectivelyonce.jdbc.row.RowChange;
@@ -9,7 +10,6 @@ import io.effectivelyonce.jdbc.statement.StatementExplanation;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import io.effectivelyonce.jdbc.statement.Statements;
 import io.effectivelyonce.jdbc.writer.JdbcEvent;
-import io.effectivelyonce.postgres.OnDemandConnection;
 import io.effectivelyonce.sink.inspect.Effect;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import java.util.HexFormat;

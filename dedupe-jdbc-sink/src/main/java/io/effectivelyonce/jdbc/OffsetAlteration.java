@@ -1,13 +1,13 @@
 package io.effectivelyonce.jdbc;
 
+import io.effectivelyonce.database.ConnectionFactory;
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.config.DatabaseHints;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.OffsetOptions;
 import io.effectivelyonce.jdbc.config.OffsetsConfig;
 import io.effectivelyonce.jdbc.dialect.Dialect;
-import io.effectivelyonce.postgres.ConnectionFactory;
-import io.effectivelyonce.postgres.DatabaseException;
-import io.effectivelyonce.postgres.SqlStateClassifier;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;

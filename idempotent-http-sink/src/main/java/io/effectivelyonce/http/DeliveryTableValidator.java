@@ -1,12 +1,13 @@
 package io.effectivelyonce.http;
 
+import io.effectivelyonce.database.ConnectionFactory;
+import io.effectivelyonce.database.DatabaseError;
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.SqlStateClassifier;
+import io.effectivelyonce.database.SqlStateHints;
 import io.effectivelyonce.http.config.DeliveryOptions;
 import io.effectivelyonce.http.config.DeliveryTableConfig;
 import io.effectivelyonce.http.table.DeliveryTable;
-import io.effectivelyonce.postgres.ConnectionFactory;
-import io.effectivelyonce.postgres.DatabaseException;
-import io.effectivelyonce.postgres.SqlStateClassifier;
-import io.effectivelyonce.postgres.SqlStateHints;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
@@ -28,7 +29,9 @@ final class DeliveryTableValidator {
         } catch (SQLException e) {
             DatabaseException failure = SqlStateClassifier.beforeAnyRecord("connecting to the delivery table", e);
             return Map.of(
-                    failure.sqlState().startsWith("28") ? DeliveryOptions.USER : DeliveryOptions.URL,
+                    failure.is(DatabaseError.LoginProblem.WRONG_CREDENTIALS)
+                            ? DeliveryOptions.USER
+                            : DeliveryOptions.URL,
                     failure.getMessage() + "; " + new SqlStateHints(DeliveryOptions.NAMES, Map.of()).of(failure));
         }
     }

@@ -1,6 +1,7 @@
 package io.effectivelyonce.http;
 
 import io.effectivelyonce.core.metrics.TaskMetrics;
+import io.effectivelyonce.database.RefreshableConnectionConfig;
 import io.effectivelyonce.http.config.HttpSinkConfig;
 import io.effectivelyonce.http.config.HttpSinkOptions;
 import io.effectivelyonce.http.config.ReceiverConfig;
@@ -11,7 +12,6 @@ import io.effectivelyonce.http.request.DeliveryRequest;
 import io.effectivelyonce.http.request.RequestConverter;
 import io.effectivelyonce.httpcommon.HttpClientConfig;
 import io.effectivelyonce.httpcommon.HttpSender;
-import io.effectivelyonce.postgres.RefreshableConnectionConfig;
 import io.effectivelyonce.sink.ErrorTolerance;
 import io.effectivelyonce.sink.RecordConverter;
 import io.effectivelyonce.sink.task.AbstractSinkTask;

@@ -1,8 +1,8 @@
 package io.effectivelyonce.source;
 
 import io.effectivelyonce.core.TaskThread;
-import io.effectivelyonce.postgres.ConnectionFactory;
-import io.effectivelyonce.postgres.SqlStateClassifier;
+import io.effectivelyonce.database.ConnectionFactory;
+import io.effectivelyonce.database.SqlStateClassifier;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.TimeUnit;

@@ -2,11 +2,11 @@ package io.effectivelyonce.source;
 
 import io.effectivelyonce.core.Outage;
 import io.effectivelyonce.core.metrics.TaskMetrics;
-import io.effectivelyonce.postgres.ConnectionFactory;
-import io.effectivelyonce.postgres.DatabaseException;
-import io.effectivelyonce.postgres.DatabaseOptions;
-import io.effectivelyonce.postgres.SqlStateClassifier;
-import io.effectivelyonce.postgres.SqlStateHints;
+import io.effectivelyonce.database.ConnectionFactory;
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.DatabaseOptions;
+import io.effectivelyonce.database.SqlStateClassifier;
+import io.effectivelyonce.database.SqlStateHints;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;

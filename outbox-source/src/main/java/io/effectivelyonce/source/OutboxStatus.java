@@ -1,7 +1,7 @@
 package io.effectivelyonce.source;
 
 import io.effectivelyonce.core.connector.ServerCheck;
-import io.effectivelyonce.postgres.ConnectionFactory;
+import io.effectivelyonce.database.ConnectionFactory;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

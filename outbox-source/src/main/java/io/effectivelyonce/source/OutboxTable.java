@@ -2,7 +2,7 @@ package io.effectivelyonce.source;
 
 import static java.util.stream.Collectors.joining;
 
-import io.effectivelyonce.postgres.TableName;
+import io.effectivelyonce.database.TableName;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;

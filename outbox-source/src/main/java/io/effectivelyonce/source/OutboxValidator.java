@@ -1,8 +1,8 @@
 package io.effectivelyonce.source;
 
 import io.effectivelyonce.core.config.OptionText;
+import io.effectivelyonce.database.DatabaseCheck;
 import io.effectivelyonce.postgres.Catalog;
-import io.effectivelyonce.postgres.DatabaseCheck;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.effectivelyonce.source;
 import io.effectivelyonce.core.PluginVersion;
 import io.effectivelyonce.core.RepeatedWarning;
 import io.effectivelyonce.core.metrics.TaskMetrics;
-import io.effectivelyonce.postgres.RefreshableConnectionConfig;
+import io.effectivelyonce.database.RefreshableConnectionConfig;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.effectivelyonce.source;
 
 import io.effectivelyonce.core.RetryConfig;
-import io.effectivelyonce.postgres.ConnectionConfig;
-import io.effectivelyonce.postgres.DatabaseOptions;
-import io.effectivelyonce.postgres.TableName;
+import io.effectivelyonce.database.ConnectionConfig;
+import io.effectivelyonce.database.DatabaseOptions;
+import io.effectivelyonce.database.TableName;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.effectivelyonce.source;
 
+import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.postgres.Catalog;
-import io.effectivelyonce.postgres.TableName;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Arrays;

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.effectivelyonce.database.ConnectionConfig;
+import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.localstack.CrashPointProxy;
 import io.effectivelyonce.localstack.PgBouncerServer;
 import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.localstack.Prerequisites;
 import io.effectivelyonce.localstack.TcpProxy;
-import io.effectivelyonce.postgres.ConnectionConfig;
-import io.effectivelyonce.postgres.ConnectionFactory;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.time.Duration;

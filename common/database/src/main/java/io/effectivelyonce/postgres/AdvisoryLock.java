@@ -1,5 +1,6 @@
 package io.effectivelyonce.postgres;
 
+import io.effectivelyonce.database.TableName;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;

@@ -1,5 +1,8 @@
 package io.effectivelyonce.postgres;
 
+import io.effectivelyonce.database.ConnectionConfig;
+import io.effectivelyonce.database.ConnectionFactory;
+import io.effectivelyonce.database.ConnectionOptionNames;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

@@ -1,2 +1,2 @@
-/** Connections to the database, the classification of its errors, and its locks. */
+/** PostgreSQL's driver, errors, catalog and locks. */
 package io.effectivelyonce.postgres;

@@ -2,9 +2,11 @@ package io.effectivelyonce.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.effectivelyonce.postgres.DatabaseException.Kind;
-import io.effectivelyonce.postgres.FailureTable.Followers;
-import io.effectivelyonce.postgres.FailureTable.Verdict;
+import io.effectivelyonce.database.DatabaseException.Kind;
+import io.effectivelyonce.database.FailureCause;
+import io.effectivelyonce.database.FailureTable;
+import io.effectivelyonce.database.FailureTable.Followers;
+import io.effectivelyonce.database.FailureTable.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,7 +54,7 @@ class FailureTableTest {
     void eachErrorHasItsCause(String state, String field, FailureCause cause) {
         ServerFailure failure = ServerFailure.of(
                 new PSQLException(new ServerErrorMessage("SERROR\0C" + state + "\0" + field + "\0\0")));
-        assertThat(FailureTable.causeOf(failure)).isEqualTo(cause);
+        assertThat(PostgresCodes.causeOf(failure)).isEqualTo(cause);
     }
 
     @ParameterizedTest
@@ -90,7 +92,7 @@ class FailureTableTest {
 
     private static String rows() {
         return "| SQLSTATE | if | usually | cause |\n| --- | --- | --- | --- |\n"
-                + FailureTable.ROWS.stream()
+                + PostgresCodes.ROWS.stream()
                         .map(row -> line(
                                 row.states().isEmpty()
                                         ? "any"
@@ -99,7 +101,7 @@ class FailureTableTest {
                                                 .collect(Collectors.joining(", ")),
                                 row.clue().text(),
                                 row.description(),
-                                text(row.cause().kind)))
+                                text(row.cause().kind())))
                         .collect(Collectors.joining());
     }
 

@@ -2,7 +2,9 @@ package io.effectivelyonce.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.effectivelyonce.postgres.DatabaseException.Kind;
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.DatabaseException.Kind;
+import io.effectivelyonce.database.SqlStateClassifier;
 import java.sql.BatchUpdateException;
 import java.sql.SQLException;
 import org.junit.jupiter.api.Test;

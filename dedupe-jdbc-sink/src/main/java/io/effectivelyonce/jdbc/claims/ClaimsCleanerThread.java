@@ -2,7 +2,7 @@ package io.effectivelyonce.jdbc.claims;
 
 import io.effectivelyonce.core.TaskThread;
 import io.effectivelyonce.core.TimedWait;
-import io.effectivelyonce.postgres.ConnectionFactory;
+import io.effectivelyonce.database.ConnectionFactory;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package io.effectivelyonce.jdbc.claims;
 
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.config.ClaimsConfig;
 import io.effectivelyonce.jdbc.config.DedupeOptions;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable;
-import io.effectivelyonce.postgres.DatabaseException;
-import io.effectivelyonce.postgres.SqlStateClassifier;
 import io.effectivelyonce.sink.event.EventId;
 import java.sql.Connection;
 import java.sql.SQLException;

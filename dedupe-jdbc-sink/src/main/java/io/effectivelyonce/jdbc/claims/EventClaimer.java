@@ -1,10 +1,10 @@
 package io.effectivelyonce.jdbc.claims;
 
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.FailureCause;
+import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.config.RetentionConfig;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
-import io.effectivelyonce.postgres.DatabaseException;
-import io.effectivelyonce.postgres.FailureCause;
-import io.effectivelyonce.postgres.SqlStateClassifier;
 import io.effectivelyonce.sink.event.EventId;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
 import java.sql.SQLException;

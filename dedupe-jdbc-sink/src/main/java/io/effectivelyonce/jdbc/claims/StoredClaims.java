@@ -1,8 +1,8 @@
 package io.effectivelyonce.jdbc.claims;
 
+import io.effectivelyonce.database.OnDemandConnection;
 import io.effectivelyonce.jdbc.config.ClaimsConfig;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
-import io.effectivelyonce.postgres.OnDemandConnection;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.event.EventId;
 import io.effectivelyonce.sink.inspect.EventTable;

@@ -1,7 +1,7 @@
 package io.effectivelyonce.jdbc.claims;
 
+import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
-import io.effectivelyonce.postgres.DatabaseException;
 import io.effectivelyonce.sink.event.EventId;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -3,7 +3,7 @@ package io.effectivelyonce.jdbc.config;
 import static org.apache.kafka.common.config.ConfigDef.NO_DEFAULT_VALUE;
 
 import io.effectivelyonce.core.config.OptionGroup;
-import io.effectivelyonce.postgres.DatabaseOptions;
+import io.effectivelyonce.database.DatabaseOptions;
 import java.time.ZoneId;
 import java.util.Locale;
 import org.apache.kafka.common.config.ConfigDef;

@@ -1,7 +1,7 @@
 package io.effectivelyonce.jdbc.config;
 
-import io.effectivelyonce.postgres.DatabaseOptions;
-import io.effectivelyonce.postgres.SqlStateHints;
+import io.effectivelyonce.database.DatabaseOptions;
+import io.effectivelyonce.database.SqlStateHints;
 import java.util.Map;
 
 /** What an operator of this sink can do about a failure of the database. */

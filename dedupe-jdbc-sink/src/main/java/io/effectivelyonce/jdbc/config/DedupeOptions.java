@@ -2,7 +2,7 @@ package io.effectivelyonce.jdbc.config;
 
 import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.core.config.OptionGroup;
-import io.effectivelyonce.postgres.TableName;
+import io.effectivelyonce.database.TableName;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 

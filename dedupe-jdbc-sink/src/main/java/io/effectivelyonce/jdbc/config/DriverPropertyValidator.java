@@ -1,6 +1,6 @@
 package io.effectivelyonce.jdbc.config;
 
-import io.effectivelyonce.postgres.DatabaseOptions;
+import io.effectivelyonce.database.DatabaseOptions;
 import java.util.Map;
 
 /** Finds the driver properties of a configuration, and problems with them and with the URL. */

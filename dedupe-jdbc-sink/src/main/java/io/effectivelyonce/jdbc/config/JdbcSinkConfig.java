@@ -1,11 +1,11 @@
 package io.effectivelyonce.jdbc.config;
 
 import io.effectivelyonce.core.RetryConfig;
+import io.effectivelyonce.database.ConnectionConfig;
+import io.effectivelyonce.database.DatabaseOptions;
+import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.event.EventTimeExtractor;
 import io.effectivelyonce.jdbc.sql.ParsedSql;
-import io.effectivelyonce.postgres.ConnectionConfig;
-import io.effectivelyonce.postgres.DatabaseOptions;
-import io.effectivelyonce.postgres.TableName;
 import io.effectivelyonce.sink.RecordException.Reaction;
 import io.effectivelyonce.sink.config.RedriveOptions;
 import io.effectivelyonce.sink.event.EventIdExtractor;

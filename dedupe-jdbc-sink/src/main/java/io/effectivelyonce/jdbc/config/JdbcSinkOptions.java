@@ -2,7 +2,7 @@ package io.effectivelyonce.jdbc.config;
 
 import io.effectivelyonce.core.config.ForeignOptions;
 import io.effectivelyonce.core.config.OptionGroup;
-import io.effectivelyonce.postgres.DatabaseOptions;
+import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.sink.task.SinkOptions;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.effectivelyonce.jdbc.config;
 
 import io.effectivelyonce.core.RetryConfig;
 import io.effectivelyonce.core.config.ForeignOptions;
-import io.effectivelyonce.postgres.DatabaseOptions;
+import io.effectivelyonce.database.DatabaseOptions;
 import java.util.Map;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package io.effectivelyonce.jdbc.config;
 
+import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.encoding.NamedValueEncoder;
-import io.effectivelyonce.postgres.TableName;
 import io.effectivelyonce.sink.RecordException.Reaction;
 import io.effectivelyonce.sink.selector.Selector;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.effectivelyonce.jdbc.config;
 
 import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.core.config.OptionGroup;
-import io.effectivelyonce.postgres.DatabaseOptions;
-import io.effectivelyonce.postgres.DriverSettingsValidator;
-import io.effectivelyonce.postgres.TableName;
+import io.effectivelyonce.database.DatabaseOptions;
+import io.effectivelyonce.database.DriverSettingsValidator;
+import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.sink.selector.Selector;
 import java.util.List;
 import java.util.Locale;

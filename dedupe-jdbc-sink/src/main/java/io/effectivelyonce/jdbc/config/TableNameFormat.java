@@ -1,6 +1,6 @@
 package io.effectivelyonce.jdbc.config;
 
-import io.effectivelyonce.postgres.TableName;
+import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.sink.selector.RecordTemplate;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,12 +1,12 @@
 package io.effectivelyonce.jdbc.dialect;
 
+import io.effectivelyonce.database.DatabaseCheck;
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.RefreshableConnectionConfig;
 import io.effectivelyonce.jdbc.claims.ClaimsTable;
 import io.effectivelyonce.jdbc.claims.TransactionStart;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.jdbc.statement.Statements;
-import io.effectivelyonce.postgres.DatabaseCheck;
-import io.effectivelyonce.postgres.DatabaseException;
-import io.effectivelyonce.postgres.RefreshableConnectionConfig;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;

@@ -1,5 +1,7 @@
 package io.effectivelyonce.jdbc.dialect;
 
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.claims.TransactionStart;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable;
@@ -8,8 +10,6 @@ import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import io.effectivelyonce.jdbc.statement.Statements;
 import io.effectivelyonce.jdbc.table.TableWriter;
-import io.effectivelyonce.postgres.DatabaseException;
-import io.effectivelyonce.postgres.SqlStateClassifier;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.RecordException;
 import java.sql.Connection;

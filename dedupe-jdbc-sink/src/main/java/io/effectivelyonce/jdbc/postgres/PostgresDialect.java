@@ -1,5 +1,8 @@
 package io.effectivelyonce.jdbc.postgres;
 
+import io.effectivelyonce.database.DatabaseCheck;
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.RefreshableConnectionConfig;
 import io.effectivelyonce.jdbc.claims.ClaimsTable;
 import io.effectivelyonce.jdbc.claims.TransactionStart;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
@@ -13,10 +16,7 @@ import io.effectivelyonce.jdbc.postgres.claims.SharedConsumerCheck;
 import io.effectivelyonce.jdbc.postgres.statement.PreparedStatements;
 import io.effectivelyonce.jdbc.sql.SqlFragments;
 import io.effectivelyonce.jdbc.statement.Statements;
-import io.effectivelyonce.postgres.DatabaseCheck;
-import io.effectivelyonce.postgres.DatabaseException;
 import io.effectivelyonce.postgres.PoolerDetector;
-import io.effectivelyonce.postgres.RefreshableConnectionConfig;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;

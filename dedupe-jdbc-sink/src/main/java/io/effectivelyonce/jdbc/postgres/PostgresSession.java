@@ -1,5 +1,8 @@
 package io.effectivelyonce.jdbc.postgres;
 
+import io.effectivelyonce.database.ConnectionFactory;
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.RefreshableConnectionConfig;
 import io.effectivelyonce.jdbc.claims.TransactionStart;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.TableConfig;
@@ -14,9 +17,6 @@ import io.effectivelyonce.jdbc.statement.StatementRun;
 import io.effectivelyonce.jdbc.statement.Statements;
 import io.effectivelyonce.jdbc.table.CopyRules;
 import io.effectivelyonce.jdbc.table.TableWriter;
-import io.effectivelyonce.postgres.ConnectionFactory;
-import io.effectivelyonce.postgres.DatabaseException;
-import io.effectivelyonce.postgres.RefreshableConnectionConfig;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;

@@ -1,5 +1,8 @@
 package io.effectivelyonce.jdbc.postgres;
 
+import io.effectivelyonce.database.DatabaseCheck;
+import io.effectivelyonce.database.SqlStateClassifier;
+import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.config.StatementOptions;
@@ -10,9 +13,6 @@ import io.effectivelyonce.jdbc.postgres.statement.StatementExecutor;
 import io.effectivelyonce.jdbc.sql.IntegerArithmetic;
 import io.effectivelyonce.jdbc.table.CopyRules;
 import io.effectivelyonce.jdbc.table.TableValidator;
-import io.effectivelyonce.postgres.DatabaseCheck;
-import io.effectivelyonce.postgres.SqlStateClassifier;
-import io.effectivelyonce.postgres.TableName;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;

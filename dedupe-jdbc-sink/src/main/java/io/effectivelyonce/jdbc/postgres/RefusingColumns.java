@@ -1,10 +1,10 @@
 package io.effectivelyonce.jdbc.postgres;
 
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.sql.MentionedNames;
 import io.effectivelyonce.jdbc.statement.StatementRun;
-import io.effectivelyonce.postgres.DatabaseException;
-import io.effectivelyonce.postgres.FailureCause;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

@@ -1,6 +1,6 @@
 package io.effectivelyonce.jdbc.row;
 
-import io.effectivelyonce.postgres.TableName;
+import io.effectivelyonce.database.TableName;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.effectivelyonce.jdbc.row;
 
+import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.config.TableModeOptions;
 import io.effectivelyonce.jdbc.config.ValueOptions;
 import io.effectivelyonce.postgres.SqlIdentifier;
-import io.effectivelyonce.postgres.TableName;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.RecordException.Reaction;
 import io.effectivelyonce.sink.event.VersionExtractor;

@@ -1,6 +1,6 @@
 package io.effectivelyonce.jdbc.statement;
 
-import io.effectivelyonce.postgres.DatabaseException;
+import io.effectivelyonce.database.DatabaseException;
 import java.sql.SQLException;
 
 /**

@@ -1,7 +1,7 @@
 package io.effectivelyonce.jdbc.statement;
 
+import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.jdbc.config.BatchOrder;
-import io.effectivelyonce.postgres.DatabaseException;
 import java.util.List;
 import java.util.Map;
 

@@ -1,8 +1,8 @@
 package io.effectivelyonce.jdbc.table;
 
+import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.statement.OptimisticWrites;
-import io.effectivelyonce.postgres.DatabaseException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.effectivelyonce.jdbc.table;
 
+import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.row.RowChange;
-import io.effectivelyonce.postgres.ConnectionFactory;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

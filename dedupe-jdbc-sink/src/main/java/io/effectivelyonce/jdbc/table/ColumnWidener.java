@@ -1,15 +1,15 @@
 package io.effectivelyonce.jdbc.table;
 
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.FailureCause;
+import io.effectivelyonce.database.SqlStateClassifier;
+import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.config.TableModeOptions;
 import io.effectivelyonce.jdbc.row.ColumnValue;
 import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
-import io.effectivelyonce.postgres.DatabaseException;
-import io.effectivelyonce.postgres.FailureCause;
 import io.effectivelyonce.postgres.SqlIdentifier;
-import io.effectivelyonce.postgres.SqlStateClassifier;
-import io.effectivelyonce.postgres.TableName;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Collections;

@@ -1,10 +1,10 @@
 package io.effectivelyonce.jdbc.table;
 
+import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.config.TableModeOptions;
 import io.effectivelyonce.jdbc.sql.SqlFragments;
 import io.effectivelyonce.postgres.Catalog;
-import io.effectivelyonce.postgres.TableName;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

@@ -1,9 +1,9 @@
 package io.effectivelyonce.jdbc.table;
 
+import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.jdbc.config.TableModeOptions;
 import io.effectivelyonce.jdbc.row.ColumnValue;
 import io.effectivelyonce.jdbc.row.RowChange;
-import io.effectivelyonce.postgres.DatabaseException;
 import io.effectivelyonce.postgres.SqlIdentifier;
 import io.effectivelyonce.sink.RecordException;
 import java.nio.charset.StandardCharsets;

@@ -1,11 +1,11 @@
 package io.effectivelyonce.jdbc.table;
 
+import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.encoding.ValueEncoder;
 import io.effectivelyonce.jdbc.row.ColumnValue;
 import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.sql.SqlFragments;
-import io.effectivelyonce.postgres.ConnectionFactory;
 import io.effectivelyonce.postgres.SqlIdentifier;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

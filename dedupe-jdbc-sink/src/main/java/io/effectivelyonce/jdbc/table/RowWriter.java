@@ -1,12 +1,12 @@
 package io.effectivelyonce.jdbc.table;
 
+import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.jdbc.postgres.statement.TextCopy;
 import io.effectivelyonce.jdbc.sql.SqlFragments;
 import io.effectivelyonce.jdbc.statement.DistinctKeyBatches;
 import io.effectivelyonce.jdbc.statement.KeySort;
 import io.effectivelyonce.jdbc.table.RowWrite.Form;
 import io.effectivelyonce.jdbc.table.RowWrite.Kind;
-import io.effectivelyonce.postgres.DatabaseException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;

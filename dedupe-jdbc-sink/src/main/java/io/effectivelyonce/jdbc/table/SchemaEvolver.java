@@ -1,14 +1,14 @@
 package io.effectivelyonce.jdbc.table;
 
+import io.effectivelyonce.database.ConnectionFactory;
+import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.row.ColumnValue;
 import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.sql.SqlFragments;
 import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
 import io.effectivelyonce.postgres.AdvisoryLock;
-import io.effectivelyonce.postgres.ConnectionFactory;
 import io.effectivelyonce.postgres.SqlIdentifier;
-import io.effectivelyonce.postgres.TableName;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package io.effectivelyonce.jdbc.table;
 
+import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.encoding.PostgresType;
 import io.effectivelyonce.jdbc.postgres.statement.RowOrder;
 import io.effectivelyonce.jdbc.sql.SqlFragments;
 import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
 import io.effectivelyonce.postgres.Catalog;
 import io.effectivelyonce.postgres.SqlIdentifier;
-import io.effectivelyonce.postgres.TableName;
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

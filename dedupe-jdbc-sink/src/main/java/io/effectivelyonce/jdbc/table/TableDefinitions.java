@@ -1,13 +1,13 @@
 package io.effectivelyonce.jdbc.table;
 
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.SqlStateClassifier;
+import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.config.TableModeOptions;
 import io.effectivelyonce.jdbc.row.ColumnValue;
 import io.effectivelyonce.jdbc.row.RowChange;
-import io.effectivelyonce.postgres.DatabaseException;
 import io.effectivelyonce.postgres.SqlIdentifier;
-import io.effectivelyonce.postgres.SqlStateClassifier;
-import io.effectivelyonce.postgres.TableName;
 import io.effectivelyonce.sink.RecordException;
 import java.sql.Connection;
 import java.sql.SQLException;

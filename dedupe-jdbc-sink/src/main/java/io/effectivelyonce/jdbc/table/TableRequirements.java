@@ -1,10 +1,10 @@
 package io.effectivelyonce.jdbc.table;
 
+import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.config.TableModeOptions;
 import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
 import io.effectivelyonce.postgres.SqlIdentifier;
-import io.effectivelyonce.postgres.TableName;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

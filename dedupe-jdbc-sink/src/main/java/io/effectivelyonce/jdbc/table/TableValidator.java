@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.table;
 
+import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.config.TableConfig.InsertMode;
 import io.effectivelyonce.jdbc.config.TableConfig.KeyMode;
@@ -8,7 +9,6 @@ import io.effectivelyonce.jdbc.row.RowKeyExtractor;
 import io.effectivelyonce.jdbc.table.TableRequirements.Problem;
 import io.effectivelyonce.postgres.Catalog;
 import io.effectivelyonce.postgres.SqlIdentifier;
-import io.effectivelyonce.postgres.TableName;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.effectivelyonce.jdbc.table;
 
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.postgres.statement.CatalogVersion;
 import io.effectivelyonce.jdbc.row.RowChange;
-import io.effectivelyonce.postgres.DatabaseException;
-import io.effectivelyonce.postgres.TableName;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashMap;

@@ -1,12 +1,12 @@
 package io.effectivelyonce.jdbc.table;
 
+import io.effectivelyonce.database.BoundValue;
+import io.effectivelyonce.database.ConnectionFactory;
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.config.TableConfig.InsertMode;
 import io.effectivelyonce.jdbc.row.RowChange;
-import io.effectivelyonce.postgres.BoundValue;
-import io.effectivelyonce.postgres.ConnectionFactory;
-import io.effectivelyonce.postgres.DatabaseException;
-import io.effectivelyonce.postgres.SqlStateClassifier;
 import io.effectivelyonce.sink.RecordException;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,9 +1,9 @@
 package io.effectivelyonce.jdbc.writer;
 
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.DatabaseException.Kind;
+import io.effectivelyonce.database.FailureTable.Followers;
 import io.effectivelyonce.jdbc.statement.StatementRun;
-import io.effectivelyonce.postgres.DatabaseException;
-import io.effectivelyonce.postgres.DatabaseException.Kind;
-import io.effectivelyonce.postgres.FailureTable.Followers;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.RecordException;
 import java.util.List;

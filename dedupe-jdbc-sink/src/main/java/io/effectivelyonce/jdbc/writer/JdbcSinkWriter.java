@@ -1,6 +1,7 @@
 package io.effectivelyonce.jdbc.writer;
 
 import io.effectivelyonce.core.metrics.WaitCause;
+import io.effectivelyonce.database.RefreshableConnectionConfig;
 import io.effectivelyonce.jdbc.claims.ClaimsCleanerThread;
 import io.effectivelyonce.jdbc.claims.ClaimsTable;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
@@ -8,7 +9,6 @@ import io.effectivelyonce.jdbc.dialect.Dialect;
 import io.effectivelyonce.jdbc.offsets.JdbcOffsetStore;
 import io.effectivelyonce.jdbc.statement.ExplanationLog;
 import io.effectivelyonce.jdbc.statement.RowPreEncoder;
-import io.effectivelyonce.postgres.RefreshableConnectionConfig;
 import io.effectivelyonce.sink.ErrorTolerance;
 import io.effectivelyonce.sink.OffsetStore;
 import io.effectivelyonce.sink.Outcome;

@@ -1,9 +1,9 @@
 package io.effectivelyonce.jdbc.writer;
 
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.DatabaseException.Kind;
+import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.dialect.WriteSession;
-import io.effectivelyonce.postgres.DatabaseException;
-import io.effectivelyonce.postgres.DatabaseException.Kind;
-import io.effectivelyonce.postgres.SqlStateClassifier;
 import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.writer;
 
+import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.jdbc.claims.ClaimResult;
 import io.effectivelyonce.jdbc.claims.EventClaimer;
 import io.effectivelyonce.jdbc.claims.TransactionStart;
@@ -8,7 +9,6 @@ import io.effectivelyonce.jdbc.dialect.WriteSession;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.jdbc.offsets.PartitionStarts;
-import io.effectivelyonce.postgres.DatabaseException;
 import io.effectivelyonce.sink.DeadLetterConverter;
 import io.effectivelyonce.sink.ErrorTolerance;
 import io.effectivelyonce.sink.Outcome;

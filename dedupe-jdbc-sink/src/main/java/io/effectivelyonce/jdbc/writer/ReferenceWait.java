@@ -2,13 +2,13 @@ package io.effectivelyonce.jdbc.writer;
 
 import io.effectivelyonce.core.Backoff;
 import io.effectivelyonce.core.RepeatedWarning;
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.FailureTable;
 import io.effectivelyonce.jdbc.config.BatchOptions;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.TableConfig.InsertMode;
 import io.effectivelyonce.jdbc.dialect.WriteSession;
 import io.effectivelyonce.jdbc.row.RowChange;
-import io.effectivelyonce.postgres.DatabaseException;
-import io.effectivelyonce.postgres.FailureTable;
 import io.effectivelyonce.sink.Coordinates;
 import io.effectivelyonce.sink.PendingRecord;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package io.effectivelyonce.jdbc.writer;
 
 import io.effectivelyonce.core.TaskThread;
+import io.effectivelyonce.database.ConnectionFactory;
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.RefreshableConnectionConfig;
+import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.dialect.Dialect;
 import io.effectivelyonce.jdbc.dialect.WriteSession;
-import io.effectivelyonce.postgres.ConnectionFactory;
-import io.effectivelyonce.postgres.DatabaseException;
-import io.effectivelyonce.postgres.RefreshableConnectionConfig;
-import io.effectivelyonce.postgres.SqlStateClassifier;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;

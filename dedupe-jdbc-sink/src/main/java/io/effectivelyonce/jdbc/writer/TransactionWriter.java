@@ -1,13 +1,13 @@
 package io.effectivelyonce.jdbc.writer;
 
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.DatabaseException.Kind;
 import io.effectivelyonce.jdbc.config.BatchOrder;
 import io.effectivelyonce.jdbc.dialect.WriteSession;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
 import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import io.effectivelyonce.jdbc.table.RowOutcome;
-import io.effectivelyonce.postgres.DatabaseException;
-import io.effectivelyonce.postgres.DatabaseException.Kind;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.RecordException;

@@ -3,8 +3,9 @@ package io.effectivelyonce.jdbc.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.DedupeJdbcSinkConnector;
-import io.effectivelyonce.postgres.TableName;
+import io.effectivelyonce.postgres.PostgresDriver;
 import io.effectivelyonce.sink.testing.LogCapture;
 import java.util.HashMap;
 import java.util.List;
@@ -88,7 +89,7 @@ class ConfigValidatorTest {
                 "linger.ms|3600001|no more than 3600000",
                 "retry.backoff.ms|9223372036854775807|no more than 3600000",
                 "retry.backoff.max.ms|9223372036854775807|no more than 3600000",
-                "connection.url|jdbc:mysql://localhost/shop|must start with jdbc:postgresql:",
+                "connection.url|jdbc:sqlserver://localhost/shop|must start with jdbc:postgresql:",
                 "connection.url|jdbc:postgresql://localhost/shop?autosave=always|sets autosave",
                 "connection.url|jdbc:postgresql://localhost/shop?reWriteBatchedInserts=true|sets reWriteBatchedInserts",
                 "connection.url|jdbc:postgresql://localhost/shop?defaultRowFetchSize=5|sets defaultRowFetchSize",
@@ -168,7 +169,7 @@ class ConfigValidatorTest {
         Map<String, String> config = right();
         config.put("connection.logServerErrorDetail", "true");
         config.put("connection.ApplicationName", "mine");
-        assertThat(JdbcSinkConfig.of(config).connection().properties())
+        assertThat(PostgresDriver.properties(JdbcSinkConfig.of(config).connection()))
                 .containsEntry("logServerErrorDetail", "false")
                 .containsEntry("ApplicationName", "mine")
                 .containsEntry("socketTimeout", "90");

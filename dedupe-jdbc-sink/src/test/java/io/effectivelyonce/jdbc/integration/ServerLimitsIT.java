@@ -5,10 +5,10 @@ import static io.effectivelyonce.sink.testing.SinkRecords.id;
 import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.database.ConnectionConfig;
+import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.localstack.PostgresExtension;
-import io.effectivelyonce.postgres.ConnectionConfig;
-import io.effectivelyonce.postgres.ConnectionFactory;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -2,8 +2,8 @@ package io.effectivelyonce.jdbc.offsets;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.OffsetsConfig;
-import io.effectivelyonce.postgres.TableName;
 import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PartitionProgress;
 import io.effectivelyonce.sink.PendingRecord;

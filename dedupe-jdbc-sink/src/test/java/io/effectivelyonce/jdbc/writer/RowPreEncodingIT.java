@@ -2,14 +2,14 @@ package io.effectivelyonce.jdbc.writer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.RefreshableConnectionConfig;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.dialect.WriteSession;
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.jdbc.postgres.PostgresDialect;
 import io.effectivelyonce.jdbc.statement.RowPreEncoder;
 import io.effectivelyonce.localstack.PostgresExtension;
-import io.effectivelyonce.postgres.DatabaseException;
-import io.effectivelyonce.postgres.RefreshableConnectionConfig;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.RecordConverter;
 import io.effectivelyonce.sink.WriteResult;

@@ -1,5 +1,7 @@
 package io.effectivelyonce.http.config;
 
+import io.effectivelyonce.database.DriverSettingsValidator;
+import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.http.auth.CredentialOptions;
 import io.effectivelyonce.http.auth.CredentialsValidator;
 import io.effectivelyonce.http.config.RequestConfig.BodyFormat;
@@ -7,8 +9,6 @@ import io.effectivelyonce.http.template.UrlTemplate;
 import io.effectivelyonce.httpcommon.HeaderSyntax;
 import io.effectivelyonce.httpcommon.HttpSettings;
 import io.effectivelyonce.httpcommon.HttpSettingsValidator;
-import io.effectivelyonce.postgres.DriverSettingsValidator;
-import io.effectivelyonce.postgres.TableName;
 import io.effectivelyonce.sink.selector.RecordTemplate;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

@@ -2,9 +2,9 @@ package io.effectivelyonce.http.config;
 
 import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.core.config.OptionGroup;
+import io.effectivelyonce.database.ConnectionOptionNames;
+import io.effectivelyonce.database.DriverSettingsValidator;
 import io.effectivelyonce.httpcommon.StatusCodes;
-import io.effectivelyonce.postgres.ConnectionOptionNames;
-import io.effectivelyonce.postgres.DriverSettingsValidator;
 import java.net.URL;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;

@@ -1,6 +1,6 @@
 package io.effectivelyonce.http.config;
 
-import io.effectivelyonce.postgres.ConnectionConfig;
+import io.effectivelyonce.database.ConnectionConfig;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,7 @@
 package io.effectivelyonce.http.delivery;
 
 import io.effectivelyonce.core.TaskThread;
+import io.effectivelyonce.database.RefreshableConnectionConfig;
 import io.effectivelyonce.http.config.HttpSinkConfig;
 import io.effectivelyonce.http.credentials.RequestCredentials;
 import io.effectivelyonce.http.request.DeliveryRequest;
@@ -8,7 +9,6 @@ import io.effectivelyonce.http.table.DeliveryTableThread;
 import io.effectivelyonce.http.table.NoRequestLog;
 import io.effectivelyonce.http.table.RequestLog;
 import io.effectivelyonce.httpcommon.HttpSender;
-import io.effectivelyonce.postgres.RefreshableConnectionConfig;
 import io.effectivelyonce.sink.ErrorTolerance;
 import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PendingRecord;

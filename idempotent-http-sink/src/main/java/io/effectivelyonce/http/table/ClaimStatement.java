@@ -1,7 +1,7 @@
 package io.effectivelyonce.http.table;
 
-import io.effectivelyonce.postgres.ConnectionFactory;
-import io.effectivelyonce.postgres.TableName;
+import io.effectivelyonce.database.ConnectionFactory;
+import io.effectivelyonce.database.TableName;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

@@ -1,11 +1,11 @@
 package io.effectivelyonce.http.table;
 
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.SqlStateClassifier;
+import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.http.config.DeliveryOptions;
 import io.effectivelyonce.http.config.DeliveryTableConfig;
 import io.effectivelyonce.postgres.Catalog;
-import io.effectivelyonce.postgres.DatabaseException;
-import io.effectivelyonce.postgres.SqlStateClassifier;
-import io.effectivelyonce.postgres.TableName;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;

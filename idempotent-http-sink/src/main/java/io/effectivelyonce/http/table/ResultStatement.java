@@ -1,7 +1,7 @@
 package io.effectivelyonce.http.table;
 
 import io.effectivelyonce.core.RepeatedWarning;
-import io.effectivelyonce.postgres.TableName;
+import io.effectivelyonce.database.TableName;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -2,10 +2,10 @@ package io.effectivelyonce.http.table;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.effectivelyonce.database.OnDemandConnection;
+import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.http.config.AgeLimits;
 import io.effectivelyonce.http.config.DeliveryTableConfig;
-import io.effectivelyonce.postgres.OnDemandConnection;
-import io.effectivelyonce.postgres.TableName;
 import io.effectivelyonce.sink.inspect.EventTable;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.Finding;

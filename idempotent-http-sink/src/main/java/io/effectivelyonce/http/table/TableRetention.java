@@ -1,8 +1,8 @@
 package io.effectivelyonce.http.table;
 
+import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.http.config.AgeLimits;
 import io.effectivelyonce.http.config.DeliveryTableConfig;
-import io.effectivelyonce.postgres.TableName;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

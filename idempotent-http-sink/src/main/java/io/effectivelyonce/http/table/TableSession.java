@@ -1,11 +1,11 @@
 package io.effectivelyonce.http.table;
 
+import io.effectivelyonce.database.ConnectionFactory;
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.RefreshableConnectionConfig;
+import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.http.config.DeliveryTableConfig;
 import io.effectivelyonce.http.config.HttpSinkConfig;
-import io.effectivelyonce.postgres.ConnectionFactory;
-import io.effectivelyonce.postgres.DatabaseException;
-import io.effectivelyonce.postgres.RefreshableConnectionConfig;
-import io.effectivelyonce.postgres.SqlStateClassifier;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

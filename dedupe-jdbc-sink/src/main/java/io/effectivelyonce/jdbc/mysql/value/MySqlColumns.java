@@ -1,6 +1,6 @@
 package io.effectivelyonce.jdbc.mysql.value;
 
-import io.effectivelyonce.postgres.TableName;
+import io.effectivelyonce.database.TableName;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

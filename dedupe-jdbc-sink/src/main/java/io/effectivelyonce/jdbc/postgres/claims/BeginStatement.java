@@ -1,12 +1,12 @@
 package io.effectivelyonce.jdbc.postgres.claims;
 
+import io.effectivelyonce.database.ConnectionFactory;
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.claims.TransactionStart;
 import io.effectivelyonce.jdbc.config.ClaimsConfig;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
-import io.effectivelyonce.postgres.ConnectionFactory;
-import io.effectivelyonce.postgres.DatabaseException;
-import io.effectivelyonce.postgres.SqlStateClassifier;
 import io.effectivelyonce.sink.event.EventId;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

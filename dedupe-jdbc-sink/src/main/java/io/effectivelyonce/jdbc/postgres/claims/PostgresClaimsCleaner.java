@@ -1,10 +1,10 @@
 package io.effectivelyonce.jdbc.postgres.claims;
 
+import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.claims.ClaimsCleaner;
 import io.effectivelyonce.jdbc.config.RetentionConfig;
 import io.effectivelyonce.postgres.AdvisoryLock;
 import io.effectivelyonce.postgres.Catalog;
-import io.effectivelyonce.postgres.TableName;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

@@ -1,7 +1,7 @@
 package io.effectivelyonce.jdbc.postgres.claims;
 
+import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
-import io.effectivelyonce.postgres.ConnectionConfig;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

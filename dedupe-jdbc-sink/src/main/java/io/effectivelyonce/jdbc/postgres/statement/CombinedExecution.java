@@ -1,12 +1,12 @@
 package io.effectivelyonce.jdbc.postgres.statement;
 
+import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.jdbc.sql.Expression;
 import io.effectivelyonce.jdbc.sql.TableStatement;
 import io.effectivelyonce.jdbc.statement.DistinctKeyBatches;
 import io.effectivelyonce.jdbc.statement.KeySort;
 import io.effectivelyonce.jdbc.statement.OptimisticWrites;
 import io.effectivelyonce.jdbc.statement.RowToInsert;
-import io.effectivelyonce.postgres.DatabaseException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;

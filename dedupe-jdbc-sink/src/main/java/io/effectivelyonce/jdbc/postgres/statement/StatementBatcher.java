@@ -1,10 +1,10 @@
 package io.effectivelyonce.jdbc.postgres.statement;
 
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.config.BatchOrder;
 import io.effectivelyonce.jdbc.statement.RunOrder;
 import io.effectivelyonce.jdbc.statement.StatementRun;
-import io.effectivelyonce.postgres.DatabaseException;
-import io.effectivelyonce.postgres.SqlStateClassifier;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;

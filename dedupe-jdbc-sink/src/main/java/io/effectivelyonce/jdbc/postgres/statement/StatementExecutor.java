@@ -1,14 +1,14 @@
 package io.effectivelyonce.jdbc.postgres.statement;
 
+import io.effectivelyonce.database.BoundValue;
+import io.effectivelyonce.database.ConnectionFactory;
+import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.encoding.PostgresType;
 import io.effectivelyonce.jdbc.statement.BinaryRow;
 import io.effectivelyonce.jdbc.statement.RowPreEncoder;
 import io.effectivelyonce.jdbc.statement.RowToInsert;
 import io.effectivelyonce.jdbc.statement.StatementRun;
-import io.effectivelyonce.postgres.BoundValue;
-import io.effectivelyonce.postgres.ConnectionFactory;
-import io.effectivelyonce.postgres.DatabaseException;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import java.sql.Connection;
 import java.sql.ParameterMetaData;

@@ -1,10 +1,10 @@
 package io.effectivelyonce.jdbc.postgres.statement;
 
+import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.jdbc.statement.StatementExplanation;
 import io.effectivelyonce.localstack.PostgresExtension;
-import io.effectivelyonce.postgres.DatabaseException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;

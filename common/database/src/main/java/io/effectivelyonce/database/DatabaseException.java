@@ -1,4 +1,4 @@
-package io.effectivelyonce.postgres;
+package io.effectivelyonce.database;
 
 import io.effectivelyonce.core.metrics.WaitCause;
 import java.sql.SQLException;
@@ -31,14 +31,14 @@ public final class DatabaseException extends Exception {
     }
 
     private final FailureCause reason;
-    private final transient ServerFailure failure;
+    private final transient DatabaseError failure;
 
     /** @param sqlState the SQLSTATE; empty if there is none */
     public DatabaseException(FailureCause reason, String sqlState, String message) {
-        this(reason, ServerFailure.of(new SQLException("", sqlState)), message);
+        this(reason, Databases.errorOf(new SQLException("", sqlState)), message);
     }
 
-    DatabaseException(FailureCause reason, ServerFailure failure, String message) {
+    DatabaseException(FailureCause reason, DatabaseError failure, String message) {
         super(message, null, false, true);
         this.reason = reason;
         this.failure = failure;
@@ -60,16 +60,16 @@ public final class DatabaseException extends Exception {
     }
 
     public Kind kind() {
-        return reason.kind;
+        return reason.kind();
     }
 
     public FailureCause reason() {
         return reason;
     }
 
-    /** The SQLSTATE; empty if there is none. */
+    /** For logs and metrics: the SQLSTATE, or MySQL's more exact number; empty if there is none. Decisions go by {@link #reason}. */
     public String sqlState() {
-        return failure.state();
+        return failure.code();
     }
 
     /** The column that caused the failure; empty if it wasn't a single column. */
@@ -84,12 +84,7 @@ public final class DatabaseException extends Exception {
 
     /** The table that caused the failure, quoted for SQL. */
     public Optional<String> table() {
-        return failure.table()
-                .map(name -> failure.schema()
-                                .map(SqlIdentifier::quoted)
-                                .map(schema -> schema + ".")
-                                .orElse("")
-                        + SqlIdentifier.quoted(name));
+        return failure.tableName().map(TableName::sql);
     }
 
     /** The same failure, after a check has shown that the column or key which caused it gets no value from the record. */
@@ -100,7 +95,15 @@ public final class DatabaseException extends Exception {
 
     /** Whether the login was refused, possibly because the credentials have changed. */
     public boolean refusesLogin() {
-        return reason == FailureCause.LOGIN_REFUSED || failure.state().equals("08P01");
+        return reason == FailureCause.LOGIN_REFUSED || is(DatabaseError.LoginProblem.SETTING);
+    }
+
+    public boolean is(DatabaseError.LoginProblem problem) {
+        return failure.loginProblem().equals(Optional.of(problem));
+    }
+
+    Optional<String> hint(ConnectionOptionNames options) {
+        return failure.hint(options);
     }
 
     /** Whether the connection can be used again after a rollback. */

@@ -1,8 +1,8 @@
-package io.effectivelyonce.postgres;
+package io.effectivelyonce.database;
 
-import io.effectivelyonce.postgres.DatabaseException.Kind;
+import io.effectivelyonce.database.DatabaseException.Kind;
 
-/** Why a database refused something, independent of its error codes. {@link FailureTable} finds it, and decides what happens. */
+/** Why a database refused something, independent of its error codes. {@link FailureTable} decides what happens. */
 public enum FailureCause {
     UNAVAILABLE(Kind.ENVIRONMENT),
     DEADLOCK(Kind.ENVIRONMENT),
@@ -18,9 +18,13 @@ public enum FailureCause {
     INVALID_DATA(Kind.RECORD),
     RECORD_OR_TABLE(Kind.UNDECIDED);
 
-    final Kind kind;
+    private final Kind kind;
 
     FailureCause(Kind kind) {
         this.kind = kind;
+    }
+
+    public Kind kind() {
+        return kind;
     }
 }

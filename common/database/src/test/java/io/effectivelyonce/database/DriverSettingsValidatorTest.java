@@ -1,4 +1,4 @@
-package io.effectivelyonce.postgres;
+package io.effectivelyonce.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -30,7 +30,7 @@ class DriverSettingsValidatorTest {
     @ParameterizedTest
     @CsvSource({"autosave, always", "defaultRowFetchSize, 10", "preferQueryMode, simple", "noSuchProperty, 1"})
     void settingsThatWouldBreakATransactionAreRefusedInTheUrlAndAsAProperty(String property, String value) {
-        assertThat(validator.propertyProblem(property, value))
+        assertThat(validator.propertyProblem("jdbc:postgresql://server/shop", property, value))
                 .hasValueSatisfying(problem -> assertThat(problem).startsWith("db." + property + " is refused: "));
         assertThat(validator.urlProblem("jdbc:postgresql://server/shop?" + property + "=" + value))
                 .hasValueSatisfying(problem -> assertThat(problem).contains("sets " + property));
@@ -40,6 +40,7 @@ class DriverSettingsValidatorTest {
     void allOtherSettingsAreLeftToTheDriver() {
         assertThat(validator.urlProblem("jdbc:postgresql://one,two:5433/shop?targetServerType=primary&ssl=true"))
                 .isEmpty();
-        assertThat(validator.propertyProblem("prepareThreshold", "0")).isEmpty();
+        assertThat(validator.propertyProblem("jdbc:postgresql://server/shop", "prepareThreshold", "0"))
+                .isEmpty();
     }
 }

@@ -1,16 +1,19 @@
 package io.effectivelyonce.postgres;
 
+import io.effectivelyonce.database.BoundValue;
+import io.effectivelyonce.database.ConnectionOptionNames;
+import io.effectivelyonce.database.DatabaseError;
+import io.effectivelyonce.database.FailureCause;
+import io.effectivelyonce.database.TableName;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.postgresql.util.ServerErrorMessage;
+import java.util.Optional;
+import java.util.stream.Stream;
 
-/**
- * Converts errors of the server to {@link DatabaseException}; {@link FailureTable} decides what they mean. The message consists only of
- * parts that can't contain a value of a row. The server's own message may quote values.
- */
-public final class SqlStateClassifier {
+/** An error of PostgreSQL, as messages describe it. */
+record PostgresError(ServerFailure failure) implements DatabaseError {
     private static final Map<String, String> NAMES = Map.ofEntries(
             Map.entry("08001", "no connection"),
             Map.entry("08004", "connection refused"),
@@ -58,65 +61,31 @@ public final class SqlStateClassifier {
             Map.entry("57P03", "server starts up or recovers"),
             Map.entry("P0001", "raised by the database"));
 
-    private SqlStateClassifier() {}
-
-    /** Classifies a failure of a statement, or of {@code COMMIT}, inside a transaction. */
-    public static DatabaseException ofStatement(String doing, SQLException thrown) {
-        return ofStatement(doing, List.of(), thrown);
+    @Override
+    public String code() {
+        return failure.state();
     }
 
-    /**
-     * Classifies a failure of a statement inside a transaction.
-     *
-     * @param values the values of the statement in the order of its parameters; empty if it was run several times
-     */
-    public static DatabaseException ofStatement(String doing, List<BoundValue> values, SQLException thrown) {
-        ServerFailure failure = ServerFailure.of(thrown);
-        return new DatabaseException(
-                FailureTable.causeOf(failure),
-                failure,
-                doing + " failed with " + describe(failure.state()) + where(failure, values));
+    @Override
+    public String title() {
+        String name = NAMES.get(code());
+        return "SQLSTATE " + (code().isEmpty() ? "unknown" : code()) + (name == null ? "" : " (" + name + ")");
     }
 
-    /** Classifies a failure to insert claims. */
-    public static DatabaseException ofClaim(String doing, SQLException thrown) {
-        ServerFailure failure = ServerFailure.of(thrown);
-        FailureCause cause = FailureTable.causeOfClaim(failure);
-        DatabaseException plain = ofStatement(doing, thrown);
-        String remedy = cause == FailureCause.MISCONFIGURED && cause != plain.reason()
-                ? "; look at the columns, the constraints and the triggers of the claims table"
-                : "";
-        return new DatabaseException(cause, failure, plain.getMessage() + remedy);
+    @Override
+    public FailureCause cause() {
+        return PostgresCodes.causeOf(failure);
     }
 
-    /**
-     * Classifies a failure to connect or to describe a statement. No value of a record has been sent yet, so no record can be the cause,
-     * and the server's message can be quoted.
-     */
-    public static DatabaseException beforeAnyRecord(String doing, SQLException thrown) {
-        ServerFailure failure = ServerFailure.of(thrown);
-        SQLException cause = ServerFailure.deepest(thrown);
-        String message = ServerFailure.message(cause)
-                .map(error -> error.getMessage() + position(error))
-                .orElse(String.valueOf(cause.getMessage()));
-        return new DatabaseException(
-                FailureTable.causeWithoutRecord(failure),
-                failure,
-                doing + " failed with " + describe(failure.state()) + ": " + message.replaceFirst("\\.$", ""));
+    @Override
+    public Optional<FailureCause> causeOfClaim() {
+        return PostgresCodes.causeOfClaim(failure);
     }
 
-    private static String describe(String state) {
-        String name = NAMES.get(state);
-        return "SQLSTATE " + (state.isEmpty() ? "unknown" : state) + (name == null ? "" : " (" + name + ")");
-    }
-
-    private static String position(ServerErrorMessage server) {
-        return server.getPosition() > 0 ? ", at position " + server.getPosition() : "";
-    }
-
-    private static String where(ServerFailure failure, List<BoundValue> values) {
+    @Override
+    public List<String> details(List<BoundValue> values) {
         List<String> details = new ArrayList<>();
-        BoundValue.refused(values, failure).ifPresent(details::add);
+        RefusedValue.among(values, failure).ifPresent(details::add);
         failure.type().ifPresent(name -> details.add("type " + name));
         failure.constraint().ifPresent(name -> details.add("constraint " + name));
         failure.table().ifPresent(name -> details.add("table " + name));
@@ -128,6 +97,46 @@ public final class SqlStateClassifier {
         if (failure.state().equals("42501") && failure.routine().equals("ExecWithCheckOptions")) {
             details.add("by row level security");
         }
-        return details.isEmpty() ? "" : ", " + String.join(", ", details);
+        return details;
+    }
+
+    @Override
+    public String textOf(SQLException thrown) {
+        SQLException cause = ServerFailure.deepest(thrown);
+        return ServerFailure.message(cause)
+                .map(error ->
+                        error.getMessage() + (error.getPosition() > 0 ? ", at position " + error.getPosition() : ""))
+                .orElse(String.valueOf(cause.getMessage()));
+    }
+
+    @Override
+    public Optional<String> column() {
+        return failure.column();
+    }
+
+    @Override
+    public Optional<String> constraint() {
+        return failure.constraint();
+    }
+
+    @Override
+    public Optional<TableName> tableName() {
+        return failure.table()
+                .map(name -> new TableName(Stream.concat(failure.schema().stream(), Stream.of(name))
+                        .toList()));
+    }
+
+    @Override
+    public Optional<LoginProblem> loginProblem() {
+        return switch (code()) {
+            case "08004" -> Optional.of(LoginProblem.MISSING_CREDENTIALS);
+            case "08P01" -> Optional.of(LoginProblem.SETTING);
+            default -> code().startsWith("28") ? Optional.of(LoginProblem.WRONG_CREDENTIALS) : Optional.empty();
+        };
+    }
+
+    @Override
+    public Optional<String> hint(ConnectionOptionNames options) {
+        return new PostgresHints(options).of(code());
     }
 }

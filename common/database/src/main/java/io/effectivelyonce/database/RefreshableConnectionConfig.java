@@ -1,4 +1,4 @@
-package io.effectivelyonce.postgres;
+package io.effectivelyonce.database;
 
 import io.effectivelyonce.core.config.ConfigRefresher;
 import java.sql.Connection;

@@ -1,10 +1,9 @@
-package io.effectivelyonce.postgres;
+package io.effectivelyonce.database;
 
 import io.effectivelyonce.core.connector.ServerCheck;
+import io.effectivelyonce.database.DatabaseError.LoginProblem;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -13,18 +12,6 @@ import java.util.Optional;
 public final class DatabaseCheck {
     /** Short enough to report which step took too long. */
     private static final int STEP_SECONDS = 4;
-
-    /**
-     * A statement that waits for a table lock doesn't notice that its connection was closed. Without timeouts, its backend would keep waiting
-     * and block all later sessions long after the validation has ended.
-     */
-    private static final String BOUNDS = "SET LOCAL lock_timeout = '1s'; SET LOCAL statement_timeout = '3s'";
-
-    /** The driver's SQLSTATE if the server requires something that the driver doesn't have, such as a password. */
-    private static final String REJECTED = "08004";
-
-    private static final String READ_ONLY =
-            "SELECT pg_is_in_recovery() OR current_setting('transaction_read_only')::boolean";
 
     /** The connector's own checks. */
     public interface Steps {
@@ -51,31 +38,12 @@ public final class DatabaseCheck {
     private Map<String, String> check(Steps steps) {
         try (Connection connection = ConnectionFactory.connect(config.within(STEP_SECONDS))) {
             connection.setAutoCommit(false);
-            checkWritable(connection);
-            PoolerDetector pooler = new PoolerDetector(config.within(STEP_SECONDS));
-            run(
-                    connection,
-                    pooler.chosenBy(DatabaseOptions.NAMES),
-                    "looking for a pooler",
-                    () -> pooler.problem(connection));
+            config.database().checkServer(connection, config.within(STEP_SECONDS), this);
             steps.run(connection);
         } catch (SQLException e) {
             unreachable(SqlStateClassifier.beforeAnyRecord("connecting to the database", e));
         }
         return problems;
-    }
-
-    private void checkWritable(Connection connection) throws SQLException {
-        run(connection, DatabaseOptions.URL, "looking at the server", () -> {
-            try (Statement statement = connection.createStatement();
-                    ResultSet rows = statement.executeQuery(READ_ONLY)) {
-                return rows.next() && rows.getBoolean(1)
-                        ? Optional.of(
-                                "the server accepts no writes: it is a standby, or its transactions are read-only;"
-                                        + " name the primary, or several hosts with targetServerType=primary")
-                        : Optional.empty();
-            }
-        });
     }
 
     /** A check on the server, which returns the problem, if any. */
@@ -85,8 +53,8 @@ public final class DatabaseCheck {
 
     /** Runs a check in its own transaction, which is rolled back. */
     public void run(Connection connection, String key, String doing, Check check) throws SQLException {
-        try (Statement bounds = connection.createStatement()) {
-            bounds.execute(BOUNDS);
+        try {
+            config.database().limitForValidation(connection);
             check.problem().ifPresent(problem -> problems.put(key, problem));
         } catch (SQLException e) {
             DatabaseException error = SqlStateClassifier.beforeAnyRecord(doing, e);
@@ -99,18 +67,19 @@ public final class DatabaseCheck {
     }
 
     private void unreachable(DatabaseException error) {
-        if (error.sqlState().startsWith("28")) {
+        if (error.is(LoginProblem.WRONG_CREDENTIALS)) {
             problems.put(DatabaseOptions.USER, error.getMessage());
             problems.put(
                     DatabaseOptions.PASSWORD,
                     DatabaseOptions.PASSWORD + " is refused by the database; correct it, or " + DatabaseOptions.USER);
-        } else if (error.sqlState().equals(REJECTED) && !config.hasPassword()) {
+        } else if (error.is(LoginProblem.MISSING_CREDENTIALS) && !config.hasPassword()) {
             problems.put(
                     DatabaseOptions.PASSWORD,
                     DatabaseOptions.PASSWORD + " is missing, and the server asks for one: " + error.getMessage());
         } else {
-            boolean ofPooler = error.sqlState().equals("08P01");
-            String hint = ofPooler ? "; " + new SqlStateHints(DatabaseOptions.NAMES, Map.of()).of(error) : "";
+            String hint = error.is(LoginProblem.SETTING)
+                    ? "; " + new SqlStateHints(DatabaseOptions.NAMES, Map.of()).of(error)
+                    : "";
             problems.put(DatabaseOptions.URL, error.getMessage() + hint + ServerCheck.REMEDY);
         }
     }

@@ -1,17 +1,13 @@
 package io.effectivelyonce.postgres;
 
+import io.effectivelyonce.database.BoundValue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/**
- * A parameter or column that gets its value from a record.
- *
- * @param name the name in messages, such as {@code parameter :owner} or {@code column owner}
- * @param type the type's name in the catalog, such as {@code int4}
- */
-public record BoundValue(String name, String type) {
+/** Finds the value of a statement that an error is about. */
+final class RefusedValue {
     /** The catalog's names of types that have another name in the server's messages. */
     private static final Map<String, String> CATALOG_NAMES = Map.ofEntries(
             Map.entry("smallint", "int2"),
@@ -27,13 +23,15 @@ public record BoundValue(String name, String type) {
     /** The server's word for an array of any type. */
     private static final String ARRAY = "array";
 
+    private RefusedValue() {}
+
     /** The name of the value that the server refuses, or those that may be it; empty if that is unknown. */
-    static Optional<String> refused(List<BoundValue> given, ServerFailure failure) {
+    static Optional<String> among(List<BoundValue> given, ServerFailure failure) {
         int number = failure.parameter().orElse(0);
         if (number > 0 && number <= given.size()) {
             return Optional.of(given.get(number - 1).name());
         }
-        String type = failure.type().map(BoundValue::base).orElse("");
+        String type = failure.type().map(RefusedValue::base).orElse("");
         String names = given.stream()
                 .filter(value -> base(value.type()).equals(type)
                         || (type.equals(ARRAY) && value.type().startsWith("_")))

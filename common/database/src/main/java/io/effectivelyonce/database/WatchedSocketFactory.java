@@ -1,4 +1,4 @@
-package io.effectivelyonce.postgres;
+package io.effectivelyonce.database;
 
 import java.io.FilterOutputStream;
 import java.io.IOException;

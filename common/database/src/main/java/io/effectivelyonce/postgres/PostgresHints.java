@@ -1,15 +1,16 @@
 package io.effectivelyonce.postgres;
 
+import io.effectivelyonce.database.ConnectionOptionNames;
+import io.effectivelyonce.database.SqlStateHints;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /** What an operator can do about a failure, by its SQLSTATE. */
-public final class SqlStateHints {
+final class PostgresHints {
     private static final String LOCKS = "find the session that holds the lock (pg_locks, pg_stat_activity)";
-    private static final String CORRECT = "correct it in the database or in the configuration";
     private static final String LOG = "look at the server's log";
 
-    private final String network;
     private final Map<String, String> byClass;
     private final Map<String, String> byState = new HashMap<>(Map.of(
             "2200H", "raise the sequence's limit, or give its column a wider type",
@@ -23,13 +24,8 @@ public final class SqlStateHints {
             "55P03", LOCKS,
             "42501", "grant the role the missing privilege"));
 
-    /**
-     * @param options the names of the connection options in messages
-     * @param more the plugin's own hints, by SQLSTATE
-     */
-    public SqlStateHints(ConnectionOptionNames options, Map<String, String> more) {
-        this.network = "it continues automatically when the server responds; check the server, the network and "
-                + options.url();
+    PostgresHints(ConnectionOptionNames options) {
+        String network = SqlStateHints.network(options);
         String login = "correct " + options.user() + " and " + options.password()
                 + ", or the server's access rules (pg_hba.conf); the options are read again at each attempt, also from"
                 + " config providers";
@@ -59,14 +55,11 @@ public final class SqlStateHints {
                 "25006",
                 "the server is a standby or read-only; make " + options.url()
                         + " point to the primary, for instance with several hosts and targetServerType=primary");
-        byState.putAll(more);
     }
 
-    public String of(DatabaseException failure) {
-        String state = failure.sqlState();
-        if (state.isEmpty()) {
-            return failure.kind() == DatabaseException.Kind.CONFIGURATION ? CORRECT : network;
-        }
-        return byState.getOrDefault(state, byClass.getOrDefault(state.substring(0, 2), CORRECT));
+    Optional<String> of(String state) {
+        return state.isEmpty()
+                ? Optional.empty()
+                : Optional.ofNullable(byState.getOrDefault(state, byClass.get(state.substring(0, 2))));
     }
 }

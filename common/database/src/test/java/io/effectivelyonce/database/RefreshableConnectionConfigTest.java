@@ -1,4 +1,4 @@
-package io.effectivelyonce.postgres;
+package io.effectivelyonce.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,17 +1,14 @@
 package io.effectivelyonce.postgres;
 
-import io.effectivelyonce.postgres.DatabaseException.Kind;
+import io.effectivelyonce.database.FailureCause;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
-/**
- * What a failure of the database means. {@link #ROWS} finds its cause from PostgreSQL's error, and {@link #verdict} decides what happens.
- * The manual shows the rows.
- */
-public final class FailureTable {
+/** The cause of each of PostgreSQL's errors. The manual shows the rows. */
+final class PostgresCodes {
     /** The SQLSTATE classes that PostgreSQL documents, and 72, which releases before 17 use. Any other comes from a user's own function. */
     private static final Set<String> SERVER_CLASSES = Set.of(
             "00", "01", "02", "03", "08", "09", "0A", "0B", "0F", "0L", "0P", "0Z", "10", "20", "21", "22", "23", "24",
@@ -101,7 +98,7 @@ public final class FailureTable {
                     "connection, resources, shutdown, disk, read-only"),
             row("", Clue.ANYTHING, FailureCause.MISCONFIGURED, "a wrong statement, a missing table or privilege"));
 
-    private FailureTable() {}
+    private PostgresCodes() {}
 
     private static Row row(String states, Clue clue, FailureCause cause, String description) {
         return new Row(states.isEmpty() ? List.of() : Arrays.asList(states.split(" ")), clue, cause, description);
@@ -115,79 +112,12 @@ public final class FailureTable {
                 .cause();
     }
 
-    /** No record can be the cause if none of its values were sent. */
-    static FailureCause causeWithoutRecord(ServerFailure failure) {
-        FailureCause cause = causeOf(failure);
-        return mayBeOneRecord(cause, false) ? FailureCause.MISCONFIGURED : cause;
-    }
-
     /** A claim contains only the record's id, which fails only if the encoding of the database lacks its characters. */
-    static FailureCause causeOfClaim(ServerFailure failure) {
+    static Optional<FailureCause> causeOfClaim(ServerFailure failure) {
         if (failure.state().equals("23514") && causeOf(failure) == FailureCause.RECORD_OR_TABLE) {
             // the partition of a day was dropped after the session had found it; a new session searches again
-            return FailureCause.UNAVAILABLE;
+            return Optional.of(FailureCause.UNAVAILABLE);
         }
-        return Set.of("22021", "22P05").contains(failure.state()) ? causeOf(failure) : causeWithoutRecord(failure);
-    }
-
-    /** Whether the connection can be used again after a rollback. */
-    static boolean sparesConnection(FailureCause cause) {
-        return cause != FailureCause.UNAVAILABLE && cause.kind != Kind.CONFIGURATION;
-    }
-
-    /** Whether a batch is split until the record is alone, so that the records before it are written. */
-    public static boolean mayBeOneRecord(FailureCause cause, boolean worked) {
-        return cause.kind == Kind.RECORD
-                || cause.kind == Kind.UNDECIDED
-                || (cause.kind == Kind.CONFIGURATION && canBeWaitedOut(cause, worked));
-    }
-
-    /** Whether the configuration is known to be right, so that the remedy lies in the database. */
-    private static boolean canBeWaitedOut(FailureCause cause, boolean worked) {
-        return worked || cause == FailureCause.COLUMN_TOO_NARROW;
-    }
-
-    /**
-     * Whether a record waits for the change of another row before it gets its verdict.
-     *
-     * @param replacesRows whether records update their own rows, so that a duplicate key is one of another row, which may give it up
-     */
-    public static boolean waitsForAnotherRow(FailureCause cause, boolean replacesRows) {
-        return cause == FailureCause.MISSING_REFERENCE || (cause == FailureCause.DUPLICATE_KEY && replacesRows);
-    }
-
-    /** Whether the records could be written that follow the failed one and use the same table or statements. */
-    public enum Followers {
-        WRITTEN,
-        REFUSED,
-        NONE
-    }
-
-    /** What happens after a failure: the record is rejected, the sink retries until it works, or the task fails. */
-    public enum Verdict {
-        INVALID_RECORD,
-        OUTAGE,
-        CONFIGURATION_ERROR
-    }
-
-    /**
-     * What happens to a record that has failed alone, or to a batch whose records are not the cause.
-     *
-     * @param worked whether the same operation has worked before, so that the configuration can't have been wrong
-     * @param followers called only if they decide
-     */
-    public static Verdict verdict(FailureCause cause, boolean worked, Supplier<Followers> followers) {
-        Verdict ofConfiguration = canBeWaitedOut(cause, worked) ? Verdict.OUTAGE : Verdict.CONFIGURATION_ERROR;
-        return switch (cause.kind) {
-            case RECORD -> Verdict.INVALID_RECORD;
-            case ENVIRONMENT, CONFLICT -> Verdict.OUTAGE;
-            case CONFIGURATION -> ofConfiguration;
-            case UNDECIDED ->
-                switch (followers.get()) {
-                    case WRITTEN -> Verdict.INVALID_RECORD;
-                    case REFUSED -> ofConfiguration;
-                    case NONE -> Verdict.OUTAGE;
-                };
-        };
+        return Set.of("22021", "22P05").contains(failure.state()) ? Optional.of(causeOf(failure)) : Optional.empty();
     }
 }

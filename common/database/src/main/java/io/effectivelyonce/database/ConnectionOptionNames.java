@@ -1,4 +1,4 @@
-package io.effectivelyonce.postgres;
+package io.effectivelyonce.database;
 
 /**
  * The names of a plugin's connection options, for messages.

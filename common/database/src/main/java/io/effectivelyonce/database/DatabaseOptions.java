@@ -1,9 +1,11 @@
-package io.effectivelyonce.postgres;
+package io.effectivelyonce.database;
 
 import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.core.connector.ServerCheck;
+import java.net.URL;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.apache.kafka.common.config.AbstractConfig;
@@ -82,7 +84,8 @@ public final class DatabaseOptions {
         Optional.ofNullable(config.get(URL))
                 .flatMap(settings::urlProblem)
                 .ifPresent(problem -> problems.put(URL, problem));
-        driver.forEach((property, value) -> settings.propertyProblem(property, value)
+        String url = Objects.requireNonNullElse(config.get(URL), "");
+        driver.forEach((property, value) -> settings.propertyProblem(url, property, value)
                 .ifPresent(problem -> problems.put(PREFIX + property, problem)));
         return problems;
     }

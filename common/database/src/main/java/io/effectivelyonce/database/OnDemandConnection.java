@@ -1,4 +1,4 @@
-package io.effectivelyonce.postgres;
+package io.effectivelyonce.database;
 
 import java.sql.Connection;
 import java.sql.SQLException;

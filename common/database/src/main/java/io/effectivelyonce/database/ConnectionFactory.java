@@ -1,11 +1,9 @@
-package io.effectivelyonce.postgres;
+package io.effectivelyonce.database;
 
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Properties;
-import org.postgresql.Driver;
-import org.postgresql.PGProperty;
+import java.util.stream.Stream;
 
 /** Opens connections to the database in addition to the one that writes. */
 @FunctionalInterface
@@ -27,19 +25,13 @@ public interface ConnectionFactory {
      * plugins.
      */
     static Connection connect(ConnectionConfig config) throws SQLException {
-        Properties properties = config.properties();
-        Properties all = Driver.parseURL(config.url(), properties);
-        if (all != null && PGProperty.SOCKET_FACTORY.getOrDefault(all) == null) {
-            PGProperty.SOCKET_FACTORY.set(properties, WatchedSocketFactory.class.getName());
-        }
-        return new Driver().connect(config.url(), properties);
+        return config.database().connect(config);
     }
 
     /** Raises the socket timeout to the time that the server may work on a statement, unless the configuration sets the timeout. */
     static void waitFor(Connection connection, Duration statement, ConnectionConfig config) throws SQLException {
-        Properties inUrl = Driver.parseURL(config.url(), new Properties());
-        boolean isDefault = !config.driver().containsKey(PGProperty.SOCKET_TIMEOUT.getName())
-                && (inUrl == null || !inUrl.containsKey(PGProperty.SOCKET_TIMEOUT.getName()));
+        boolean isDefault = Stream.of(config.driver(), config.database().propertiesIn(config.url()))
+                .noneMatch(properties -> properties.containsKey("socketTimeout"));
         int millis = (int) Math.min(Integer.MAX_VALUE, statement.plus(REPLY).toMillis());
         if (isDefault && connection.getNetworkTimeout() < millis) {
             connection.setNetworkTimeout(Runnable::run, millis);
@@ -50,7 +42,7 @@ public interface ConnectionFactory {
     static Connection connectThroughPooler(ConnectionConfig config) throws SQLException {
         Connection connection = connect(config);
         try {
-            new PoolerDetector(config).adapt(connection);
+            config.database().adaptToPooler(connection, config);
             return connection;
         } catch (SQLException | RuntimeException e) {
             try (connection) {

@@ -1,40 +1,45 @@
-package io.effectivelyonce.postgres;
+package io.effectivelyonce.database;
 
 import io.effectivelyonce.core.config.ParsingValidator;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.config.ConfigDef;
 
 /**
- * The name of a table, with or without a schema, read as SQL reads it: unquoted parts are folded to lower case.
+ * The name of a table, with or without a schema, read as its database reads it.
  *
  * @param parts schema and table, or the table alone
+ * @param syntax the rules of its database
  */
-public record TableName(List<String> parts) {
+public record TableName(List<String> parts, IdentifierSyntax syntax) {
     public static final ConfigDef.Validator VALIDATOR = ParsingValidator.of("table or schema.table", TableName::parse);
 
-    private static final Pattern PART = Pattern.compile("([\\p{L}_][\\p{L}\\p{N}_$]*)|\"((?:[^\"\\x00]|\"\")+)\"");
+    private static final Pattern PART =
+            Pattern.compile("([\\p{L}_][\\p{L}\\p{N}_$]*)|\"(?:[^\"\\x00]|\"\")+\"|`(?:[^`\\x00]|``)+`");
 
-    /** The maximum length of a name in bytes; the server truncates longer ones. */
-    private static final int LONGEST = 63;
+    /** A name in PostgreSQL. */
+    public TableName(List<String> parts) {
+        this(parts, IdentifierSyntax.POSTGRES);
+    }
 
+    /** Reads a name as PostgreSQL does. */
     public static TableName parse(String text) {
+        return parse(text, IdentifierSyntax.POSTGRES);
+    }
+
+    public static TableName parse(String text, IdentifierSyntax syntax) {
         List<String> parts = new ArrayList<>();
         Matcher part = PART.matcher(text);
         int at = 0;
         while (part.find(at) && part.start() == at) {
-            parts.add(
-                    part.group(1) != null
-                            ? part.group(1).toLowerCase(Locale.ROOT)
-                            : part.group(2).replace("\"\"", "\""));
+            parts.add(part.group(1) != null ? syntax.unquoted(part.group(1)) : withoutQuotes(part.group()));
             at = part.end();
             if (at == text.length() && parts.size() <= 2) {
-                return new TableName(List.copyOf(parts));
+                return new TableName(List.copyOf(parts), syntax);
             }
             if (at < text.length() && text.charAt(at) == '.') {
                 at++;
@@ -44,23 +49,31 @@ public record TableName(List<String> parts) {
                 "must be table or schema.table; put names with special characters in" + " double quotes");
     }
 
-    /** The name for SQL, every part quoted. */
-    public String sql() {
-        return parts.stream().map(SqlIdentifier::quoted).collect(Collectors.joining("."));
+    private static String withoutQuotes(String part) {
+        String quote = part.substring(0, 1);
+        return part.substring(1, part.length() - 1).replace(quote + quote, quote);
     }
 
-    /** The name as the server stores it: it silently truncates names to 63 bytes. */
+    /** The name for SQL, every part quoted. */
+    public String sql() {
+        return parts.stream().map(syntax::quoted).collect(Collectors.joining("."));
+    }
+
+    /** The name as PostgreSQL stores it: it silently truncates names to 63 bytes. */
     public TableName asStored() {
         return new TableName(
-                parts.stream().map(part -> shortenedTo(LONGEST, part)).toList());
+                parts.stream()
+                        .map(part -> shortenedTo(syntax.longestBytes, part))
+                        .toList(),
+                syntax);
     }
 
     /** The name of another table in the same schema: this name with a suffix. */
     public TableName with(String suffix) {
         List<String> others = new ArrayList<>(parts);
         String last = others.remove(others.size() - 1);
-        others.add(shortenedTo(LONGEST - suffix.length(), last) + suffix);
-        return new TableName(List.copyOf(others));
+        others.add(shortenedTo(syntax.longestBytes - suffix.length(), last) + suffix);
+        return new TableName(List.copyOf(others), syntax);
     }
 
     private static String shortenedTo(int bytes, String name) {

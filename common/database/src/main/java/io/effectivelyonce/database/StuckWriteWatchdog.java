@@ -1,6 +1,6 @@
-package io.effectivelyonce.postgres;
+package io.effectivelyonce.database;
 
-import io.effectivelyonce.postgres.WatchedSocketFactory.WatchedSocket;
+import io.effectivelyonce.database.WatchedSocketFactory.WatchedSocket;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.Set;
@@ -18,7 +18,7 @@ final class StuckWriteWatchdog {
         sockets.add(socket);
         if (!running) {
             running = true;
-            Thread thread = new Thread(this::run, "postgres-write-watchdog");
+            Thread thread = new Thread(this::run, "database-write-watchdog");
             thread.setDaemon(true);
             thread.start();
         }

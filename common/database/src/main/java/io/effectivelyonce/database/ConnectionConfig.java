@@ -1,0 +1,53 @@
+package io.effectivelyonce.database;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.apache.kafka.common.config.types.Password;
+
+/**
+ * How to reach the database.
+ *
+ * @param url the JDBC URL, without credentials
+ * @param user the role; empty for the driver's default
+ * @param password the role's password; empty if the server needs none
+ * @param driver further properties for the driver
+ * @param applicationName the name that the server shows for the session
+ * @param timeoutSeconds replaces the driver's timeouts
+ */
+public record ConnectionConfig(
+        String url,
+        Optional<String> user,
+        Optional<Password> password,
+        Map<String, String> driver,
+        String applicationName,
+        OptionalInt timeoutSeconds) {
+
+    public ConnectionConfig(
+            String url,
+            Optional<String> user,
+            Optional<Password> password,
+            Map<String, String> driver,
+            String applicationName) {
+        this(url, user, password, driver, applicationName, OptionalInt.empty());
+    }
+
+    public Database database() {
+        return Database.of(url);
+    }
+
+    public boolean hasPassword() {
+        return password.isPresent() && !password.get().value().isEmpty();
+    }
+
+    /** The same database with short timeouts, for a quick check. */
+    public ConnectionConfig within(int seconds) {
+        return new ConnectionConfig(url, user, password, driver, applicationName, OptionalInt.of(seconds));
+    }
+
+    /** Leaves out the password. */
+    @Override
+    public String toString() {
+        return "connection as " + user.orElse("the default user");
+    }
+}

@@ -1,0 +1,63 @@
+package io.effectivelyonce.database;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** A kind of database. The JDBC URL chooses it, so that shared code need not ask which one it has. */
+public interface Database {
+    /** The kind that a URL names. A URL that validation refuses gets the first kind, so that the other options can still be read. */
+    static Database of(String url) {
+        return Databases.named(url).orElse(Databases.FIRST);
+    }
+
+    /** The beginnings of its URLs. */
+    List<String> urlPrefixes();
+
+    /**
+     * The properties that a URL sets.
+     *
+     * @throws IllegalArgumentException with the end of a sentence about the URL, if it can't be read
+     */
+    Map<String, String> propertiesIn(String url);
+
+    /** Why a property of the driver is refused; empty if it is accepted. */
+    Optional<String> refusal(String url, String property, String value);
+
+    /** The name of the database that the user gets with a URL; empty if the URL can't be read. */
+    Optional<String> databaseName(String url, String user);
+
+    Connection connect(ConnectionConfig config) throws SQLException;
+
+    /** Makes a new connection work through a pooler, if it goes through one. */
+    default void adaptToPooler(Connection connection, ConnectionConfig config) throws SQLException {}
+
+    /** Limits the waits of the current transaction to the few seconds that validation has. */
+    void limitForValidation(Connection connection) throws SQLException;
+
+    /** Adds to a validation what keeps every connector from writing to this server. */
+    void checkServer(Connection connection, ConnectionConfig config, DatabaseCheck check) throws SQLException;
+
+    /** Whether the exception comes from this kind of server or from its driver. */
+    boolean hasThrown(SQLException thrown);
+
+    DatabaseError errorOf(SQLException thrown);
+
+    IdentifierSyntax identifiers();
+
+    default TableName tableName(String text) {
+        return TableName.parse(text, identifiers());
+    }
+
+    /** Whether the table exists, as far as the user can see it. */
+    boolean exists(Connection connection, TableName table) throws SQLException;
+
+    /** Runs a {@code CREATE TABLE IF NOT EXISTS} and commits. Several tasks may do so at the same time. */
+    void create(Connection connection, TableName table, String definition) throws SQLException;
+
+    /** Why the user can't create a table that the message calls {@code kind}; empty if it can. */
+    Optional<String> creationProblem(Connection connection, TableName table, String kind, String definition)
+            throws SQLException;
+}

@@ -1,0 +1,32 @@
+package io.effectivelyonce.database;
+
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.ServiceLoader;
+
+/** Finds the kinds of database. They are services, because their packages depend on this one. */
+final class Databases {
+    static final List<Database> ALL = ServiceLoader.load(Database.class, Database.class.getClassLoader()).stream()
+            .map(ServiceLoader.Provider::get)
+            .toList();
+
+    static final Database FIRST = ALL.get(0);
+
+    private Databases() {}
+
+    static Optional<Database> named(String url) {
+        return ALL.stream()
+                .filter(database -> database.urlPrefixes().stream().anyMatch(url::startsWith))
+                .findFirst();
+    }
+
+    /** An exception that no driver has thrown is judged by its SQLSTATE, as the first kind does. */
+    static DatabaseError errorOf(SQLException thrown) {
+        return ALL.stream()
+                .filter(database -> database.hasThrown(thrown))
+                .findFirst()
+                .orElse(FIRST)
+                .errorOf(thrown);
+    }
+}

@@ -1,0 +1,76 @@
+package io.effectivelyonce.database;
+
+import io.effectivelyonce.core.config.NormalizingValidator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Finds problems in a JDBC URL or a property of the driver: credentials where the REST API shows them, and settings that would break the
+ * atomicity of transactions. Messages never contain a value.
+ */
+public final class DriverSettingsValidator {
+    private static final Pattern SECRET = Pattern.compile("(?i)user|.*password\\d?");
+
+    /** Also accepts the URLs that psql and managed databases use. */
+    public static final NormalizingValidator URL_SPELLINGS =
+            url -> url.replaceFirst("(?i)^(jdbc:)?postgres(ql)?:(?=//)", "jdbc:postgresql:");
+
+    private final ConnectionOptionNames options;
+
+    public DriverSettingsValidator(ConnectionOptionNames options) {
+        this.options = options;
+    }
+
+    /** The problem with the JDBC URL, if there is one. */
+    public Optional<String> urlProblem(String url) {
+        if (Databases.named(url).isEmpty()) {
+            return Optional.of(options.url() + " must start with "
+                    + Databases.ALL.stream()
+                            .flatMap(database -> database.urlPrefixes().stream())
+                            .collect(Collectors.joining(" or "))
+                    + "; this connector works with no other database");
+        }
+        if (url.indexOf('@') >= 0 && url.indexOf('@') < hostsEnd(url)) {
+            return Optional.of(credentials());
+        }
+        Database database = Database.of(url);
+        Map<String, String> properties;
+        try {
+            properties = database.propertiesIn(url);
+        } catch (IllegalArgumentException e) {
+            return Optional.of(options.url() + " " + e.getMessage());
+        }
+        if (properties.keySet().stream().anyMatch(SECRET.asMatchPredicate())) {
+            return Optional.of(credentials());
+        }
+        return properties.keySet().stream()
+                .sorted()
+                .flatMap(name -> database.refusal(url, name, properties.get(name)).stream()
+                        .map(why -> options.url() + " sets " + name + ", which is refused: " + why))
+                .findFirst();
+    }
+
+    /** The problem with a property of the URL's driver, if there is one. */
+    public Optional<String> propertyProblem(String url, String property, String value) {
+        return Database.of(url)
+                .refusal(url, property, value)
+                .map(why -> options.driverPrefix() + property + " is refused: " + why);
+    }
+
+    /** The name of the database that the user gets with a URL; empty if the URL can't be read. */
+    public static Optional<String> database(String url, String user) {
+        return Databases.named(url).flatMap(database -> database.databaseName(url, user));
+    }
+
+    private static int hostsEnd(String url) {
+        int end = url.indexOf('?');
+        return end < 0 ? url.length() : end;
+    }
+
+    private String credentials() {
+        return options.url() + " contains credentials, which the REST API would show; use " + options.user() + " and "
+                + options.password();
+    }
+}

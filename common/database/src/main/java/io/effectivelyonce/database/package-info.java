@@ -1,0 +1,2 @@
+/** Connections, names and the meaning of failures, for every kind of database. */
+package io.effectivelyonce.database;
