@@ -15,7 +15,9 @@ public final class DriverSettingsValidator {
 
     /** Also accepts the URLs that psql and managed databases use. */
     public static final NormalizingValidator URL_SPELLINGS =
-            url -> url.replaceFirst("(?i)^(jdbc:)?postgres(ql)?:(?=//)", "jdbc:postgresql:");
+            url -> url.replaceFirst("(?i)^(jdbc:)?postgres(ql)?:(?=//)", "jdbc:postgresql:")
+                    .replaceFirst("(?i)^(jdbc:)?mysql:", "jdbc:mysql:")
+                    .replaceFirst("(?i)^(jdbc:)?mariadb:", "jdbc:mariadb:");
 
     private final ConnectionOptionNames options;
 

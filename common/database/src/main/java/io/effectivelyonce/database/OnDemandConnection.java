@@ -24,7 +24,9 @@ public final class OnDemandConnection implements AutoCloseable {
     /** Runs the work, or throws a {@link ConnectException} that names the activity and no values. */
     public <T> T run(String activity, Work<T> work) {
         try {
-            if (connection == null) {
+            // the server may have closed it while the tool was busy elsewhere
+            if (connection == null || !connection.isValid(TIMEOUT_SECONDS)) {
+                close();
                 connection = ConnectionFactory.connectThroughPooler(config.within(TIMEOUT_SECONDS));
             }
             connection.setAutoCommit(true);

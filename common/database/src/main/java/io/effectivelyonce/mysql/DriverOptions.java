@@ -1,0 +1,126 @@
+package io.effectivelyonce.mysql;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What becomes of each option of the two drivers. An option that is not listed here is refused: the drivers ignore what they don't know, so
+ * a misspelt or foreign TLS option would silently weaken the connection.
+ */
+final class DriverOptions {
+    private static final String RECONNECTS =
+            "the driver would continue a transaction on another connection; remove it, because the connector reconnects by itself";
+    private static final String FILES = "the server could read the worker's files; remove it";
+
+    /** Why each of these must be false. */
+    private static final Map<String, String> UNSAFE = Map.of(
+            "transactionReplay", RECONNECTS,
+            "autoReconnect", RECONNECTS,
+            "autoReconnectForPools", RECONNECTS,
+            "useAffectedRows", "an update to equal values would look like one that found no row; remove it",
+            "pool", "a closed connection would keep its locks and settings; remove it",
+            "autoDeserialize", "the driver would create objects from stored bytes; remove it",
+            "allowLocalInfile", FILES,
+            "allowLoadLocalInfile", FILES,
+            "allowUrlInLocalInfile", FILES);
+
+    /** The connector decides about time zones, encodings, batches, transactions and failover, so these have no effect. */
+    private static final List<String> IGNORED = List.of("""
+            serverTimezone connectionTimeZone forceConnectionTimeZoneToSession timezone useTimezone preserveInstants
+            useLegacyDatetimeCode useJDBCCompliantTimezoneShift zeroDateTimeBehavior sendFractionalSeconds yearIsDateType
+            useUnicode characterEncoding characterSetResults connectionCollation charset tinyInt1isBit transformedBitIsBoolean
+            rewriteBatchedStatements useBulkStmts useBulkStmtsForInserts allowMultiQueries maxAllowedPacket jdbcCompliantTruncation
+            useServerPrepStmts cachePrepStmts prepStmtCacheSize prepStmtCacheSqlLimit useCursorFetch defaultFetchSize
+            useLocalSessionState useLocalTransactionState elideSetAutoCommits autocommit transactionIsolation
+            cacheResultSetMetadata cacheServerConfiguration maintainTimeStats useInformationSchema useMysqlMetadata
+            nullCatalogMeansCurrent nullDatabaseMeansCurrent nullNamePatternMatchesAll useOldAliasMetadataBehavior
+            failOverReadOnly maxReconnects retriesAllDown initialTimeout permitMysqlScheme""".split("\\s+"));
+
+    /** An option that the driver gets, under its own name. The name is empty in a driver that lacks it. */
+    private record Passed(String inMariaDb, String inOracle) {
+        Passed(String inBoth) {
+            this(inBoth, inBoth);
+        }
+
+        String nameIn(MySqlDriver driver) {
+            return driver == MySqlDriver.MARIADB ? inMariaDb : inOracle;
+        }
+    }
+
+    private static final List<Passed> PASSED = List.of(
+            new Passed("connectTimeout"),
+            new Passed("socketTimeout"),
+            new Passed("tcpKeepAlive"),
+            new Passed("socketFactory"),
+            new Passed("useCompression"),
+            new Passed("sessionVariables"),
+            new Passed("connectionAttributes"),
+            new Passed("createDatabaseIfNotExist"),
+            new Passed("allowPublicKeyRetrieval"),
+            new Passed("fallbackToSystemTrustStore"),
+            new Passed("fallbackToSystemKeyStore"),
+            new Passed("serverRsaPublicKeyFile", "serverRSAPublicKeyFile"),
+            new Passed("trustStore", "trustCertificateKeyStoreUrl"),
+            new Passed("trustStoreType", "trustCertificateKeyStoreType"),
+            new Passed("trustStorePassword", "trustCertificateKeyStorePassword"),
+            new Passed("keyStore", "clientCertificateKeyStoreUrl"),
+            new Passed("keyStoreType", "clientCertificateKeyStoreType"),
+            new Passed("keyStorePassword", "clientCertificateKeyStorePassword"),
+            new Passed("enabledSslProtocolSuites", "tlsVersions"),
+            new Passed("enabledSslProtocolSuites", "enabledTLSProtocols"),
+            new Passed("enabledSslCipherSuites", "tlsCiphersuites"),
+            new Passed("serverSslCert", ""),
+            new Passed("keyPassword", ""),
+            new Passed("restrictedAuth", ""),
+            new Passed("disablePipeline", ""),
+            new Passed("", "defaultAuthenticationPlugin"),
+            new Passed("", "authenticationPlugins"));
+
+    private DriverOptions() {}
+
+    /** Why the option is refused; empty if it is accepted. */
+    static Optional<String> refusal(MySqlDriver driver, String name, String value) {
+        if (find(name, TlsMode.MODE_OPTIONS).isPresent()) {
+            return unless(TlsMode.named(value).isPresent(), "it must be one of " + List.of(TlsMode.values()));
+        }
+        if (find(name, TlsMode.SWITCHES).isPresent()) {
+            return unless(value.matches("(?i)true|false"), "it must be true or false");
+        }
+        Optional<String> unsafe = find(name, UNSAFE.keySet());
+        if (unsafe.isPresent()) {
+            return unless(value.equalsIgnoreCase("false"), UNSAFE.get(unsafe.get()));
+        }
+        Optional<String> passed = nameIn(driver, name);
+        if (passed.isEmpty()) {
+            return unless(
+                    find(name, IGNORED).isPresent(),
+                    "the connector knows no such option for MySQL or MariaDB; correct or remove it");
+        }
+        return passed.get().endsWith("Timeout")
+                ? unless(value.matches("\\d{1,9}"), "it must be a number of milliseconds")
+                : unless(
+                        !passed.get().isEmpty(),
+                        driver == MySqlDriver.MARIADB
+                                ? "only Oracle's driver has it; add that driver to the plugin and start the URL with jdbc:mysql:"
+                                : "only MariaDB's driver has it; start the URL with jdbc:mariadb:");
+    }
+
+    /** The driver's name for an option that it gets. */
+    static Optional<String> nameIn(MySqlDriver driver, String name) {
+        return PASSED.stream()
+                .filter(option -> option.inMariaDb().equalsIgnoreCase(name)
+                        || option.inOracle().equalsIgnoreCase(name))
+                .findFirst()
+                .map(option -> option.nameIn(driver));
+    }
+
+    private static Optional<String> find(String name, Collection<String> names) {
+        return names.stream().filter(name::equalsIgnoreCase).findFirst();
+    }
+
+    private static Optional<String> unless(boolean accepted, String why) {
+        return accepted ? Optional.empty() : Optional.of(why);
+    }
+}

@@ -1,0 +1,87 @@
+package io.effectivelyonce.mysql;
+
+import io.effectivelyonce.database.TableName;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+
+/** Queries the catalog of MySQL and MariaDB. */
+public final class MySqlCatalog {
+    private static final String ENGINE = """
+            SELECT coalesce(engine, '') FROM information_schema.tables
+            WHERE table_schema = coalesce(?, database()) AND table_name = ?""";
+
+    private MySqlCatalog() {}
+
+    /** Why a rollback would not undo writes to the table; empty if it would, and for a view or a missing table. */
+    public static Optional<String> engineProblem(Connection connection, TableName table) throws SQLException {
+        return engine(connection, table)
+                .filter(engine -> !engine.isEmpty() && !engine.equalsIgnoreCase("InnoDB"))
+                .map(engine -> "table " + table + " uses the engine " + engine
+                        + ", but only InnoDB is known to undo a failed transaction; run ALTER TABLE " + table.sql()
+                        + " ENGINE=InnoDB");
+    }
+
+    /** The collation that tells all texts apart, also by their trailing spaces. */
+    public static String exactCollation(Connection connection) throws SQLException {
+        return MySqlSessions.isMariaDb(connection) ? "utf8mb4_nopad_bin" : "utf8mb4_0900_bin";
+    }
+
+    static boolean exists(Connection connection, TableName table) throws SQLException {
+        return engine(connection, table).isPresent();
+    }
+
+    private static Optional<String> engine(Connection connection, TableName table) throws SQLException {
+        List<String> parts = table.parts();
+        return text(connection, ENGINE, parts.size() == 2 ? parts.get(0) : null, parts.get(parts.size() - 1));
+    }
+
+    /**
+     * Whether the user has the privileges for a statement, which is prepared and not run. The catalog's lists of privileges leave out
+     * those of roles.
+     */
+    public static boolean permits(Connection connection, String statement) throws SQLException {
+        try (PreparedStatement text = connection.prepareStatement("SET @effectively_once = ?")) {
+            text.setString(1, statement);
+            text.execute();
+            MySqlSessions.execute(connection, "PREPARE effectively_once FROM @effectively_once");
+            MySqlSessions.execute(connection, "DEALLOCATE PREPARE effectively_once");
+            return true;
+        } catch (SQLException e) {
+            if (MySqlCodes.NO_PRIVILEGE.contains(e.getErrorCode())) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    /** Why the user can't create the table, as the end of a sentence; empty if it can. */
+    public static Optional<String> reasonNotCreatable(Connection connection, TableName table) throws SQLException {
+        if (table.parts().size() == 2
+                && text(
+                                connection,
+                                "SELECT 1 FROM information_schema.schemata WHERE schema_name = ?",
+                                table.parts().get(0))
+                        .isEmpty()) {
+            return Optional.of("the user sees no such database either");
+        }
+        return permits(connection, "CREATE TABLE " + table.sql() + " (id int PRIMARY KEY)")
+                ? Optional.empty()
+                : Optional.of("the user may not create it there");
+    }
+
+    /** The first value that a query returns; empty for NULL and if there is no row. */
+    public static Optional<String> text(Connection connection, String query, String... arguments) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(query)) {
+            for (int i = 0; i < arguments.length; i++) {
+                statement.setString(i + 1, arguments[i]);
+            }
+            try (ResultSet rows = statement.executeQuery()) {
+                return rows.next() ? Optional.ofNullable(rows.getString(1)) : Optional.empty();
+            }
+        }
+    }
+}

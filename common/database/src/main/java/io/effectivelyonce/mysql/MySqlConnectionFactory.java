@@ -1,0 +1,102 @@
+package io.effectivelyonce.mysql;
+
+import io.effectivelyonce.database.ConnectionConfig;
+import io.effectivelyonce.database.ConnectionFactory;
+import io.effectivelyonce.database.FailureCause;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.TreeMap;
+
+/** Opens a session on the first host of a URL that accepts writes. */
+final class MySqlConnectionFactory implements ConnectionFactory {
+    private final ConnectionConfig config;
+    private final MySqlUrl url;
+    private final MySqlDriver driver;
+    private final Map<String, String> options = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+
+    /** Checks the options again, because those from a config provider or from another connector have not been validated. */
+    MySqlConnectionFactory(ConnectionConfig config) throws SQLException {
+        this.config = config;
+        this.driver = MySqlDriver.of(config.url());
+        try {
+            this.url = MySqlUrl.parse(config.url());
+        } catch (IllegalArgumentException e) {
+            throw MySqlError.ofSettings("the URL " + e.getMessage());
+        }
+        options.putAll(url.options());
+        for (Map.Entry<String, String> option : config.driver().entrySet()) {
+            String inUrl = options.put(option.getKey(), option.getValue());
+            if (inUrl != null && !inUrl.equalsIgnoreCase(option.getValue())) {
+                throw MySqlError.ofSettings(option.getKey() + " has another value in the URL; set it in one place");
+            }
+        }
+        for (Map.Entry<String, String> option : options.entrySet()) {
+            Optional<String> refusal = DriverOptions.refusal(driver, option.getKey(), option.getValue());
+            if (refusal.isPresent()) {
+                throw MySqlError.ofSettings(option.getKey() + " is refused: " + refusal.get());
+            }
+        }
+    }
+
+    /** If all hosts fail, an error that waiting doesn't mend is reported before any other. */
+    @Override
+    public Connection open() throws SQLException {
+        List<SQLException> failures = new ArrayList<>();
+        for (String host : url.hosts()) {
+            try {
+                return open(host);
+            } catch (SQLException e) {
+                failures.add(e);
+            }
+        }
+        throw failures.stream()
+                .filter(failure -> MySqlError.of(failure).cause() != FailureCause.UNAVAILABLE)
+                .findFirst()
+                .orElse(failures.get(0));
+    }
+
+    /** Logs in twice, because the drivers learn the packet limit and how to escape text only while they connect. */
+    private Connection open(String host) throws SQLException {
+        TlsMode tls = TlsMode.of(options, url.forMariaDb());
+        Properties properties = properties();
+        try (Connection first = driver.connect(host, url.database(), tls, properties())) {
+            properties.setProperty("maxAllowedPacket", Integer.toString(MySqlSessions.maxPacketBytes(first)));
+            properties.merge("sessionVariables", MySqlSessions.variables(first), (users, own) -> users + "," + own);
+        }
+        Connection connection = driver.connect(host, url.database(), tls, properties);
+        try {
+            if (MySqlSessions.isReadOnly(connection)) {
+                throw new SQLException(host + " accepts no writes", "HY000", MySqlCodes.READ_ONLY);
+            }
+            MySqlSessions.begin(connection);
+            return connection;
+        } catch (SQLException | RuntimeException e) {
+            try (connection) {
+                throw e;
+            }
+        }
+    }
+
+    private Properties properties() {
+        Properties properties = new Properties();
+        properties.setProperty("connectTimeout", "10000");
+        properties.setProperty("socketTimeout", "90000");
+        properties.setProperty(
+                "connectionAttributes",
+                "program_name:" + config.applicationName().replaceAll("[,:]", " "));
+        options.forEach((name, value) ->
+                DriverOptions.nameIn(driver, name).ifPresent(known -> properties.setProperty(known, value)));
+        config.timeoutSeconds().ifPresent(seconds -> {
+            properties.setProperty("connectTimeout", Integer.toString(seconds * 1000));
+            properties.setProperty("socketTimeout", Integer.toString(seconds * 1000));
+        });
+        config.user().ifPresent(name -> properties.setProperty("user", name));
+        config.password().ifPresent(secret -> properties.setProperty("password", secret.value()));
+        return properties;
+    }
+}

@@ -1,0 +1,107 @@
+package io.effectivelyonce.mysql;
+
+import io.effectivelyonce.core.connector.ServerCheck;
+import io.effectivelyonce.database.ConnectionConfig;
+import io.effectivelyonce.database.Database;
+import io.effectivelyonce.database.DatabaseCheck;
+import io.effectivelyonce.database.DatabaseError;
+import io.effectivelyonce.database.DatabaseOptions;
+import io.effectivelyonce.database.IdentifierSyntax;
+import io.effectivelyonce.database.TableName;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** MySQL and MariaDB. Either kind of URL works with either server. */
+public final class MySqlDatabase implements Database {
+    private static final Logger LOG = LoggerFactory.getLogger(MySqlDatabase.class);
+
+    @Override
+    public List<String> urlPrefixes() {
+        return List.of("jdbc:mysql:", "jdbc:mariadb:");
+    }
+
+    @Override
+    public Map<String, String> propertiesIn(String url) {
+        return MySqlUrl.parse(url).options();
+    }
+
+    @Override
+    public Optional<String> refusal(String url, String property, String value) {
+        return DriverOptions.refusal(MySqlDriver.of(url), property, value);
+    }
+
+    @Override
+    public Optional<String> databaseName(String url, String user) {
+        try {
+            return Optional.of(MySqlUrl.parse(url).database());
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public Connection connect(ConnectionConfig config) throws SQLException {
+        return new MySqlConnectionFactory(config).open();
+    }
+
+    @Override
+    public void limitForValidation(Connection connection) throws SQLException {
+        MySqlSessions.limit(connection, Duration.ofSeconds(1), Duration.ofSeconds(ServerCheck.LIMIT_SECONDS));
+    }
+
+    @Override
+    public void checkServer(Connection connection, ConnectionConfig config, DatabaseCheck check) throws SQLException {
+        check.run(connection, DatabaseOptions.URL, "looking at the server", () -> {
+            if (!MySqlSessions.value(connection, "@@innodb_flush_log_at_trx_commit")
+                    .matches("[13]")) {
+                LOG.warn(
+                        "The database may lose committed transactions in a crash. Set innodb_flush_log_at_trx_commit to 1.");
+            }
+            return MySqlSessions.value(connection, "@@log_bin AND @@binlog_format = 'STATEMENT'")
+                            .equals("1")
+                    ? Optional.of(
+                            "the server logs statements, and so refuses writes at READ COMMITTED; set binlog_format to ROW")
+                    : Optional.empty();
+        });
+    }
+
+    @Override
+    public boolean hasThrown(SQLException thrown) {
+        return thrown.getErrorCode() != 0 || MySqlDriver.hasThrown(thrown);
+    }
+
+    @Override
+    public DatabaseError errorOf(SQLException thrown) {
+        return MySqlError.of(thrown);
+    }
+
+    @Override
+    public IdentifierSyntax identifiers() {
+        return IdentifierSyntax.MYSQL;
+    }
+
+    @Override
+    public boolean exists(Connection connection, TableName table) throws SQLException {
+        return MySqlCatalog.exists(connection, table);
+    }
+
+    /** The server makes tasks wait for each other, and commits what the connection has open. */
+    @Override
+    public void create(Connection connection, TableName table, String definition) throws SQLException {
+        MySqlSessions.execute(connection, definition);
+    }
+
+    @Override
+    public Optional<String> creationProblem(Connection connection, TableName table, String kind, String definition)
+            throws SQLException {
+        return MySqlCatalog.reasonNotCreatable(connection, table)
+                .map(reason ->
+                        kind + " " + table + " does not exist and " + reason + "; create it with: " + definition);
+    }
+}

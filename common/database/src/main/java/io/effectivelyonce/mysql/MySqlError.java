@@ -1,0 +1,139 @@
+package io.effectivelyonce.mysql;
+
+import io.effectivelyonce.database.BoundValue;
+import io.effectivelyonce.database.ConnectionOptionNames;
+import io.effectivelyonce.database.DatabaseError;
+import io.effectivelyonce.database.FailureCause;
+import io.effectivelyonce.database.IdentifierSyntax;
+import io.effectivelyonce.database.SqlStateHints;
+import io.effectivelyonce.database.TableName;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** An error of MySQL or MariaDB. The server sends names only as part of a text that also quotes values, so they are cut out of it. */
+record MySqlError(int number, Optional<TableName> tableName, Optional<String> column, Optional<String> constraint)
+        implements DatabaseError {
+
+    // Each pattern starts at the beginning of a message without a value, or ends at the end of one, after the value.
+    private static final Pattern COLUMN =
+            Pattern.compile("^(?:Column|Field) '([^']+)' (?:cannot be null|doesn't have a default value)$"
+                    + "|^Unknown column '([^']+)' in '[^']+'$"
+                    + "| for column (?:'([^']+)'|`[^`]*`\\.`[^`]*`\\.`([^`]+)`) at row \\d+\\z");
+    private static final Pattern CONSTRAINT =
+            Pattern.compile("(?s)^Duplicate entry .* for key '(?:[^'.]+\\.)?([^']+)'\\z"
+                    + "|^Check constraint '([^']+)'|^CONSTRAINT `([^`]+)` failed"
+                    + "|^Cannot [a-z ]+: a foreign key .*?, CONSTRAINT [`\"]([^`\"]+)");
+    private static final Pattern TABLE =
+            Pattern.compile("^Cannot [a-z ]+: a foreign key [a-z ]+\\([`\"]([^`\"]+)[`\"]\\.[`\"]([^`\"]+)"
+                    + "|^Table '([^'.]+)\\.([^']+)' doesn't exist"
+                    + "|^[A-Z, ]+ command denied .* table (?:'([^']+)'|`([^`]+)`\\.`([^`]+)`)$");
+
+    static MySqlError of(SQLException thrown) {
+        SQLException cause = unwrapped(thrown);
+        int number = MySqlCodes.numberOf(cause);
+        // a trigger may raise any text
+        String text = number == MySqlCodes.SIGNAL
+                        || String.valueOf(cause.getSQLState()).startsWith("45")
+                ? ""
+                : text(cause);
+        List<String> table = names(TABLE, text);
+        return new MySqlError(
+                number,
+                table.isEmpty() ? Optional.empty() : Optional.of(new TableName(table, IdentifierSyntax.MYSQL)),
+                names(COLUMN, text).stream().findFirst(),
+                names(CONSTRAINT, text).stream().findFirst());
+    }
+
+    /** The settings allow no attempt to connect. */
+    static SQLException ofSettings(String problem) {
+        return new SQLException(problem, "HY000", MySqlCodes.OF_DRIVER);
+    }
+
+    private static SQLException unwrapped(SQLException thrown) {
+        return thrown.getErrorCode() <= 0 && thrown.getCause() instanceof SQLException cause
+                ? unwrapped(cause)
+                : thrown;
+    }
+
+    /** The message, without what the drivers put before it. */
+    private static String text(SQLException thrown) {
+        return String.valueOf(thrown.getMessage()).replaceFirst("^(\\(conn=-?\\d+\\) |Data truncation: )+", "");
+    }
+
+    private static List<String> names(Pattern pattern, String text) {
+        Matcher found = pattern.matcher(text);
+        return found.find()
+                ? IntStream.rangeClosed(1, found.groupCount())
+                        .mapToObj(found::group)
+                        .filter(Objects::nonNull)
+                        .toList()
+                : List.of();
+    }
+
+    @Override
+    public String code() {
+        return Integer.toString(number);
+    }
+
+    @Override
+    public String title() {
+        return "error " + number
+                + MySqlCodes.row(number)
+                        .map(row -> " (" + row.description() + ")")
+                        .orElse("");
+    }
+
+    @Override
+    public FailureCause cause() {
+        return MySqlCodes.causeOf(number);
+    }
+
+    @Override
+    public Optional<FailureCause> causeOfClaim() {
+        return MySqlCodes.causeOfClaim(number);
+    }
+
+    @Override
+    public List<String> details(List<BoundValue> values) {
+        return Stream.of(
+                        constraint.map(name -> "constraint " + name),
+                        tableName.map(name -> "table " + name),
+                        column.map(name -> "column " + name))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    @Override
+    public String textOf(SQLException thrown) {
+        return text(unwrapped(thrown)).replaceAll("\\s+", " ");
+    }
+
+    @Override
+    public Optional<LoginProblem> loginProblem() {
+        return switch (number) {
+            case MySqlCodes.PASSWORD_UNPROTECTED,
+                    MySqlCodes.TLS_REQUIRED,
+                    MySqlCodes.TLS_FAILED,
+                    MySqlCodes.READ_ONLY -> Optional.of(LoginProblem.SETTING);
+            default ->
+                cause() == FailureCause.LOGIN_REFUSED ? Optional.of(LoginProblem.WRONG_CREDENTIALS) : Optional.empty();
+        };
+    }
+
+    @Override
+    public Optional<String> hint(ConnectionOptionNames options) {
+        return MySqlCodes.row(number)
+                .map(MySqlCodes.Row::hint)
+                .filter(hint -> !hint.isEmpty())
+                .map(hint -> hint.replace("{network}", SqlStateHints.network(options))
+                        .replace("{url}", options.url())
+                        .replace("{user}", options.user())
+                        .replace("{password}", options.password()));
+    }
+}

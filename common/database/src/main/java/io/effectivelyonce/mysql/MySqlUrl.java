@@ -1,0 +1,80 @@
+package io.effectivelyonce.mysql;
+
+import java.net.URL;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The parts of a URL for MySQL or MariaDB.
+ *
+ * @param forMariaDb whether it is written for MariaDB's driver, where some options have another meaning
+ * @param hosts each with its port, if it has one
+ */
+record MySqlUrl(boolean forMariaDb, List<String> hosts, String database, Map<String, String> options) {
+    /** The drivers' modes of failover are accepted and not used: the first host that accepts writes is taken. */
+    private static final Pattern URL =
+            Pattern.compile("jdbc:(mysql|mariadb):(?:(?:aurora|aws|failover|load-?balance|replication|sequential):)?"
+                    + "//([^/?]+)/([^/?;&=]+)(?:\\?(.*))?");
+
+    private static final Pattern HOST = Pattern.compile("(?:[\\w.-]+|\\[[\\p{XDigit}:.]+])(?::(\\d{1,5}))?");
+    private static final Pattern OPTION = Pattern.compile("([\\w.-]+)=(.*)");
+    private static final int HIGHEST_PORT = 65_535;
+
+    static MySqlUrl parse(String url) {
+        Matcher parts = URL.matcher(url);
+        if (!parts.matches()) {
+            throw unreadable();
+        }
+        return new MySqlUrl(
+                parts.group(1).equals("mariadb"),
+                Stream.of(parts.group(2).split(",", -1)).map(MySqlUrl::host).toList(),
+                decoded(parts.group(3)),
+                options(Objects.requireNonNullElse(parts.group(4), "")));
+    }
+
+    static boolean isForMariaDb(String url) {
+        return url.startsWith("jdbc:mariadb:");
+    }
+
+    private static String host(String text) {
+        Matcher host = HOST.matcher(text.strip());
+        if (!host.matches() || (host.group(1) != null && Integer.parseInt(host.group(1)) > HIGHEST_PORT)) {
+            throw unreadable();
+        }
+        return host.group();
+    }
+
+    /** A URL that was copied from XML has escaped ampersands. */
+    private static Map<String, String> options(String query) {
+        Map<String, String> options = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        for (String pair : query.split("&(?:amp;)?", -1)) {
+            Matcher option = OPTION.matcher(pair);
+            if (option.matches()) {
+                options.put(option.group(1), decoded(option.group(2)));
+            } else if (!pair.isEmpty()) {
+                throw unreadable();
+            }
+        }
+        return options;
+    }
+
+    private static String decoded(String text) {
+        try {
+            return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
+        } catch (IllegalArgumentException e) {
+            throw unreadable(); // the decoder's message quotes the text
+        }
+    }
+
+    private static IllegalArgumentException unreadable() {
+        return new IllegalArgumentException(
+                "can't be read; it should look like jdbc:mysql://host:3306/database?option=value, and must name a database");
+    }
+}

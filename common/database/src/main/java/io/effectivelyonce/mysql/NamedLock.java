@@ -1,0 +1,55 @@
+package io.effectivelyonce.mysql;
+
+import io.effectivelyonce.database.TableName;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.UUID;
+
+/** A lock on a table that a plugin owns, for work that only one task at a time may do. It is independent of transactions. */
+public final class NamedLock {
+    private static final int WAIT_SECONDS = 10;
+
+    /** Work that runs while the lock is held, and commits by itself. */
+    @FunctionalInterface
+    public interface Work {
+        void run() throws SQLException;
+    }
+
+    private final TableName table;
+
+    public NamedLock(TableName table) {
+        this.table = table;
+    }
+
+    /** Waits for other tasks, then runs the work. */
+    public void run(Connection connection, Work work) throws SQLException {
+        if (!runWithin(WAIT_SECONDS, connection, work)) {
+            throw new SQLException("another task is working on " + table, "HY000", MySqlCodes.LOCK_TIMEOUT);
+        }
+    }
+
+    /** Runs the work unless another task holds the lock. Returns whether it has run. */
+    public boolean tryRun(Connection connection, Work work) throws SQLException {
+        return runWithin(0, connection, work);
+    }
+
+    private boolean runWithin(int seconds, Connection connection, Work work) throws SQLException {
+        // the names are shared by all databases of a server, and have at most 64 characters
+        String qualified = (table.parts().size() == 1 ? connection.getCatalog() + "." : "") + table;
+        String name = "effectively once: " + UUID.nameUUIDFromBytes(qualified.getBytes(StandardCharsets.UTF_8));
+        if (!MySqlCatalog.text(connection, "SELECT get_lock(?, " + seconds + ")", name)
+                .orElse("")
+                .equals("1")) {
+            return false;
+        }
+        try {
+            work.run();
+            return true;
+        } finally {
+            if (!connection.isClosed()) {
+                MySqlCatalog.text(connection, "SELECT release_lock(?)", name);
+            }
+        }
+    }
+}

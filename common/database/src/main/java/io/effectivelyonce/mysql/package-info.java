@@ -1,0 +1,2 @@
+/** The drivers, sessions, errors, catalog and locks of MySQL and MariaDB. */
+package io.effectivelyonce.mysql;
