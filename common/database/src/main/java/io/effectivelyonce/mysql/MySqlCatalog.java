@@ -44,17 +44,24 @@ public final class MySqlCatalog {
      * those of roles.
      */
     public static boolean permits(Connection connection, String statement) throws SQLException {
-        try (PreparedStatement text = connection.prepareStatement("SET @effectively_once = ?")) {
-            text.setString(1, statement);
-            text.execute();
-            MySqlSessions.execute(connection, "PREPARE effectively_once FROM @effectively_once");
-            MySqlSessions.execute(connection, "DEALLOCATE PREPARE effectively_once");
+        try {
+            check(connection, statement);
             return true;
         } catch (SQLException e) {
             if (MySqlCodes.NO_PRIVILEGE.contains(e.getErrorCode())) {
                 return false;
             }
             throw e;
+        }
+    }
+
+    /** Lets the server check the syntax, tables, columns and privileges of a statement, which a driver's prepareStatement doesn't. */
+    public static void check(Connection connection, String statement) throws SQLException {
+        try (PreparedStatement text = connection.prepareStatement("SET @effectively_once = ?")) {
+            text.setString(1, statement);
+            text.execute();
+            MySqlSessions.execute(connection, "PREPARE effectively_once FROM @effectively_once");
+            MySqlSessions.execute(connection, "DEALLOCATE PREPARE effectively_once");
         }
     }
 

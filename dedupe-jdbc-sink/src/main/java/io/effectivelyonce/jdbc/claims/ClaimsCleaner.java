@@ -26,4 +26,9 @@ public interface ClaimsCleaner {
     default Optional<LocalDate> oldestDay() {
         return Optional.empty();
     }
+
+    /** Whether a failure is normal, and not worth a warning. */
+    default boolean expects(SQLException failure) {
+        return false;
+    }
 }

@@ -65,12 +65,12 @@ public final class ClaimsCleanerThread implements AutoCloseable {
             lastProblem = "";
             return done ? PERIOD : RETRY;
         } catch (SQLException e) {
-            // 55P03: the claims table is locked for a moment, which is not worth a warning
+
             String problem = String.valueOf(e.getSQLState());
-            if (!problem.equals(lastProblem) && !problem.equals("55P03")) {
+            if (!problem.equals(lastProblem) && !cleaner.expects(e)) {
                 LOG.warn(
                         "Cleaning up old claims failed with SQLSTATE {}. It is retried every {} seconds; until then old claims are"
-                                + " not deleted. With 42501 the role lacks a privilege: it needs DELETE on the claims"
+                                + " not deleted. With 42501 or 42000 the role lacks a privilege: it needs DELETE on the claims"
                                 + " table, or with dedupe.table.layout=daily to own it.",
                         problem,
                         RETRY.toSeconds());

@@ -1,7 +1,9 @@
 package io.effectivelyonce.jdbc.claims;
 
+import io.effectivelyonce.database.Database;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.SqlStateClassifier;
+import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.ClaimsConfig;
 import io.effectivelyonce.jdbc.config.DedupeOptions;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable;
@@ -17,24 +19,35 @@ import java.util.Optional;
 /** The table of claims, whose key is the event id with the consumer. If claims expire, a second table has the retention cutoff. */
 public abstract class ClaimsTable {
     protected final ClaimsConfig config;
+    private final Database database;
 
-    protected ClaimsTable(ClaimsConfig config) {
+    protected ClaimsTable(ClaimsConfig config, Database database) {
         this.config = config;
+        this.database = database;
     }
 
     /** The definition of the tables, as an administrator would type it. */
     protected abstract String definition();
 
     /** Whether the claims table exists, and the table for the retention cutoff if it is needed. */
-    public abstract boolean exists(Connection connection) throws SQLException;
+    public boolean exists(Connection connection) throws SQLException {
+        return database.exists(connection, config.table())
+                && (config.retention().isEmpty() || database.exists(connection, horizonOf(config.table())));
+    }
 
-    /** Whether the claims table itself exists. */
-    protected abstract boolean claimsExist(Connection connection) throws SQLException;
+    /** The name of the table for the retention cutoff. */
+    public static TableName horizonOf(TableName claims) {
+        return claims.with("_horizon");
+    }
 
-    protected abstract void create(Connection connection) throws SQLException;
+    protected void create(Connection connection) throws SQLException {
+        database.create(connection, config.table(), definition());
+    }
 
     /** Why the role could not create the table. */
-    public abstract Optional<String> creationProblem(Connection connection) throws SQLException;
+    public Optional<String> creationProblem(Connection connection) throws SQLException {
+        return database.creationProblem(connection, config.table(), "claims table", definition());
+    }
 
     /** Why the table may lose claims or treat two events as one, as a predicate that follows its name. */
     protected abstract Optional<String> layoutProblem(Connection connection) throws SQLException;
@@ -95,7 +108,7 @@ public abstract class ClaimsTable {
     public Optional<String> lossProblem(Connection connection, Optional<OffsetsTable> offsets) throws SQLException {
         // in this order, because another task may be creating the table and writing
         boolean written = OffsetsTable.consumerHasWritten(connection, offsets);
-        return written && !claimsExist(connection) ? Optional.of(loss()) : Optional.empty();
+        return written && !database.exists(connection, config.table()) ? Optional.of(loss()) : Optional.empty();
     }
 
     private String loss() {
@@ -112,7 +125,7 @@ public abstract class ClaimsTable {
                         + (config.retention().isPresent() ? ", or only a part of it," : "") + " and "
                         + DedupeOptions.CREATE + " is false; create it with: " + definition());
             }
-            if (!claimsExist(connection)) {
+            if (!database.exists(connection, config.table())) {
                 return Optional.empty();
             }
         }

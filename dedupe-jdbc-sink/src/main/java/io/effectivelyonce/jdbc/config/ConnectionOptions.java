@@ -11,8 +11,8 @@ import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigException;
 
 /** How to reach the database. */
-final class ConnectionOptions {
-    static final String TIME_ZONE = "db.timezone";
+public final class ConnectionOptions {
+    public static final String TIME_ZONE = "db.timezone";
 
     private ConnectionOptions() {}
 

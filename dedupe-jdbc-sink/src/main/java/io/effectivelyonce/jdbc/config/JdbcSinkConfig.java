@@ -122,7 +122,8 @@ public record JdbcSinkConfig(
         return Optional.of(new ClaimsConfig(
                 consumer,
                 type,
-                TableName.parse(options.getString(DedupeOptions.TABLE)),
+                TableName.parse(
+                        options.getString(DedupeOptions.TABLE), StatementOptions.syntax(options.originalsStrings())),
                 options.getBoolean(DedupeOptions.CREATE),
                 retention(options)));
     }
@@ -147,7 +148,8 @@ public record JdbcSinkConfig(
         }
         return Optional.of(new OffsetsConfig(
                 consumer,
-                TableName.parse(options.getString(OffsetOptions.TABLE)),
+                TableName.parse(
+                        options.getString(OffsetOptions.TABLE), StatementOptions.syntax(options.originalsStrings())),
                 options.getBoolean(OffsetOptions.CREATE)));
     }
 
@@ -161,7 +163,8 @@ public record JdbcSinkConfig(
 
     private static StatementConfig statement(AbstractConfig options, int position, String name) {
         String forEach = options.getString(StatementOptions.forEachOf(name));
-        ParsedSql sql = ParsedSql.parse(options.getString(StatementOptions.sqlOf(name)));
+        ParsedSql sql = ParsedSql.parse(
+                options.getString(StatementOptions.sqlOf(name)), StatementOptions.syntax(options.originalsStrings()));
         return new StatementConfig(
                 position,
                 name,

@@ -21,7 +21,8 @@ public final class JdbcSinkOptions extends SinkOptions {
     @Override
     public ConfigDef definitions(Map<String, String> config) {
         ConfigDef options = super.definitions(config);
-        StatementOptions.names(config).forEach(name -> StatementOptions.define(options, name));
+        StatementOptions.names(config)
+                .forEach(name -> StatementOptions.define(options, name, StatementOptions.syntax(config)));
         config.keySet().stream()
                 .filter(key -> key.startsWith(DatabaseOptions.PREFIX)
                         && !options.names().contains(key))

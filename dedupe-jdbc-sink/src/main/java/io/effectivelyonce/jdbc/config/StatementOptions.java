@@ -5,12 +5,16 @@ import static org.apache.kafka.common.config.ConfigDef.NO_DEFAULT_VALUE;
 import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.core.config.OptionText;
+import io.effectivelyonce.database.Database;
+import io.effectivelyonce.database.DatabaseOptions;
+import io.effectivelyonce.database.IdentifierSyntax;
 import io.effectivelyonce.jdbc.sql.ParsedSql;
 import io.effectivelyonce.jdbc.sql.SqlSyntaxException;
 import io.effectivelyonce.sink.config.SelectorValidator;
 import io.effectivelyonce.sink.selector.SelectorRoot;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigException;
@@ -57,13 +61,13 @@ public final class StatementOptions {
     }
 
     /** The options of one statement. */
-    static void define(ConfigDef options, String name) {
+    static void define(ConfigDef options, String name, IdentifierSyntax syntax) {
         OptionGroup group = new OptionGroup(options, "Statement " + name);
         group.add(
                 sqlOf(name),
                 ConfigDef.Type.STRING,
                 NO_DEFAULT_VALUE,
-                (ConfigDef.Validator) StatementOptions::demandSql,
+                (key, value) -> demandSql(key, value, syntax),
                 Importance.HIGH,
                 "One SQL statement with named parameters. :name is a field of the record value. Other parameters are :key,"
                         + " :value, :topic, :partition, :offset, :timestamp, :header.NAME, :value.A.B, :item.A (with"
@@ -181,13 +185,19 @@ public final class StatementOptions {
                 });
     }
 
-    private static void demandSql(String key, Object value) {
+    private static void demandSql(String key, Object value, IdentifierSyntax syntax) {
         if (value != null) {
             try {
-                ParsedSql.parse((String) value);
+                ParsedSql.parse((String) value, syntax);
             } catch (SqlSyntaxException e) {
                 throw new ConfigException(key + ": " + e.getMessage());
             }
         }
+    }
+
+    /** How the configured database reads SQL. */
+    static IdentifierSyntax syntax(Map<String, String> config) {
+        return Database.of(Objects.toString(config.get(DatabaseOptions.URL), "").strip())
+                .identifiers();
     }
 }

@@ -73,7 +73,7 @@ final class StatementValidator {
         String key = StatementOptions.sqlOf(name);
         if (config.containsKey(key)) {
             try {
-                sql(ParsedSql.parse(config.get(key)));
+                sql(ParsedSql.parse(config.get(key), StatementOptions.syntax(config)));
             } catch (SqlSyntaxException e) {
                 // already reported by the option's own check
                 return;

@@ -37,7 +37,9 @@ public abstract class WriteSession implements AutoCloseable {
     public abstract Optional<TableWriter> tables();
 
     /** What the operator should know about this database. */
-    public abstract Optional<String> warning();
+    public Optional<String> warning() {
+        return Optional.empty();
+    }
 
     /** The changes that are known to need the change of another row, each with the reason. Must be called between transactions. */
     public Map<RowChange, String> blocked(List<RowChange> changes) {

@@ -1,9 +1,9 @@
 package io.effectivelyonce.jdbc.offsets;
 
+import io.effectivelyonce.database.Database;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.config.OffsetsConfig;
-import io.effectivelyonce.postgres.Catalog;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -21,26 +21,27 @@ public abstract class OffsetsTable {
     protected static final String ANY_MARKER = OffsetUpdate.ANY_MARKER;
 
     protected final OffsetsConfig config;
+    private final Database database;
 
-    protected OffsetsTable(OffsetsConfig config) {
+    protected OffsetsTable(OffsetsConfig config, Database database) {
         this.config = config;
+        this.database = database;
     }
 
     /** The offset and the time of a row that is written once: see {@link PartitionStarts}. */
     public record Start(long offset, long millis) {}
 
-    /** The table's name in SQL. */
-    protected abstract String name();
-
     /** The table's definition, as an administrator would type it. */
     protected abstract String definition();
 
-    public abstract boolean exists(Connection connection) throws SQLException;
-
-    protected abstract void create(Connection connection) throws SQLException;
+    public boolean exists(Connection connection) throws SQLException {
+        return database.exists(connection, config.table());
+    }
 
     /** Why the role could not create the table. */
-    public abstract Optional<String> creationProblem(Connection connection) throws SQLException;
+    public Optional<String> creationProblem(Connection connection) throws SQLException {
+        return database.creationProblem(connection, config.table(), "offsets table", definition());
+    }
 
     /** Why the existing table can't be used. */
     protected abstract Optional<String> layoutProblem(Connection connection) throws SQLException;
@@ -72,7 +73,7 @@ public abstract class OffsetsTable {
                         + " Restore it under this name, or restart the task to create a new one");
             }
             if (config.create() && !exists(connection)) {
-                create(connection);
+                database.create(connection, config.table(), definition());
             }
             Optional<String> problem = problem(connection);
             if (problem.isPresent()) {
@@ -98,7 +99,7 @@ public abstract class OffsetsTable {
     /** The sum of the consumer's offsets and markers. */
     public String sum(Connection connection) throws SQLException {
         try (PreparedStatement query = connection.prepareStatement(
-                "SELECT coalesce(sum(next_offset), 0) FROM " + name() + " WHERE consumer = ?")) {
+                "SELECT coalesce(sum(next_offset), 0) FROM " + config.table().sql() + " WHERE consumer = ?")) {
             query.setString(1, config.consumer());
             try (ResultSet row = query.executeQuery()) {
                 row.next();
@@ -117,10 +118,11 @@ public abstract class OffsetsTable {
         if (!exists(connection)) {
             return false;
         }
-        return Catalog.isTrue(
-                connection,
-                "SELECT EXISTS (SELECT 1 FROM " + name() + " WHERE consumer = ? AND topic NOT LIKE '% (%')",
-                config.consumer());
+        try (PreparedStatement query = connection.prepareStatement(
+                "SELECT 1 FROM " + config.table().sql() + " WHERE consumer = ? AND topic NOT LIKE '% (%' LIMIT 1")) {
+            query.setString(1, config.consumer());
+            return query.executeQuery().next();
+        }
     }
 
     /**

@@ -17,16 +17,16 @@ public record Expression(List<Token> tokens) {
         return tokens.isEmpty();
     }
 
-    int size() {
+    public int size() {
         return tokens.size();
     }
 
     /** Whether there is a token at this index, and it is one of the words. */
-    boolean has(int index, String... words) {
+    public boolean has(int index, String... words) {
         return index >= 0 && index < size() && tokens.get(index).is(words);
     }
 
-    Expression part(int from, int to) {
+    public Expression part(int from, int to) {
         return new Expression(tokens.subList(Math.min(from, to), to));
     }
 
@@ -35,7 +35,7 @@ public record Expression(List<Token> tokens) {
     }
 
     /** The index of the first of these words outside of brackets and CASE; the size if there is none. */
-    int find(String... words) {
+    public int find(String... words) {
         int depth = 0;
         for (int i = 0; i < size(); i++) {
             // after a dot a keyword is a name, and IS DISTINCT FROM is an operator

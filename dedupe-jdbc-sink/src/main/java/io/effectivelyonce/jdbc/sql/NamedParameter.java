@@ -27,6 +27,11 @@ public sealed interface NamedParameter {
         }
     }
 
+    /** Whether the value is the record's timestamp. */
+    default boolean isTimestamp() {
+        return this instanceof Place place && place.selector().root() == SelectorRoot.TIMESTAMP;
+    }
+
     /** Whether the value comes from the record value. */
     default boolean isInValue() {
         return this instanceof Place place && place.selector().root() == SelectorRoot.VALUE;

@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.sql;
 
+import io.effectivelyonce.database.IdentifierSyntax;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -69,8 +70,11 @@ public final class ParsedSql {
      *
      * @throws SqlSyntaxException with the position of the problem
      */
-    public static ParsedSql parse(String sql) {
-        SqlLexer lexer = new SqlLexer(sql);
+    public static ParsedSql parse(String sql, IdentifierSyntax syntax) {
+        SqlLexer lexer = switch (syntax) {
+            case POSTGRES -> new PostgresLexer(sql);
+            case MYSQL -> new MySqlLexer(sql);
+        };
         return new ParsedSql(lexer.pieces(), lexer.verb(), lexer.tokens());
     }
 
@@ -108,7 +112,7 @@ public final class ParsedSql {
         return pieces;
     }
 
-    List<Token> tokens() {
+    public List<Token> tokens() {
         return tokens;
     }
 

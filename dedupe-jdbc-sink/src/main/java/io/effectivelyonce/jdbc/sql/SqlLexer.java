@@ -3,38 +3,35 @@ package io.effectivelyonce.jdbc.sql;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
-/**
- * Finds the named parameters of a PostgreSQL statement. Colons in casts, literals, quoted names, comments, dollar quotes,
- * {@code :=} and array slices are left as text.
- *
- * <p>Assumes that {@code standard_conforming_strings} is on, the default: a backslash escapes only inside {@code E'..'}.
- */
-final class SqlLexer {
-    /** Text that can't follow an operator, because it isn't an operand. */
-    private static final Pattern NO_OPERAND = Pattern.compile("\\s*([,);]|$)");
+/** Finds the tokens and the named parameters of a statement. A subclass knows the quotes and comments of a database. */
+abstract class SqlLexer {
 
-    private static final Pattern DOLLAR_QUOTE = Pattern.compile("\\$([\\p{L}_][\\p{L}\\p{N}_]*)?\\$");
-    private static final Set<String> VERBS =
-            Set.of("INSERT", "UPDATE", "DELETE", "MERGE", "SELECT", "WITH", "CALL", "VALUES");
-
-    private final String sql;
+    final String sql;
+    private final List<String> verbs;
     private final List<ParsedSql.Piece> pieces = new ArrayList<>();
     private final List<Token> tokens = new ArrayList<>();
     private int tokenEnd;
     private int parameters;
-    private int at;
+    int at;
     private int textFrom;
-    private int openBrackets;
+
     private String verb = "";
     private boolean ended;
 
-    SqlLexer(String sql) {
+    SqlLexer(String sql, List<String> verbs) {
         this.sql = sql;
+        this.verbs = verbs;
     }
+
+    /** Skips a comment, if one begins here. */
+    abstract boolean comment();
+
+    /** Reads a token that is no word. */
+    abstract void sign(char c);
+
+    /** Reads what belongs to the word before it. */
+    void afterWord(String word) {}
 
     List<ParsedSql.Piece> pieces() {
         while (at < sql.length()) {
@@ -59,11 +56,10 @@ final class SqlLexer {
 
     private void step() {
         char c = sql.charAt(at);
-        if (sql.startsWith("--", at)) {
-            lineComment();
-        } else if (sql.startsWith("/*", at)) {
-            blockComment();
-        } else if (Character.isWhitespace(c)) {
+        if (comment()) {
+            return;
+        }
+        if (Character.isWhitespace(c)) {
             at++;
         } else if (c == ';') {
             ended = true;
@@ -94,31 +90,6 @@ final class SqlLexer {
         tokenEnd = at;
     }
 
-    private void sign(char c) {
-        switch (c) {
-            case '\'' -> quoted('\'', false);
-            case '"' -> quoted('"', false);
-            case '$' -> dollar();
-            case '?' -> questionMark();
-            case ':' -> colon();
-            case '[' -> {
-                openBrackets++;
-                at++;
-            }
-            case ']' -> {
-                openBrackets--;
-                at++;
-            }
-            default -> {
-                if (Character.isDigit(c)) {
-                    number();
-                } else {
-                    at++;
-                }
-            }
-        }
-    }
-
     private void word() {
         int start = at;
         while (at < sql.length() && (namePart(sql.charAt(at)) || sql.charAt(at) == '$')) {
@@ -127,28 +98,29 @@ final class SqlLexer {
         String word = sql.substring(start, at);
         if (verb.isEmpty()) {
             verb = word.toUpperCase(Locale.ROOT);
-            if (!VERBS.contains(verb)) {
+            if (!verbs.contains(verb)) {
                 throw notAVerb(start);
             }
         }
-        if (word.equalsIgnoreCase("e") && at < sql.length() && sql.charAt(at) == '\'') {
-            quoted('\'', true);
-        }
+        afterWord(word);
     }
 
     /** Transaction control would separate the claim from the rows written, and settings would affect later events. */
-    private static SqlSyntaxException notAVerb(int position) {
+    private SqlSyntaxException notAVerb(int position) {
         return new SqlSyntaxException(
-                position, "a statement starts with INSERT, UPDATE, DELETE, MERGE, SELECT, WITH, CALL or VALUES");
+                position,
+                "a statement starts with " + String.join(", ", verbs.subList(0, verbs.size() - 1)) + " or "
+                        + verbs.get(verbs.size() - 1));
     }
 
-    private void number() {
-        while (at < sql.length() && namePart(sql.charAt(at))) {
+    void numberOrSign() {
+        boolean number = Character.isDigit(sql.charAt(at++));
+        while (number && at < sql.length() && namePart(sql.charAt(at))) {
             at++;
         }
     }
 
-    private void quoted(char quote, boolean backslashEscapes) {
+    void quoted(char quote, boolean backslashEscapes) {
         int start = at++;
         while (at < sql.length()) {
             char c = sql.charAt(at++);
@@ -165,66 +137,21 @@ final class SqlLexer {
         throw new SqlSyntaxException(start, "the quote is not closed");
     }
 
-    private void lineComment() {
-        while (at < sql.length() && sql.charAt(at) != '\n' && sql.charAt(at) != '\r') {
+    void lineComment(String ends) {
+        while (at < sql.length() && ends.indexOf(sql.charAt(at)) < 0) {
             at++;
         }
     }
 
-    private void blockComment() {
-        int start = at;
-        int depth = 0;
-        do {
-            if (sql.startsWith("/*", at)) {
-                depth++;
-                at += 2;
-            } else if (sql.startsWith("*/", at)) {
-                depth--;
-                at += 2;
-            } else if (++at >= sql.length()) {
-                throw new SqlSyntaxException(start, "the comment is not closed");
-            }
-        } while (depth > 0);
-    }
-
-    private void questionMark() {
-        if (NO_OPERAND.matcher(sql).region(at + 1, sql.length()).lookingAt()) {
-            throw new SqlSyntaxException(
-                    at, "name the parameter, as in :quantity; a question mark alone is taken for an operator");
-        }
-        piece(at + 1, new ParsedSql.QuestionMark());
-    }
-
-    private void dollar() {
-        Matcher opening = DOLLAR_QUOTE.matcher(sql).region(at, sql.length());
-        if (opening.lookingAt()) {
-            int end = sql.indexOf(opening.group(), opening.end());
-            if (end < 0) {
-                throw new SqlSyntaxException(at, "the dollar quote is not closed");
-            }
-            at = end + opening.group().length();
-        } else if (at + 1 < sql.length() && Character.isDigit(sql.charAt(at + 1))) {
-            throw new SqlSyntaxException(at, "parameters have names here, as in :quantity; numbers can't be bound");
-        } else {
-            at++;
-        }
-    }
-
-    private void colon() {
+    void colon(boolean mayBeParameter) {
         char next = at + 1 < sql.length() ? sql.charAt(at + 1) : ' ';
         if (next == ':' || next == '=') {
             at += 2;
-        } else if ((nameStart(next) || next == '`') && !slices()) {
+        } else if ((nameStart(next) || next == '`') && mayBeParameter) {
             parameter();
         } else {
             at++;
         }
-    }
-
-    /** Inside brackets a colon right after an operand separates the bounds of a slice, as in {@code a[1:n]}. */
-    private boolean slices() {
-        char before = sql.charAt(at - 1);
-        return openBrackets > 0 && (namePart(before) || "])'\"`".indexOf(before) >= 0);
     }
 
     private void parameter() {
@@ -258,7 +185,7 @@ final class SqlLexer {
         return end + 1;
     }
 
-    private void piece(int end, ParsedSql.Piece piece) {
+    void piece(int end, ParsedSql.Piece piece) {
         text(at);
         pieces.add(piece);
         at = end;
@@ -277,7 +204,7 @@ final class SqlLexer {
         return Character.isLetter(c) || c == '_';
     }
 
-    private static boolean namePart(char c) {
+    static boolean namePart(char c) {
         return nameStart(c) || Character.isDigit(c);
     }
 }

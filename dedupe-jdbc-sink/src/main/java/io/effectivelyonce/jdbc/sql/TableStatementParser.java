@@ -22,14 +22,19 @@ final class TableStatementParser {
     }
 
     TableStatement statement() throws NotCombinableException {
-        refuseIf(!all.has(0, "INSERT", "UPDATE", "DELETE"), OTHER_FORM);
+        refuseIf(!all.has(0, "INSERT", "REPLACE", "UPDATE", "DELETE"), OTHER_FORM);
+        // there, VALUES is a function
+        boolean updatesDuplicates = all.has(all.find("ON") + 1, "DUPLICATE");
         for (int i = 0; i < all.size(); i++) {
             refuseIf(
-                    all.has(i, "SELECT", "TABLE") || (all.has(i, "(") && all.has(i + 1, "VALUES", "WITH")),
+                    all.has(i, "SELECT", "TABLE")
+                            || (all.has(i, "(")
+                                    && all.has(i + 1, "VALUES", "WITH")
+                                    && !(updatesDuplicates && all.has(i + 2, "("))),
                     "it contains a query");
             refuseIf(all.has(i, "RETURNING"), "it has a RETURNING clause");
         }
-        if (accept("INSERT")) {
+        if (accept("INSERT") || accept("REPLACE")) {
             expect("INTO");
             return insert();
         }
@@ -40,7 +45,7 @@ final class TableStatementParser {
         }
         expect("UPDATE");
         target("SET");
-        return finish(Optional.empty(), assignments());
+        return finish(Optional.empty(), assignments("SET"));
     }
 
     /** @param next the keywords that may follow, and are no alias */
@@ -66,14 +71,17 @@ final class TableStatementParser {
         Expression onConflict = rest;
         List<String> conflictColumns = List.of();
         Map<String, Expression> assignments = Map.of();
-        if (accept("ON")) {
+        if (rest.has(rest.find("ON") + 1, "DUPLICATE") && rest.has(0, "AS", "ON")) {
+            until("UPDATE");
+            assignments = assignments("UPDATE");
+        } else if (accept("ON")) {
             expect("CONFLICT");
             conflictColumns = rest.has(0, "(") ? plainNames(list()) : List.of();
             until("DO");
             expect("DO");
             if (!accept("NOTHING")) {
                 expect("UPDATE");
-                assignments = assignments();
+                assignments = assignments("SET");
             }
         }
         return finish(
@@ -81,8 +89,8 @@ final class TableStatementParser {
                 assignments);
     }
 
-    private Map<String, Expression> assignments() throws NotCombinableException {
-        expect("SET");
+    private Map<String, Expression> assignments(String keyword) throws NotCombinableException {
+        expect(keyword);
         Map<String, Expression> assignments = new LinkedHashMap<>();
         do {
             String column = name().name();

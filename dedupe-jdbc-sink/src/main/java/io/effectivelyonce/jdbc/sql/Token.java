@@ -25,15 +25,16 @@ public record Token(String gap, String source, int position, int parameter) {
     }
 
     /** Whether it is a name or a keyword. */
-    boolean isName() {
+    public boolean isName() {
         char first = source.charAt(0);
-        return first == '"' || ((Character.isLetter(first) || first == '_') && !source.endsWith("'"));
+        return first == '"' || first == '`' || ((Character.isLetter(first) || first == '_') && !source.endsWith("'"));
     }
 
     /** The name as in the catalog. The server folds only ASCII letters. */
-    String name() {
-        if (source.startsWith("\"")) {
-            return source.substring(1, source.length() - 1).replace("\"\"", "\"");
+    public String name() {
+        String quote = source.substring(0, 1);
+        if (quote.equals("\"") || quote.equals("`")) {
+            return source.substring(1, source.length() - 1).replace(quote + quote, quote);
         }
         StringBuilder folded = new StringBuilder();
         source.chars().forEach(c -> folded.append((char) (c >= 'A' && c <= 'Z' ? Character.toLowerCase(c) : c)));

@@ -17,6 +17,7 @@ public record StatementExplanation(String statement, Method method, boolean summ
         COPY("as one COPY for many rows"),
         COPY_OR_ARRAYS("as one statement with arrays for many rows, or as COPY while a backlog has only new rows"),
         ARRAYS("as one statement with arrays for many rows"),
+        MANY_ROWS("as one statement for many rows"),
         ROW_BY_ROW("row by row");
 
         private final String text;

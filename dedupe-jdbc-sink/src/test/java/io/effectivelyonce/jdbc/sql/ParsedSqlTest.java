@@ -3,6 +3,7 @@ package io.effectivelyonce.jdbc.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.effectivelyonce.database.IdentifierSyntax;
 import java.util.List;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -17,12 +18,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ParsedSqlTest {
 
     private static List<String> parameters(String sql) {
-        return ParsedSql.parse(sql).parameters().stream().map(Object::toString).toList();
+        return parse(sql).parameters().stream().map(Object::toString).toList();
     }
 
     @Test
     void anOperatorRightAfterAParameterKeepsItsQuestionMark() {
-        assertThat(ParsedSql.parse("SELECT :doc?'k', :doc ?| :keys, a @? :path").driverText())
+        assertThat(parse("SELECT :doc?'k', :doc ?| :keys, a @? :path").driverText())
                 .isEqualTo("SELECT ? ??'k', ? ??| ?, a @?? ?");
     }
 
@@ -42,7 +43,7 @@ class ParsedSqlTest {
             })
     void textThatOnlyLooksLikeAParameterIsLeftAlone(String sql) {
         assertThat(parameters(sql)).isEmpty();
-        assertThat(ParsedSql.parse(sql).driverText()).isEqualTo(sql);
+        assertThat(parse(sql).driverText()).isEqualTo(sql);
     }
 
     @ParameterizedTest
@@ -66,7 +67,7 @@ class ParsedSqlTest {
 
     @Test
     void theDriverGetsPlaceholdersForParametersAndDoubledQuestionMarksForOperators() {
-        ParsedSql sql = ParsedSql.parse("SELECT d ?| ARRAY[:a], '?', d ? 'x' FROM t WHERE id = :b::int;");
+        ParsedSql sql = parse("SELECT d ?| ARRAY[:a], '?', d ? 'x' FROM t WHERE id = :b::int;");
         assertThat(sql.driverText()).isEqualTo("SELECT d ??| ARRAY[?], '?', d ?? 'x' FROM t WHERE id = ?::int;");
     }
 
@@ -90,7 +91,7 @@ class ParsedSqlTest {
                 "-- nothing|there is no statement",
             })
     void anInvalidStatementIsRefusedWithThePosition(String sql, String message) {
-        assertThatThrownBy(() -> ParsedSql.parse(sql))
+        assertThatThrownBy(() -> parse(sql))
                 .isInstanceOf(SqlSyntaxException.class)
                 .hasMessageContaining(message);
     }
@@ -100,7 +101,7 @@ class ParsedSqlTest {
         String sql = "SELECT " + String.join("", snippets);
         ParsedSql template;
         try {
-            template = ParsedSql.parse(sql);
+            template = parse(sql);
         } catch (SqlSyntaxException refused) {
             return;
         }
@@ -110,7 +111,7 @@ class ParsedSqlTest {
     @Property(tries = 1_000, seed = "22")
     void aLiteralContainsNoParameter(@ForAll String content) {
         String quoted = "'" + content.replace("'", "''") + "'";
-        ParsedSql template = ParsedSql.parse("SELECT " + quoted + ", :a");
+        ParsedSql template = parse("SELECT " + quoted + ", :a");
         assertThat(template.parameters()).hasSize(1);
         assertThat(template.driverText()).isEqualTo("SELECT " + quoted + ", ?");
     }
@@ -157,8 +158,12 @@ class ParsedSqlTest {
     @Test
     void anOptionThatNamesAMissingParameterIsReportedWithIt() {
         for (String name : List.of("b", ":b")) {
-            assertThatThrownBy(() -> ParsedSql.parse("SELECT :a").named(List.of(name)))
+            assertThatThrownBy(() -> parse("SELECT :a").named(List.of(name)))
                     .hasMessage("the statement has no parameter :b");
         }
+    }
+
+    private static ParsedSql parse(String sql) {
+        return ParsedSql.parse(sql, IdentifierSyntax.POSTGRES);
     }
 }

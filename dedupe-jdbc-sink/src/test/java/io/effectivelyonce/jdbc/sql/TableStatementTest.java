@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.database.IdentifierSyntax;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -12,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class TableStatementTest {
     private static Optional<TableStatement> of(String sql) {
-        return TableStatement.find(ParsedSql.parse(sql));
+        return TableStatement.find(parse(sql));
     }
 
     @ParameterizedTest
@@ -89,5 +90,9 @@ class TableStatementTest {
     void anIncrementAddsOneOperandToItsOwnColumn(String value, boolean adds) {
         assertThat(of("UPDATE t SET n = " + value).orElseThrow().increment("n").isPresent())
                 .isEqualTo(adds);
+    }
+
+    private static ParsedSql parse(String sql) {
+        return ParsedSql.parse(sql, IdentifierSyntax.POSTGRES);
     }
 }

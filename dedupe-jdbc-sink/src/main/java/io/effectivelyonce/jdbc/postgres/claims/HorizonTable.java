@@ -1,6 +1,7 @@
 package io.effectivelyonce.jdbc.postgres.claims;
 
 import io.effectivelyonce.database.TableName;
+import io.effectivelyonce.jdbc.claims.ClaimsTable;
 import io.effectivelyonce.jdbc.config.ClaimsConfig;
 import io.effectivelyonce.jdbc.config.RetentionConfig;
 import java.sql.Connection;
@@ -27,7 +28,7 @@ final class HorizonTable {
     private final String consumer;
 
     HorizonTable(TableName claims, RetentionConfig retention, String consumer) {
-        this.table = claims.with("_horizon");
+        this.table = ClaimsTable.horizonOf(claims);
         this.retention = retention;
         this.consumer = consumer;
     }

@@ -6,6 +6,7 @@ import io.effectivelyonce.jdbc.config.ClaimsConfig;
 import io.effectivelyonce.jdbc.config.RetentionConfig;
 import io.effectivelyonce.jdbc.config.RetentionOptions;
 import io.effectivelyonce.postgres.Catalog;
+import io.effectivelyonce.postgres.PostgresDatabase;
 import io.effectivelyonce.postgres.SqlIdentifier;
 import io.effectivelyonce.sink.event.EventId;
 import java.sql.Connection;
@@ -42,15 +43,8 @@ public final class PostgresClaimsTable extends ClaimsTable {
     private final Optional<HorizonTable> horizon;
 
     public PostgresClaimsTable(ClaimsConfig config) {
-        super(config);
+        super(config, new PostgresDatabase());
         this.horizon = HorizonTable.of(config);
-    }
-
-    @Override
-    public boolean exists(Connection connection) throws SQLException {
-        return Catalog.exists(connection, config.table())
-                && (horizon.isEmpty()
-                        || Catalog.exists(connection, horizon.get().table()));
     }
 
     @Override
@@ -66,11 +60,6 @@ public final class PostgresClaimsTable extends ClaimsTable {
 
     private String keyColumns() {
         return config.daily() ? "event_id, consumer, event_day" : "event_id, consumer";
-    }
-
-    @Override
-    public Optional<String> creationProblem(Connection connection) throws SQLException {
-        return Catalog.creationProblem(connection, config.table(), "claims table", definition());
     }
 
     @Override
@@ -151,16 +140,6 @@ public final class PostgresClaimsTable extends ClaimsTable {
                 + " AS day FROM unnest(?::" + config.type().columnType()
                 + "[], ?::int[]) AS requested (id, day)) AS requested"
                 + " ON consumer = who AND event_id = id" + (config.daily() ? " AND event_day = day" : "");
-    }
-
-    @Override
-    protected boolean claimsExist(Connection connection) throws SQLException {
-        return Catalog.exists(connection, config.table());
-    }
-
-    @Override
-    protected void create(Connection connection) throws SQLException {
-        Catalog.create(connection, config.table(), definition());
     }
 
     @Override

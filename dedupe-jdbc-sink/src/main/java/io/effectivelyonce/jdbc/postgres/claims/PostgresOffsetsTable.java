@@ -5,6 +5,7 @@ import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable.Start;
 import io.effectivelyonce.postgres.Catalog;
+import io.effectivelyonce.postgres.PostgresDatabase;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -56,7 +57,7 @@ public final class PostgresOffsetsTable extends OffsetsTable {
             FROM to_regclass(?) AS named(oid)""";
 
     public PostgresOffsetsTable(OffsetsConfig config) {
-        super(config);
+        super(config, new PostgresDatabase());
     }
 
     @Override
@@ -103,11 +104,6 @@ public final class PostgresOffsetsTable extends OffsetsTable {
     }
 
     @Override
-    public boolean exists(Connection connection) throws SQLException {
-        return Catalog.exists(connection, config.table());
-    }
-
-    @Override
     public String remove() {
         return "DELETE FROM " + config.table().sql() + " WHERE consumer = ? AND regexp_replace(topic, '" + ANY_MARKER
                 + "', '') = ? AND partition = ?";
@@ -139,21 +135,6 @@ public final class PostgresOffsetsTable extends OffsetsTable {
     protected String selectStarts() {
         return "SELECT split_part(topic, ' ', 1), partition, next_offset, (extract(epoch FROM updated_at) * 1000)::bigint FROM "
                 + config.table().sql() + " WHERE consumer = ? AND topic LIKE ?";
-    }
-
-    @Override
-    protected String name() {
-        return config.table().sql();
-    }
-
-    @Override
-    protected void create(Connection connection) throws SQLException {
-        Catalog.create(connection, config.table(), definition());
-    }
-
-    @Override
-    public Optional<String> creationProblem(Connection connection) throws SQLException {
-        return Catalog.creationProblem(connection, config.table(), "offsets table", definition());
     }
 
     /** Binds the {@link #PARAMETERS} parameters of {@link #update()}, which come first. */

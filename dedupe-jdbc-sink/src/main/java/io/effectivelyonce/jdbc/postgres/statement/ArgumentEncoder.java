@@ -6,7 +6,6 @@ import io.effectivelyonce.jdbc.encoding.ValueEncoder;
 import io.effectivelyonce.jdbc.sql.NamedParameter;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.selector.SelectedValue;
-import io.effectivelyonce.sink.selector.SelectorRoot;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -32,11 +31,13 @@ record ArgumentEncoder(StatementConfig statement, List<PostgresType> types) {
     }
 
     private String text(NamedParameter parameter, SelectedValue argument, PostgresType type) {
-        boolean timestamp = parameter instanceof NamedParameter.Place place
-                && place.selector().root() == SelectorRoot.TIMESTAMP;
+
         return statement
                 .encoder()
-                .of(timestamp ? ValueEncoder.timestamp(argument, type) : argument, type, () -> describe(parameter));
+                .of(
+                        parameter.isTimestamp() ? ValueEncoder.timestamp(argument, type) : argument,
+                        type,
+                        () -> describe(parameter));
     }
 
     private String describe(NamedParameter parameter) {

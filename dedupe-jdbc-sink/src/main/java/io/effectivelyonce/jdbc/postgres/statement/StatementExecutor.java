@@ -5,6 +5,7 @@ import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.encoding.PostgresType;
+import io.effectivelyonce.jdbc.statement.AffectedRows;
 import io.effectivelyonce.jdbc.statement.BinaryRow;
 import io.effectivelyonce.jdbc.statement.RowPreEncoder;
 import io.effectivelyonce.jdbc.statement.RowToInsert;
@@ -13,7 +14,6 @@ import io.effectivelyonce.sink.selector.SelectedValue;
 import java.sql.Connection;
 import java.sql.ParameterMetaData;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.sql.Types;
@@ -195,7 +195,7 @@ public final class StatementExecutor {
     private void runOneByOne(List<StatementRun> runs) throws SQLException {
         for (StatementRun run : runs) {
             bind(prepared, 0, run.arguments());
-            checkRows(affected(prepared, prepared.execute()));
+            checkRows(AffectedRows.of(prepared, prepared.execute()));
         }
     }
 
@@ -220,20 +220,7 @@ public final class StatementExecutor {
      * @param rows whether it returned rows
      */
     void readResult(PreparedStatement statement, boolean rows) throws SQLException {
-        checkRows(affected(statement, rows));
-    }
-
-    private static int affected(PreparedStatement statement, boolean rows) throws SQLException {
-        if (!rows) {
-            return statement.getUpdateCount();
-        }
-        int count = 0;
-        try (ResultSet result = statement.getResultSet()) {
-            while (result.next()) {
-                count++;
-            }
-        }
-        return count;
+        checkRows(AffectedRows.of(statement, rows));
     }
 
     void checkRows(int affected) {

@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc.postgres.statement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.database.IdentifierSyntax;
 import io.effectivelyonce.jdbc.encoding.PostgresType;
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.jdbc.sql.NotCombinableException;
@@ -42,7 +43,7 @@ class IncrementAggregatorIT {
         try (Connection connection = postgres.connection()) {
             Footprint footprint = Footprint.of(
                     connection,
-                    TableStatement.of(ParsedSql.parse(ADDING)),
+                    TableStatement.of(parse(ADDING)),
                     Stream.of("text", "int4", "numeric")
                             .map(PostgresType::named)
                             .toList());
@@ -127,5 +128,9 @@ class IncrementAggregatorIT {
             log.add(SinkRecords.event(i, SinkRecords.id(i), "Reserved", Map.of("lines", lines)));
         }
         assertThat(write(ADDING, log)).isEqualTo(write(ADDING + " RETURNING 1", log));
+    }
+
+    private static ParsedSql parse(String sql) {
+        return ParsedSql.parse(sql, IdentifierSyntax.POSTGRES);
     }
 }

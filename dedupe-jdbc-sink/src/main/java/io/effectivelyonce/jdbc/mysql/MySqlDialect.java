@@ -1,0 +1,90 @@
+package io.effectivelyonce.jdbc.mysql;
+
+import io.effectivelyonce.database.DatabaseCheck;
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.RefreshableConnectionConfig;
+import io.effectivelyonce.jdbc.claims.ClaimsTable;
+import io.effectivelyonce.jdbc.claims.TransactionStart;
+import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
+import io.effectivelyonce.jdbc.config.StatementConfig;
+import io.effectivelyonce.jdbc.config.StatementOptions;
+import io.effectivelyonce.jdbc.dialect.Dialect;
+import io.effectivelyonce.jdbc.dialect.WriteSession;
+import io.effectivelyonce.jdbc.mysql.claims.MySqlClaimsTable;
+import io.effectivelyonce.jdbc.mysql.claims.MySqlOffsetsTable;
+import io.effectivelyonce.jdbc.mysql.claims.MySqlTransactionStart;
+import io.effectivelyonce.jdbc.mysql.claims.Transactions;
+import io.effectivelyonce.jdbc.mysql.statement.MySqlStatements;
+import io.effectivelyonce.jdbc.mysql.statement.RunningStatements;
+import io.effectivelyonce.jdbc.mysql.statement.StatementCheck;
+import io.effectivelyonce.jdbc.offsets.OffsetsTable;
+import io.effectivelyonce.jdbc.statement.Statements;
+import io.effectivelyonce.mysql.MySqlSessions;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Optional;
+
+/** MySQL and MariaDB. */
+public final class MySqlDialect implements Dialect {
+    private final JdbcSinkConfig config;
+    private final RunningStatements running = new RunningStatements();
+
+    public MySqlDialect(JdbcSinkConfig config) {
+        this.config = config;
+    }
+
+    @Override
+    public Optional<ClaimsTable> claimsTable() {
+        return config.claims().map(MySqlClaimsTable::new);
+    }
+
+    @Override
+    public Optional<OffsetsTable> offsetsTable() {
+        return config.offsets().map(MySqlOffsetsTable::new);
+    }
+
+    @Override
+    public WriteSession open(Connection connection, RefreshableConnectionConfig others, boolean connectedBefore)
+            throws SQLException, DatabaseException {
+        Collection<String> problems = RefusedOptions.problems(config).values();
+        if (!problems.isEmpty()) {
+            throw DatabaseException.configuration(String.join("; ", problems));
+        }
+        prepareOwnTables(connection, connectedBefore);
+        return new MySqlSession(config, connection, describe(connection), Optional.empty());
+    }
+
+    @Override
+    public Statements describe(Connection connection) throws DatabaseException {
+        return new MySqlStatements(connection, config.statements(), running);
+    }
+
+    @Override
+    public TransactionStart claimsOnly(Connection connection) throws SQLException {
+        return new MySqlTransactionStart(connection, config, new Transactions(connection, false));
+    }
+
+    @Override
+    public void validate(DatabaseCheck check, Connection connection) throws SQLException {
+        check.add(RefusedOptions.problems(config));
+        for (StatementConfig statement : config.statements()) {
+            check.run(
+                    connection,
+                    StatementOptions.sqlOf(statement.name()),
+                    "statement '" + statement + "'",
+                    () -> StatementCheck.problem(connection, statement));
+        }
+    }
+
+    @Override
+    public void limitWaits(Connection connection) throws SQLException {
+        MySqlSessions.limit(connection, Duration.ofSeconds(4), Duration.ofSeconds(10));
+    }
+
+    @Override
+    public void cancel(Connection connection) throws SQLException {
+        running.cancel(connection);
+    }
+}

@@ -1,0 +1,90 @@
+package io.effectivelyonce.jdbc.mysql;
+
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.FailureCause;
+import io.effectivelyonce.jdbc.claims.TransactionStart;
+import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
+import io.effectivelyonce.jdbc.dialect.WriteSession;
+import io.effectivelyonce.jdbc.mysql.claims.MySqlOffsetsTable;
+import io.effectivelyonce.jdbc.mysql.claims.MySqlTransactionStart;
+import io.effectivelyonce.jdbc.mysql.claims.Transactions;
+import io.effectivelyonce.jdbc.row.RowChange;
+import io.effectivelyonce.jdbc.statement.StatementRun;
+import io.effectivelyonce.jdbc.statement.Statements;
+import io.effectivelyonce.jdbc.table.TableWriter;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** A connection to MySQL or MariaDB. It got its isolation level, strict mode and time limits when it was opened. */
+final class MySqlSession extends WriteSession {
+    private static final Duration IDLE = Duration.ofSeconds(1);
+    private static final int PING_SECONDS = 10;
+
+    private final Transactions transactions;
+    private final TransactionStart start;
+    private final Statements statements;
+    private final Optional<TableWriter> tables;
+
+    private long lastUse = System.nanoTime();
+
+    MySqlSession(JdbcSinkConfig config, Connection connection, Statements statements, Optional<TableWriter> tables)
+            throws SQLException {
+        super(connection, config.offsets().map(MySqlOffsetsTable::new));
+        this.transactions = new Transactions(
+                connection,
+                config.statements().stream().anyMatch(each -> each.sql().verb().equals("CALL")));
+        this.start = new MySqlTransactionStart(connection, config, transactions);
+        this.statements = statements;
+        this.tables = tables;
+
+        connection.setAutoCommit(false);
+    }
+
+    @Override
+    public TransactionStart start() {
+        return start;
+    }
+
+    @Override
+    public Statements statements() {
+        return statements;
+    }
+
+    @Override
+    public Optional<TableWriter> tables() {
+        return tables;
+    }
+
+    @Override
+    public boolean givesNoValue(Optional<RowChange> row, List<StatementRun> runs, DatabaseException failure)
+            throws SQLException {
+        return failure.reason() == FailureCause.DUPLICATE_KEY && AutoIncrement.isUsedUp(connection, row, runs);
+    }
+
+    @Override
+    protected void sendCommit() throws SQLException {
+        transactions.commit();
+    }
+
+    @Override
+    protected void sendRollback() throws SQLException {
+        transactions.rollback();
+    }
+
+    /** MySQL's limit for idle transactions closes idle connections too. That is no outage. */
+    @Override
+    public boolean closed() {
+        try {
+            if (System.nanoTime() - lastUse > IDLE.toNanos() && !connection.isValid(PING_SECONDS)) {
+                close();
+            }
+        } catch (SQLException e) {
+            close();
+        }
+        lastUse = System.nanoTime();
+        return super.closed();
+    }
+}

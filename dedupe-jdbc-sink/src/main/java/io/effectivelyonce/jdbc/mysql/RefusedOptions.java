@@ -1,0 +1,48 @@
+package io.effectivelyonce.jdbc.mysql;
+
+import io.effectivelyonce.jdbc.config.ClaimsConfig;
+import io.effectivelyonce.jdbc.config.ConnectionOptions;
+import io.effectivelyonce.jdbc.config.DedupeOptions;
+import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
+import io.effectivelyonce.jdbc.config.OffsetsConfig;
+import io.effectivelyonce.jdbc.config.RetentionOptions;
+import io.effectivelyonce.jdbc.mysql.claims.MySqlClaimsTable;
+import java.nio.charset.StandardCharsets;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** The options that have no safe equivalent in MySQL and MariaDB. */
+final class RefusedOptions {
+    private RefusedOptions() {}
+
+    /** The problems with their remedies, by option. */
+    static Map<String, String> problems(JdbcSinkConfig config) {
+        Map<String, String> problems = new LinkedHashMap<>();
+        if (config.claims().filter(ClaimsConfig::daily).isPresent()) {
+            problems.put(
+                    RetentionOptions.LAYOUT,
+                    RetentionOptions.LAYOUT
+                            + "=daily needs PostgreSQL: here, dropping a partition would block all claims."
+                            + " Set it to plain, which also deletes old claims");
+        }
+        if (!ZoneId.of(config.timeZone()).normalized().equals(ZoneOffset.UTC)) {
+            problems.put(
+                    ConnectionOptions.TIME_ZONE,
+                    ConnectionOptions.TIME_ZONE + " must be UTC with MySQL and MariaDB, where local times are ambiguous"
+                            + " once a year; remove it, and use CONVERT_TZ in a statement for columns with local time");
+        }
+        String consumer = config.claims()
+                .map(ClaimsConfig::consumer)
+                .or(() -> config.offsets().map(OffsetsConfig::consumer))
+                .orElse("");
+        if (consumer.getBytes(StandardCharsets.UTF_8).length > MySqlClaimsTable.LONGEST_CONSUMER) {
+            problems.put(
+                    DedupeOptions.CONSUMER,
+                    DedupeOptions.CONSUMER + " is longer than " + MySqlClaimsTable.LONGEST_CONSUMER
+                            + " bytes; set a shorter one");
+        }
+        return problems;
+    }
+}

@@ -1,0 +1,91 @@
+package io.effectivelyonce.jdbc.mysql.claims;
+
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.SqlStateClassifier;
+import io.effectivelyonce.jdbc.claims.TransactionStart;
+import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
+import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
+import io.effectivelyonce.sink.event.EventId;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.LocalDate;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Stores offsets and claims events with plain statements. Only a successful INSERT proves that an event is new: if another session has claimed
+ * an id since it was looked up, the INSERT fails, and the transaction is repeated.
+ */
+public final class MySqlTransactionStart implements TransactionStart {
+    /** After this many failed claims in a row, the table itself may be the cause. A new session checks it. */
+    private static final int MOST_ATTEMPTS = 50;
+
+    private final Connection connection;
+    private final Transactions transactions;
+    private final Optional<MySqlOffsetsTable> offsetsTable;
+    private final Optional<MySqlClaimsTable> claimsTable;
+    private final Optional<ClaimRows> claims;
+    private int attempts;
+
+    public MySqlTransactionStart(Connection connection, JdbcSinkConfig config, Transactions transactions)
+            throws SQLException {
+        this.connection = connection;
+        this.transactions = transactions;
+        this.offsetsTable = config.offsets().map(MySqlOffsetsTable::new);
+        this.claimsTable = config.claims().map(MySqlClaimsTable::new);
+        this.claims = claimsTable.isPresent() ? Optional.of(claimsTable.get().rows(connection)) : Optional.empty();
+    }
+
+    @Override
+    public void begin(Optional<OffsetUpdates> offsets, boolean alone) throws DatabaseException {
+        try {
+            storeOffsets(offsets);
+        } catch (SQLException e) {
+            throw SqlStateClassifier.beforeAnyRecord("beginning the transaction", e);
+        }
+    }
+
+    private void storeOffsets(Optional<OffsetUpdates> offsets) throws SQLException {
+        transactions.begin();
+        if (offsets.isPresent()) {
+            offsetsTable.orElseThrow().update(connection, offsets.get());
+        }
+    }
+
+    @Override
+    public ClaimedIds claim(Optional<OffsetUpdates> offsets, Map<EventId, Optional<LocalDate>> ids, boolean alone)
+            throws SQLException, DatabaseException {
+        if (++attempts > MOST_ATTEMPTS) {
+            throw DatabaseException.outdated("the claim has failed " + MOST_ATTEMPTS + " times in a row");
+        }
+        storeOffsets(offsets);
+        Map<EventId, Optional<LocalDate>> fresh = new LinkedHashMap<>(ids);
+        fresh.keySet().removeAll(findClaimed(ids));
+        return new ClaimedIds(Optional.of(fresh.keySet()), insertAndReadCutoff(fresh));
+    }
+
+    @Override
+    public Optional<ClaimedIds> insertAll(
+            Optional<OffsetUpdates> offsets, Map<EventId, Optional<LocalDate>> ids, boolean alone) throws SQLException {
+        storeOffsets(offsets);
+        return Optional.of(new ClaimedIds(Optional.empty(), insertAndReadCutoff(ids)));
+    }
+
+    private Optional<LocalDate> insertAndReadCutoff(Map<EventId, Optional<LocalDate>> ids) throws SQLException {
+        claims.orElseThrow().insert(ids);
+        attempts = 0;
+        return claimsTable.orElseThrow().cutoff(connection);
+    }
+
+    @Override
+    public Set<EventId> findClaimed(Map<EventId, Optional<LocalDate>> ids) throws SQLException {
+        return claims.orElseThrow().find(ids.keySet()).keySet();
+    }
+
+    @Override
+    public void rollback() throws SQLException {
+        transactions.rollback();
+    }
+}

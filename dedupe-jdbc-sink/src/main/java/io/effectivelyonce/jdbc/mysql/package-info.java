@@ -1,0 +1,2 @@
+/** The dialect of MySQL and MariaDB. */
+package io.effectivelyonce.jdbc.mysql;

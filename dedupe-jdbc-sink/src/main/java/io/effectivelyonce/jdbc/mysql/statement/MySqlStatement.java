@@ -1,0 +1,120 @@
+package io.effectivelyonce.jdbc.mysql.statement;
+
+import io.effectivelyonce.database.TableName;
+import io.effectivelyonce.jdbc.config.StatementConfig;
+import io.effectivelyonce.jdbc.mysql.value.MySqlType;
+import io.effectivelyonce.jdbc.mysql.value.MySqlValues;
+import io.effectivelyonce.jdbc.mysql.value.PacketLimit;
+import io.effectivelyonce.jdbc.sql.Expression;
+import io.effectivelyonce.jdbc.sql.NamedParameter;
+import io.effectivelyonce.jdbc.sql.NotCombinableException;
+import io.effectivelyonce.jdbc.sql.TableStatement;
+import io.effectivelyonce.jdbc.statement.StatementExplanation;
+import io.effectivelyonce.jdbc.statement.StatementRun;
+import io.effectivelyonce.sink.selector.SelectedValue;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/** A configured statement on one connection. */
+final class MySqlStatement {
+    private final Connection connection;
+    private final StatementConfig config;
+    private final String sql;
+    private final Optional<TableStatement> parsed;
+    private final List<MySqlType> types;
+    private Optional<MultiRowInsert> insert = Optional.empty();
+    private List<String> limits = List.of();
+
+    MySqlStatement(Connection connection, StatementConfig config) throws SQLException {
+        this.connection = connection;
+        this.config = config;
+        this.sql = MultiRowInsert.text(new Expression(config.sql().tokens()));
+        this.parsed = TableStatement.find(config.sql());
+        this.types = readTypes();
+        try {
+            insert = Optional.of(MultiRowInsert.of(config.sql()));
+        } catch (NotCombinableException e) {
+            limits = List.of("Its executions can't be combined, because " + e.getMessage() + ".");
+        }
+    }
+
+    private List<MySqlType> readTypes() throws SQLException {
+        Optional<TableName> table = StatementCheck.target(config.sql());
+        return parsed.isPresent() && table.isPresent()
+                ? ParameterTypes.of(connection, parsed.get(), table.get())
+                : Collections.nCopies(config.sql().parameters().size(), MySqlType.UNKNOWN);
+    }
+
+    boolean altered() throws SQLException {
+        return !readTypes().equals(types);
+    }
+
+    /**
+     * Executes the statement for each run, in this order.
+     *
+     * @param oneByOne whether the runs must not be combined
+     */
+    void run(List<StatementRun> runs, boolean oneByOne, PacketLimit packets, RunningStatements running)
+            throws SQLException {
+        long text = sql.getBytes(StandardCharsets.UTF_8).length;
+        for (List<Object[]> rows :
+                packets.split(runs.stream().map(this::arguments).toList(), row -> text + size(row))) {
+            if (insert.isPresent() && !oneByOne) {
+                // each row is inserted or the statement fails, so there is no number of rows to check
+                running.execute(connection, insert.get().sql(rows.size()), joined(rows));
+            } else {
+                for (Object[] row : rows) {
+                    config.checkRows(running.execute(connection, sql, row));
+                }
+            }
+        }
+    }
+
+    private static long size(Object[] row) {
+        long bytes = 0;
+        for (Object value : row) {
+            bytes += MySqlValues.size(value);
+        }
+        return bytes;
+    }
+
+    private Object[] joined(List<Object[]> rows) {
+        Object[] all = new Object[rows.size() * types.size()];
+        for (int i = 0; i < rows.size(); i++) {
+            System.arraycopy(rows.get(i), 0, all, i * types.size(), types.size());
+        }
+        return all;
+    }
+
+    /** The value to bind to each parameter. */
+    Object[] arguments(StatementRun run) {
+        Object[] values = new Object[types.size()];
+        for (int i = 0; i < values.length; i++) {
+            NamedParameter parameter = config.sql().parameters().get(i);
+            SelectedValue argument = run.arguments().get(i);
+            values[i] = MySqlValues.of(
+                    parameter.isTimestamp() ? MySqlValues.timestamp(argument, types.get(i)) : argument,
+                    types.get(i),
+                    config.encoder(),
+                    () -> this + ", parameter :" + parameter);
+        }
+        return values;
+    }
+
+    StatementExplanation explanation() {
+        return new StatementExplanation(
+                config.name(),
+                insert.isPresent() ? StatementExplanation.Method.MANY_ROWS : StatementExplanation.Method.ROW_BY_ROW,
+                false,
+                limits);
+    }
+
+    @Override
+    public String toString() {
+        return "statement '" + config + "'";
+    }
+}

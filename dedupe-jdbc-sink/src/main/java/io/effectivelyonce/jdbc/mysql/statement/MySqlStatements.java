@@ -1,0 +1,135 @@
+package io.effectivelyonce.jdbc.mysql.statement;
+
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.SqlStateClassifier;
+import io.effectivelyonce.jdbc.config.BatchOrder;
+import io.effectivelyonce.jdbc.config.StatementConfig;
+import io.effectivelyonce.jdbc.mysql.value.PacketLimit;
+import io.effectivelyonce.jdbc.statement.RunOrder;
+import io.effectivelyonce.jdbc.statement.StatementExplanation;
+import io.effectivelyonce.jdbc.statement.StatementRun;
+import io.effectivelyonce.jdbc.statement.Statements;
+import io.effectivelyonce.sink.RecordException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * The configured statements on one connection. Executions never overtake each other unless that is configured, because the catalog hides
+ * triggers from most users and so proves nothing. JDBC batches aren't used: they hide warnings, and go on after a deadlock has undone the claims.
+ */
+public final class MySqlStatements implements Statements {
+    private final List<MySqlStatement> byPosition = new ArrayList<>();
+    private final PacketLimit packets;
+    private final RunningStatements running;
+
+    public MySqlStatements(Connection connection, List<StatementConfig> statements, RunningStatements running)
+            throws DatabaseException {
+        this.running = running;
+        String doing = "looking at the server";
+        try {
+            this.packets = PacketLimit.read(connection);
+            for (StatementConfig statement : statements) {
+                doing = "statement '" + statement + "'";
+                Optional<String> problem = StatementCheck.problem(connection, statement);
+                if (problem.isPresent()) {
+                    throw DatabaseException.configuration(problem.get());
+                }
+                byPosition.add(new MySqlStatement(connection, statement));
+            }
+        } catch (SQLException e) {
+            throw SqlStateClassifier.beforeAnyRecord(doing, e);
+        }
+    }
+
+    @Override
+    public void run(List<StatementRun> inEventOrder, BatchOrder order, boolean alone) throws DatabaseException {
+        Iterator<List<StatementRun>> parts =
+                RunOrder.adjacent(RunOrder.arranged(order, inEventOrder)).iterator();
+        try {
+            while (parts.hasNext()) {
+                List<StatementRun> same = parts.next();
+                runAdjacent(same, alone, parts.hasNext());
+            }
+        } catch (RecordException e) {
+            demandUnaltered(inEventOrder);
+            throw e;
+        }
+        if (alone) {
+            demandUnaltered(inEventOrder);
+        }
+    }
+
+    /** @param followed whether another statement follows, which may ask for the LAST_INSERT_ID() of the last execution */
+    private void runAdjacent(List<StatementRun> same, boolean alone, boolean followed) throws DatabaseException {
+        MySqlStatement statement = statementOf(same.get(0));
+        int together = same.size() - (followed ? 1 : 0);
+        try {
+            for (List<StatementRun> runs : List.of(same.subList(0, together), same.subList(together, same.size()))) {
+                if (!runs.isEmpty()) {
+                    statement.run(runs, alone, packets, running);
+                }
+            }
+        } catch (SQLException e) {
+            throw SqlStateClassifier.ofStatement(statement.toString(), e);
+        }
+    }
+
+    /** The sink has converted or refused the values by the types that it knew. */
+    private void demandUnaltered(List<StatementRun> runs) throws DatabaseException {
+        if (altered(runs)) {
+            throw DatabaseException.outdated("a statement's parameters have other types than before");
+        }
+    }
+
+    private MySqlStatement statementOf(StatementRun run) {
+        return byPosition.get(run.statement().position());
+    }
+
+    @Override
+    public boolean isCurrent() throws DatabaseException {
+        return !anyAltered(byPosition);
+    }
+
+    @Override
+    public boolean altered(List<StatementRun> runs) throws DatabaseException {
+        return anyAltered(runs.stream().map(this::statementOf).distinct().toList());
+    }
+
+    private static boolean anyAltered(List<MySqlStatement> statements) throws DatabaseException {
+        try {
+            for (MySqlStatement statement : statements) {
+                if (statement.altered()) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (SQLException e) {
+            throw SqlStateClassifier.ofStatement("looking for altered tables", e);
+        }
+    }
+
+    @Override
+    public List<StatementExplanation> explain(BatchOrder order) {
+        List<String> limits = order == BatchOrder.EVENT && byPosition.size() > 1
+                ? List.of(
+                        "In a batch with other statements it runs event by event, which is slow; if their order doesn't matter, set batch.order=statement.")
+                : List.of();
+        return byPosition.stream().map(each -> each.explanation().with(limits)).toList();
+    }
+
+    @Override
+    public List<String> arguments(StatementRun run) {
+        return Arrays.stream(statementOf(run).arguments(run))
+                .map(value -> value instanceof byte[] bytes
+                        ? "0x" + HexFormat.of().formatHex(bytes)
+                        : Objects.toString(value, null))
+                .toList();
+    }
+}

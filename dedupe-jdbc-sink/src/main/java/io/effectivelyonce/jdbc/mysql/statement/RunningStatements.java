@@ -1,0 +1,38 @@
+package io.effectivelyonce.jdbc.mysql.statement;
+
+import io.effectivelyonce.jdbc.mysql.value.ServerWarnings;
+import io.effectivelyonce.jdbc.statement.AffectedRows;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Executes statements so that they end: after a time limit, or when another thread cancels them. Thread-safe. */
+public final class RunningStatements {
+    private final Map<Connection, Statement> running = new ConcurrentHashMap<>();
+
+    /** Returns the number of rows that the statement has affected or returned. */
+    int execute(Connection connection, String sql, Object[] arguments) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            // two thirds of the socket timeout, so that the server ends the statement and frees its locks before the
+            // sink gives up
+            statement.setQueryTimeout(connection.getNetworkTimeout() / 1_500);
+            Commands.bind(statement, arguments);
+            running.put(connection, statement);
+            int affected = AffectedRows.of(statement, statement.execute());
+            ServerWarnings.check(statement);
+            return affected;
+        } finally {
+            running.remove(connection);
+        }
+    }
+
+    public void cancel(Connection connection) throws SQLException {
+        Statement statement = running.get(connection);
+        if (statement != null) {
+            statement.cancel();
+        }
+    }
+}

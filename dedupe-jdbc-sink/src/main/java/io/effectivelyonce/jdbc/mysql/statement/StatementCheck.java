@@ -1,0 +1,66 @@
+package io.effectivelyonce.jdbc.mysql.statement;
+
+import io.effectivelyonce.database.IdentifierSyntax;
+import io.effectivelyonce.database.TableName;
+import io.effectivelyonce.jdbc.config.StatementConfig;
+import io.effectivelyonce.jdbc.config.StatementOptions;
+import io.effectivelyonce.jdbc.sql.Expression;
+import io.effectivelyonce.jdbc.sql.ParsedSql;
+import io.effectivelyonce.mysql.MySqlCatalog;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds what keeps a statement from running with the guarantees. */
+public final class StatementCheck {
+    private static final String[] BEFORE_TABLE = {"LOW_PRIORITY", "HIGH_PRIORITY", "DELAYED", "QUICK", "INTO", "FROM"};
+
+    private StatementCheck() {}
+
+    /** The problem and its remedy. Throws if the server refuses the statement. */
+    public static Optional<String> problem(Connection connection, StatementConfig statement) throws SQLException {
+        Expression all = new Expression(statement.sql().tokens());
+        if (all.has(afterVerb(all), "IGNORE")) {
+            return Optional.of("statement '" + statement
+                    + "' has IGNORE, with which the server cuts or replaces invalid values and skips rows;"
+                    + " remove it. To leave an existing row alone, write ON DUPLICATE KEY UPDATE id = id");
+        }
+        boolean upserts = all.has(0, "REPLACE") || all.has(all.find("DUPLICATE") + 1, "KEY");
+        if (upserts && statement.rows() != StatementConfig.ExpectedRows.ANY) {
+            return Optional.of(
+                    StatementOptions.rowsOf(statement.name())
+                            + " can't be checked: for REPLACE and ON DUPLICATE KEY UPDATE the server counts"
+                            + " a changed row twice, and an unchanged one like a new one. Remove the option, or use INSERT or UPDATE");
+        }
+        MySqlCatalog.check(connection, MultiRowInsert.text(all));
+        Optional<TableName> table = target(statement.sql());
+        return table.isPresent() ? MySqlCatalog.engineProblem(connection, table.get()) : Optional.empty();
+    }
+
+    /** The first table that a statement changes, if it names one. */
+    public static Optional<TableName> target(ParsedSql sql) {
+        Expression all = new Expression(sql.tokens());
+        int at = afterVerb(all);
+        if (all.has(0, "SELECT", "CALL")
+                || at >= all.size()
+                || !all.tokens().get(at).isName()) {
+            return Optional.empty();
+        }
+        List<String> parts = (all.has(at + 1, ".") ? Stream.of(at, at + 2) : Stream.of(at))
+                .map(all.tokens()::get)
+                // the case of a table's name matters
+                .map(token -> token.source().startsWith("`") ? token.name() : token.source())
+                .toList();
+        return Optional.of(new TableName(parts, IdentifierSyntax.MYSQL));
+    }
+
+    private static int afterVerb(Expression all) {
+        int at = all.find("INSERT", "REPLACE", "UPDATE", "DELETE") + 1;
+        while (all.has(at, BEFORE_TABLE)) {
+            at++;
+        }
+        return at;
+    }
+}

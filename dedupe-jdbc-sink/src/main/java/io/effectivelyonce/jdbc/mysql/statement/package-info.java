@@ -1,0 +1,2 @@
+/** Runs the configured statements in MySQL and MariaDB. */
+package io.effectivelyonce.jdbc.mysql.statement;
