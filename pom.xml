@@ -223,6 +223,33 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
           <version>3.9.0</version>
+          <executions>
+            <execution>
+              <!-- The jar of MariaDB's driver lacks the text of the LGPL. Each module that ships it gives this a phase. -->
+              <id>mariadb-licence</id>
+              <phase>none</phase>
+              <goals>
+                <goal>unpack</goal>
+              </goals>
+              <configuration>
+                <artifactItems>
+                  <artifactItem>
+                    <groupId>org.codehaus.mojo</groupId>
+                    <artifactId>license-maven-plugin</artifactId>
+                    <version>2.7.1</version>
+                    <includes>META-INF/licenses/lgpl_v2_1/license.txt</includes>
+                    <overWrite>true</overWrite>
+                    <outputDirectory>${project.build.directory}/licences/mariadb-java-client-${mariadb-driver.version}-jar</outputDirectory>
+                    <fileMappers>
+                      <org.codehaus.plexus.components.io.filemappers.MergeFileMapper>
+                        <targetName>LICENSE</targetName>
+                      </org.codehaus.plexus.components.io.filemappers.MergeFileMapper>
+                    </fileMappers>
+                  </artifactItem>
+                </artifactItems>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>

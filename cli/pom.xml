@@ -138,6 +138,10 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
+            <id>mariadb-licence</id>
+            <phase>prepare-package</phase>
+          </execution>
+          <execution>
             <id>licences</id>
             <phase>prepare-package</phase>
             <goals>

@@ -12,7 +12,7 @@
 
   <artifactId>postgres-common</artifactId>
   <name>Effectively Once :: postgres-common</name>
-  <description>Shared by the sinks with tables in PostgreSQL: connections, locks, catalog queries, classification of errors.</description>
+  <description>Shared by the plugins with tables in PostgreSQL, MySQL or MariaDB: connections, locks, catalog queries, classification of errors.</description>
 
   <dependencies>
     <dependency>
@@ -31,6 +31,13 @@
           <artifactId>checker-qual</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <dependency>
+      <!-- loaded by name, so that users can replace it -->
+      <groupId>org.mariadb.jdbc</groupId>
+      <artifactId>mariadb-java-client</artifactId>
+      <version>${mariadb-driver.version}</version>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <!-- the compiler needs the driver's annotations; they are not included in the archive -->
@@ -75,6 +82,10 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-source-plugin</artifactId>
       </plugin>
       <plugin>
@@ -83,4 +94,37 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>servers</id>
+      <activation>
+        <activeByDefault>true</activeByDefault>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.effectivelyonce</groupId>
+          <artifactId>local-stack</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>com.mysql</groupId>
+          <artifactId>mysql-connector-j</artifactId>
+          <version>${mysql-driver.version}</version>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <!-- Replaces the default profile, so that the archives are built without the tests' servers. -->
+      <id>quick</id>
+    </profile>
+  </profiles>
 </project>

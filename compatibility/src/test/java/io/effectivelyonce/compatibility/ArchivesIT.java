@@ -113,6 +113,30 @@ class ArchivesIT {
     }
 
     @ParameterizedTest
+    @MethodSource("plugins")
+    void aPluginForDatabasesHasTheUnchangedDriverOfMariaDbWithItsLicence(Archive archive) throws Exception {
+        Map<String, byte[]> files = archive.files();
+        String folder = archive.name().replaceAll("\\.(zip|tar\\.gz)$", "/");
+        Path driver = Path.of(Class.forName("org.mariadb.jdbc.Driver")
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toURI());
+        String jar = driver.getFileName().toString();
+        boolean forDatabases = names(files, folder + "lib/").anyMatch(name -> name.startsWith("postgresql-"));
+        byte[] licence =
+                files.getOrDefault(folder + "doc/licences/" + jar.replace(".jar", "-jar/LICENSE"), new byte[0]);
+
+        assertThat(Arrays.equals(files.get(folder + "lib/" + jar), Files.readAllBytes(driver)))
+                .as(jar)
+                .isEqualTo(forDatabases);
+        assertThat(new String(licence, StandardCharsets.UTF_8).contains("Version 2.1, February 1999"))
+                .as("the LGPL")
+                .isEqualTo(forDatabases);
+        assertThat(names(files, folder + "lib/")).noneMatch(name -> name.startsWith("mysql-connector"));
+    }
+
+    @ParameterizedTest
     @MethodSource("all")
     void theChecksumFileIsRight(Archive archive) throws Exception {
         String line = Files.readString(archive.file().resolveSibling(archive.name() + ".sha512"))
