@@ -1,14 +1,18 @@
 package io.effectivelyonce.jdbc;
 
 import io.effectivelyonce.database.DatabaseCheck;
+import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.claims.ClaimsTable;
 import io.effectivelyonce.jdbc.config.ClaimsConfig;
 import io.effectivelyonce.jdbc.config.DedupeOptions;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.OffsetOptions;
 import io.effectivelyonce.jdbc.config.OffsetsConfig;
+import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.jdbc.config.TableModeOptions;
 import io.effectivelyonce.jdbc.dialect.Dialect;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable;
+import io.effectivelyonce.jdbc.table.TableValidator;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
@@ -38,6 +42,9 @@ final class DatabaseValidator {
             checkTable(connection, config.claims().get());
         }
 
+        if (config.table().isPresent()) {
+            checkRows(connection, config.table().get());
+        }
         if (config.offsets().isPresent()) {
             checkTable(connection, config.offsets().get());
         }
@@ -59,5 +66,21 @@ final class DatabaseValidator {
             Optional<String> problem = table.problem(connection);
             return problem.isPresent() || table.exists(connection) ? problem : table.creationProblem(connection);
         });
+    }
+
+    private void checkRows(Connection connection, TableConfig rows) throws SQLException {
+        TableValidator check = new TableValidator(dialect.tables(connection, () -> {
+            throw new IllegalStateException("validation alters no table");
+        }));
+        database.run(connection, TableModeOptions.GUARD_TABLE, "looking at the guard table", () -> {
+            database.add(check.guardProblems(OffsetsTable.consumerHasWritten(connection, dialect.offsetsTable())));
+            return Optional.empty();
+        });
+        for (TableName table : TableValidator.tables(rows)) {
+            database.run(connection, TableModeOptions.TABLE_NAME_FORMAT, "looking at table " + table, () -> {
+                database.add(check.problems(table));
+                return Optional.empty();
+            });
+        }
     }
 }

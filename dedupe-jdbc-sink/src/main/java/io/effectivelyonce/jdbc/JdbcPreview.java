@@ -73,7 +73,9 @@ final class JdbcPreview {
         try {
             return database.run(
                     "planning the row",
-                    connection -> new RowPreview(connection, config.table().orElseThrow()).of(action, row));
+                    connection -> new RowPreview(
+                                    row.table(), others -> Dialects.of(config).tables(connection, others))
+                            .of(action, row));
         } catch (RecordException e) {
             throw e;
         } catch (ConnectException e) {

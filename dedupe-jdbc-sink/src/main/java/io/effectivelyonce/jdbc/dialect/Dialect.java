@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.dialect;
 
+import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseCheck;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.RefreshableConnectionConfig;
@@ -7,6 +8,7 @@ import io.effectivelyonce.jdbc.claims.ClaimsTable;
 import io.effectivelyonce.jdbc.claims.TransactionStart;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.jdbc.statement.Statements;
+import io.effectivelyonce.jdbc.table.TableAccess;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
@@ -41,10 +43,13 @@ public interface Dialect {
     /** Lets the server check the statements, and executes none. Must be called outside of transactions. */
     Statements describe(Connection connection) throws DatabaseException;
 
+    /** The operations of table mode, which must be configured. Tables are created and altered on other connections. */
+    TableAccess tables(Connection connection, ConnectionFactory others);
+
     /** Begins transactions that only claim events, and which the connection commits. */
     TransactionStart claimsOnly(Connection connection) throws SQLException;
 
-    /** Adds the problems of the statements, or of table mode, to a validation. */
+    /** Adds the problems of the statements, and those that only this database has, to a validation. */
     void validate(DatabaseCheck check, Connection connection) throws SQLException;
 
     /** Gives the current transaction short time limits, because an operator waits for its result. */

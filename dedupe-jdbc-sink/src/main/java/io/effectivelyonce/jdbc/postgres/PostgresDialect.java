@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.postgres;
 
+import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseCheck;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.RefreshableConnectionConfig;
@@ -14,8 +15,10 @@ import io.effectivelyonce.jdbc.postgres.claims.PostgresClaimsTable;
 import io.effectivelyonce.jdbc.postgres.claims.PostgresOffsetsTable;
 import io.effectivelyonce.jdbc.postgres.claims.SharedConsumerCheck;
 import io.effectivelyonce.jdbc.postgres.statement.PreparedStatements;
+import io.effectivelyonce.jdbc.postgres.table.PostgresTables;
 import io.effectivelyonce.jdbc.sql.SqlFragments;
 import io.effectivelyonce.jdbc.statement.Statements;
+import io.effectivelyonce.jdbc.table.TableAccess;
 import io.effectivelyonce.postgres.PoolerDetector;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -53,6 +56,11 @@ public final class PostgresDialect implements Dialect {
     @Override
     public Statements describe(Connection connection) throws DatabaseException {
         return PreparedStatements.describe(connection, config.statements());
+    }
+
+    @Override
+    public TableAccess tables(Connection connection, ConnectionFactory others) {
+        return PostgresTables.on(connection, others, config.table().orElseThrow());
     }
 
     @Override

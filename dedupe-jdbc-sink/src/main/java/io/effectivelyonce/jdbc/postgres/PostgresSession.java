@@ -11,11 +11,13 @@ import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.jdbc.postgres.claims.BeginStatement;
 import io.effectivelyonce.jdbc.postgres.claims.SharedConsumerCheck;
 import io.effectivelyonce.jdbc.postgres.statement.PreparedStatements;
+import io.effectivelyonce.jdbc.postgres.table.BlockedRows;
+import io.effectivelyonce.jdbc.postgres.table.CopyRules;
+import io.effectivelyonce.jdbc.postgres.table.PostgresTables;
 import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.sql.SqlFragments;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import io.effectivelyonce.jdbc.statement.Statements;
-import io.effectivelyonce.jdbc.table.CopyRules;
 import io.effectivelyonce.jdbc.table.TableWriter;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -37,6 +39,7 @@ final class PostgresSession extends WriteSession {
     private final Optional<SharedConsumerCheck> sharedConsumer;
     private final PreparedStatements statements;
     private final Optional<TableWriter> tables;
+    private final Optional<TableConfig> tableConfig;
     private final BeginStatement beginStatement;
     private final Optional<CopyRules> copyRules;
 
@@ -51,7 +54,8 @@ final class PostgresSession extends WriteSession {
         super(connection, offsets);
         this.sharedConsumer = sharedConsumer;
         this.statements = PreparedStatements.describe(connection, config.statements());
-        this.tables = config.table().map(rows -> new TableWriter(connection, others, rows));
+        this.tableConfig = config.table();
+        this.tables = config.table().map(rows -> new TableWriter(PostgresTables.on(connection, others, rows)));
         if (tables.isPresent()) {
             tables.get().prepareGuardTable(connectedBefore || OffsetsTable.consumerHasWritten(connection, offsets));
         }
@@ -83,7 +87,11 @@ final class PostgresSession extends WriteSession {
 
     @Override
     public Map<RowChange, String> blocked(List<RowChange> changes) {
-        return lookUp(() -> tables.orElseThrow().blockedRows().among(changes)).orElse(Map.of());
+        return lookUp(() -> blockedRows().among(changes)).orElse(Map.of());
+    }
+
+    private BlockedRows blockedRows() {
+        return new BlockedRows(connection, tables.orElseThrow().definitions(), tableConfig.orElseThrow());
     }
 
     @Override

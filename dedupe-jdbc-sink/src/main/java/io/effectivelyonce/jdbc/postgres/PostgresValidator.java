@@ -2,17 +2,13 @@ package io.effectivelyonce.jdbc.postgres;
 
 import io.effectivelyonce.database.DatabaseCheck;
 import io.effectivelyonce.database.SqlStateClassifier;
-import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.config.StatementOptions;
 import io.effectivelyonce.jdbc.config.TableModeOptions;
-import io.effectivelyonce.jdbc.offsets.OffsetsTable;
-import io.effectivelyonce.jdbc.postgres.claims.PostgresOffsetsTable;
 import io.effectivelyonce.jdbc.postgres.statement.StatementExecutor;
+import io.effectivelyonce.jdbc.postgres.table.CopyRules;
 import io.effectivelyonce.jdbc.sql.IntegerArithmetic;
-import io.effectivelyonce.jdbc.table.CopyRules;
-import io.effectivelyonce.jdbc.table.TableValidator;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -42,30 +38,19 @@ final class PostgresValidator {
 
     void check(Connection connection) throws SQLException {
         if (config.table().isPresent()) {
-            checkRows(connection, new TableValidator(config.table().get(), connection));
+            checkCopyRules(connection);
         }
         for (StatementConfig statement : config.statements()) {
             checkStatement(connection, statement);
         }
     }
 
-    private void checkRows(Connection connection, TableValidator check) throws SQLException {
-        database.run(connection, TableModeOptions.GUARD_TABLE, "looking at the guard table", () -> {
-            database.add(check.guardProblems(
-                    OffsetsTable.consumerHasWritten(connection, config.offsets().map(PostgresOffsetsTable::new))));
-            return Optional.empty();
-        });
+    private void checkCopyRules(Connection connection) throws SQLException {
         database.run(connection, TableModeOptions.REPLICATION_ROLE, "looking at foreign keys and triggers", () -> {
             CopyRules rules = CopyRules.read(connection, config.table().orElseThrow());
             rules.warning().ifPresent(LOG::warn);
             return rules.problem();
         });
-        for (TableName table : check.tables()) {
-            database.run(connection, TableModeOptions.TABLE_NAME_FORMAT, "looking at table " + table, () -> {
-                database.add(check.problems(table));
-                return Optional.empty();
-            });
-        }
     }
 
     private void checkStatement(Connection connection, StatementConfig statement) throws SQLException {

@@ -7,4 +7,9 @@ import io.effectivelyonce.sink.selector.SelectedValue;
  *
  * @param name the column's name in the database
  */
-public record ColumnValue(String name, SelectedValue value) {}
+public record ColumnValue(String name, SelectedValue value) {
+    /** The name of a column for messages. */
+    public static String quoted(String name) {
+        return '"' + name.replace("\"", "\"\"") + '"';
+    }
+}

@@ -4,7 +4,6 @@ import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.config.TableModeOptions;
 import io.effectivelyonce.jdbc.config.ValueOptions;
-import io.effectivelyonce.postgres.SqlIdentifier;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.RecordException.Reaction;
 import io.effectivelyonce.sink.event.VersionExtractor;
@@ -182,7 +181,7 @@ public final class RowChangeConverter {
             if (selected && isOverwritten(name)) {
                 throw new RecordException(
                         Reaction.FAIL,
-                        "column " + SqlIdentifier.quoted(name)
+                        "column " + ColumnValue.quoted(name)
                                 + " would contain offsets instead of the value's field with the same name;"
                                 + " name another column with " + TableModeOptions.VERSION_COLUMN);
             }
@@ -210,7 +209,7 @@ public final class RowChangeConverter {
             return value;
         }
         if (config.mode() == TableConfig.InsertMode.INSERT) {
-            throw new RecordException("column " + SqlIdentifier.quoted(name)
+            throw new RecordException("column " + ColumnValue.quoted(name)
                     + " has no value in the record: the source sent "
                     + ValueOptions.UNAVAILABLE
                     + " instead, and a new row has no old value to keep. Set REPLICA IDENTITY"

@@ -9,7 +9,6 @@ import io.effectivelyonce.jdbc.config.TableModeOptions;
 import io.effectivelyonce.jdbc.row.ColumnValue;
 import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
-import io.effectivelyonce.postgres.SqlIdentifier;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Collections;
@@ -28,6 +27,8 @@ final class ColumnWidener {
     private final Connection connection;
     private final SchemaEvolver evolver;
     private final TableConfig config;
+    private final ColumnRules rules;
+    private final RowStore rows;
     private final Set<String> warned = new HashSet<>();
 
     /** Changes that don't fit but won't be written, as in a replay after source and copy were given a narrower type. */
@@ -35,10 +36,12 @@ final class ColumnWidener {
 
     private record Widening(String column, String type) {}
 
-    ColumnWidener(Connection connection, SchemaEvolver evolver, TableConfig config) {
-        this.connection = connection;
-        this.evolver = evolver;
-        this.config = config;
+    ColumnWidener(TableAccess access) {
+        this.connection = access.connection();
+        this.evolver = access.evolver();
+        this.config = access.config();
+        this.rules = access.columns();
+        this.rows = access.rows();
     }
 
     boolean fits(TableDefinition table, RowChange change) {
@@ -55,7 +58,7 @@ final class ColumnWidener {
         for (ColumnValue column : columns) {
             ColumnShape shape = table.column(column.name());
             if (shape != null && column.value().schema() != null) {
-                Optional<String> type = ColumnFit.neededType(column.value(), shape);
+                Optional<String> type = rules.neededType(column.value(), shape);
                 if (type.isPresent()) {
                     return Optional.of(new Widening(column.name(), type.get()));
                 }
@@ -66,8 +69,8 @@ final class ColumnWidener {
     }
 
     private void warnOfConversion(TableDefinition table, ColumnValue column, ColumnShape shape) {
-        if (ColumnFit.converts(column.value().schema(), shape) && warned.add(table.sql() + column.name())) {
-            String type = ColumnTypeMapper.of(column.value().schema());
+        if (rules.converts(column.value().schema(), shape) && warned.add(table.sql() + column.name())) {
+            String type = rules.typeOf(column.value().schema());
             LOG.warn(
                     "Column {} of table {} is of type {}, and the source sends {}, so values may be stored in another form. If that"
                             + " isn't intended, run this and restart the task: {}",
@@ -98,11 +101,7 @@ final class ColumnWidener {
 
     private boolean isStale(TableDefinition table, RowChange change) throws SQLException {
         try {
-            return needed(table, change.key()).isEmpty()
-                    && new RowLookup(connection, config)
-                            .newerThanTheirRows(table, List.of(change))
-                            .isEmpty()
-                    && stale.add(change);
+            return needed(table, change.key()).isEmpty() && !rows.isNewer(table, change) && stale.add(change);
         } finally {
             connection.rollback();
         }
@@ -122,13 +121,12 @@ final class ColumnWidener {
         throw new DatabaseException(
                 FailureCause.COLUMN_TOO_NARROW,
                 "",
-                "column " + SqlIdentifier.quoted(widening.column()) + " of table " + name
+                "column " + ColumnValue.quoted(widening.column()) + " of table " + name
                         + " would change or refuse a value of its source, and " + obstacle + "; widen it with: "
                         + statement(table, widening));
     }
 
-    private static String statement(TableDefinition table, Widening widening) {
-        return "ALTER TABLE " + table.sql() + " ALTER COLUMN " + SqlIdentifier.quoted(widening.column()) + " TYPE "
-                + widening.type();
+    private String statement(TableDefinition table, Widening widening) {
+        return evolver.widening(table, widening.column(), widening.type());
     }
 }

@@ -3,67 +3,53 @@ package io.effectivelyonce.jdbc.table;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.config.TableModeOptions;
-import io.effectivelyonce.jdbc.sql.SqlFragments;
-import io.effectivelyonce.postgres.Catalog;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 
 /**
- * Stores the versions of deleted rows, so that an older event can't restore one: {@code (table_name text, row_key jsonb, version bigint,
- * deleted_at timestamptz default now(), primary key (table_name, row_key))}. Users may rely on this layout: {@code table_name} is the
- * table's name in SQL with its schema, {@code row_key} an array of the key's values in the order of the key. A row is no longer needed
- * once no event older than its version can arrive.
+ * Stores the versions of deleted rows, so that an older event can't restore one. A version is no longer needed once no older event can
+ * arrive. The changes of a call have one table and the same key columns.
  */
-final class DeletedRowsTable {
-    private static final String LAYOUT = """
-            SELECT (SELECT string_agg(attname || ' ' || format_type(atttypid, NULL), ', ' ORDER BY attname) FROM pg_attribute
-                    WHERE attrelid = c.oid AND attname IN ('table_name', 'row_key', 'version') AND NOT attisdropped)
-                       = 'row_key jsonb, table_name text, version bigint'
-                AND EXISTS (SELECT FROM pg_index WHERE indrelid = c.oid AND indisunique AND indimmediate AND indisvalid
-                            AND indpred IS NULL AND indexprs IS NULL AND indnkeyatts = 2
-                            AND (SELECT count(*) FROM pg_attribute
-                                 WHERE attrelid = c.oid AND attnum = ANY ((indkey::int2[])[0:indnkeyatts - 1])
-                                       AND attname IN ('table_name', 'row_key')) = 2)
-                AND relpersistence = 'p',
-                has_table_privilege(c.oid, 'SELECT') AND has_table_privilege(c.oid, 'INSERT')
-                AND has_table_privilege(c.oid, 'UPDATE')
-            FROM pg_class c WHERE oid = to_regclass(?)""";
-
-    /** Makes the JSON of equal keys equal, for types whose text depends on the session or differs between equal values. */
-    private static final Map<String, Function<String, String>> COMPARABLE = Map.of(
-            "timestamptz", key -> "(" + key + " AT TIME ZONE 'UTC')",
-            "citext", key -> "lower(" + key + "::text)",
-            "bpchar", key -> "rtrim(" + key + "::text)");
-
-    private final TableName name;
+public abstract class DeletedRowsTable {
+    protected final TableName name;
     private final boolean create;
+    private final TableCatalog catalog;
 
-    DeletedRowsTable(TableConfig.Guard guard) {
+    protected DeletedRowsTable(TableCatalog catalog, TableConfig.Guard guard) {
         this.name = guard.table();
         this.create = guard.create();
+        this.catalog = catalog;
     }
 
     /** The table's definition, as an administrator would type it. */
-    String definition() {
-        return "CREATE TABLE IF NOT EXISTS " + name.sql()
-                + " (table_name text NOT NULL, row_key jsonb NOT NULL, version bigint NOT NULL, deleted_at timestamptz NOT"
-                + " NULL DEFAULT now(), PRIMARY KEY (table_name, row_key))";
-    }
+    protected abstract String definition();
+
+    /** Whether the existing table has the columns and the key of the definition. */
+    protected abstract boolean hasLayout() throws SQLException;
+
+    /**
+     * Takes a lock for a table until the transaction ends. Transactions that lock existing rows, or insert rows and then check the versions
+     * of deleted ones, can share it. One that deletes a missing row can't lock that row, so it needs the exclusive lock.
+     */
+    public abstract void lock(TableDefinition table, boolean exclusive) throws SQLException;
+
+    /** Adds to the states of rows the versions with which they were deleted. */
+    public abstract void readVersions(List<EncodedChange> rows, List<RowState> states) throws SQLException;
+
+    /** Whether another session has deleted one of these newly inserted rows in the meantime, with the same or a higher version. */
+    public abstract boolean hasNewerDelete(List<EncodedChange> inserted) throws SQLException;
+
+    /** Stores the versions with which rows were deleted. Each row may occur only once. */
+    public abstract void saveVersions(List<EncodedChange> deleted) throws SQLException;
 
     /**
      * Why a missing table must not be replaced by an empty one; empty if it exists, or if nothing was written before.
      *
      * @param writtenBefore whether the consumer has written before; checked before this call, as another task may be creating the table
      */
-    Optional<String> lossProblem(Connection connection, boolean writtenBefore) throws SQLException {
-        return writtenBefore && !exists(connection)
+    Optional<String> lossProblem(boolean writtenBefore) throws SQLException {
+        return writtenBefore && !exists()
                 ? Optional.of("guard table " + name
                         + " is missing, although this consumer has written before: with an empty table, old"
                         + " events could restore deleted rows. Restore the table under this name; only if deletes were not"
@@ -72,33 +58,27 @@ final class DeletedRowsTable {
     }
 
     /** Why the table can't be used; empty if it can, or if it can be created. */
-    Optional<String> problem(Connection connection) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(LAYOUT)) {
-            statement.setString(1, name.sql());
-            try (ResultSet resultSet = statement.executeQuery()) {
-                if (!resultSet.next()) {
-                    return creationProblem(connection);
-                }
-                if (!resultSet.getBoolean(1)) {
-                    return Optional.of("guard table " + name + " has another layout; expected: " + definition());
-                }
-                return resultSet.getBoolean(2)
-                        ? Optional.empty()
-                        : Optional.of("the role needs SELECT, INSERT and UPDATE on guard table " + name);
+    Optional<String> problem() throws SQLException {
+        if (!exists()) {
+            return (create
+                            ? catalog.reasonNotCreatable(name)
+                            : Optional.of(TableModeOptions.GUARD_CREATE + " is false"))
+                    .map(reason -> "guard table " + name + " does not exist and " + reason + "; create it with: "
+                            + definition());
+        }
+        if (!hasLayout()) {
+            return Optional.of("guard table " + name + " has another layout; expected: " + definition());
+        }
+        for (String privilege : List.of("SELECT", "INSERT", "UPDATE")) {
+            if (!catalog.isGranted(privilege, name)) {
+                return Optional.of("the role needs SELECT, INSERT and UPDATE on guard table " + name);
             }
         }
+        return Optional.empty();
     }
 
-    private Optional<String> creationProblem(Connection connection) throws SQLException {
-        if (!create) {
-            return Optional.of("guard table " + name + " does not exist and " + TableModeOptions.GUARD_CREATE
-                    + " is false; create it with: " + definition());
-        }
-        return Catalog.creationProblem(connection, name, "guard table", definition());
-    }
-
-    boolean exists(Connection connection) throws SQLException {
-        return Catalog.exists(connection, name);
+    boolean exists() throws SQLException {
+        return catalog.exists(name);
     }
 
     TableName name() {
@@ -107,90 +87,5 @@ final class DeletedRowsTable {
 
     boolean mayCreate() {
         return create;
-    }
-
-    /**
-     * Takes an advisory lock for the table until the transaction ends. Transactions that lock existing rows, or insert rows and then check
-     * the versions of deleted ones, can share it. One that deletes a missing row can't lock that row, so it needs the exclusive lock.
-     */
-    static void lock(Connection connection, TableDefinition table, boolean exclusive) throws SQLException {
-        try (PreparedStatement lock = connection.prepareStatement("SELECT pg_advisory_xact_lock"
-                + (exclusive ? "" : "_shared") + "(hashtextextended('effectively once guards ' || ?, 0))")) {
-            lock.setString(1, table.sql());
-            lock.execute();
-        }
-    }
-
-    /** Adds to the states of rows the versions with which they were deleted. */
-    void readVersions(Connection connection, List<EncodedChange> rows, List<RowState> states) throws SQLException {
-        int size = rows.get(0).key().size();
-        String sql = "SELECT a.ord, g.version FROM (SELECT ord, " + key(rows.get(0)) + " AS row_key FROM "
-                + SqlFragments.numberedRows(size, "s") + ") a JOIN " + name.sql()
-                + " AS g ON g.table_name = ? AND g.row_key = a.row_key";
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            statement.setFetchSize(0);
-            SqlFragments.bindRows(statement, 1, rows, EncodedChange::key, size);
-            statement.setString(size + 1, rows.get(0).definition().sql());
-            try (ResultSet resultSet = statement.executeQuery()) {
-                while (resultSet.next()) {
-                    int row = resultSet.getInt(1) - 1;
-                    states.set(row, states.get(row).deletedAt(resultSet.getLong(2)));
-                }
-            }
-        }
-    }
-
-    /**
-     * Whether another session has deleted one of these newly inserted rows in the meantime, with the same or a higher version.
-     */
-    boolean hasNewerDelete(Connection connection, List<EncodedChange> inserted) throws SQLException {
-        int size = inserted.get(0).key().size();
-        String sql = "SELECT count(*) FROM (SELECT " + key(inserted.get(0)) + " AS row_key, s.c" + size
-                + "::bigint AS version FROM " + SqlFragments.rows(size + 1, "s") + ") a JOIN " + name.sql()
-                + " AS g ON g.table_name = ? AND g.row_key = a.row_key AND g.version >= a.version";
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            SqlFragments.bindRows(statement, 1, inserted, DeletedRowsTable::keyAndVersion, size + 1);
-            statement.setString(size + 2, inserted.get(0).definition().sql());
-            try (ResultSet resultSet = statement.executeQuery()) {
-                return resultSet.next() && resultSet.getLong(1) > 0;
-            }
-        }
-    }
-
-    /** Stores the versions with which rows were deleted. Each row may occur only once. */
-    void saveVersions(Connection connection, List<EncodedChange> deleted) throws SQLException {
-        int size = deleted.get(0).key().size();
-        String sql =
-                "INSERT INTO " + name.sql() + " AS g (table_name, row_key, version) SELECT ?, " + key(deleted.get(0))
-                        + ", s.c" + size + "::bigint FROM " + SqlFragments.rows(size + 1, "s")
-                        + " ORDER BY 2 ON CONFLICT (table_name, row_key) DO UPDATE SET version = EXCLUDED.version, deleted_at = now()"
-                        + " WHERE g.version < EXCLUDED.version";
-        try (PreparedStatement insert = connection.prepareStatement(sql)) {
-            insert.setString(1, deleted.get(0).definition().sql());
-            SqlFragments.bindRows(insert, 2, deleted, DeletedRowsTable::keyAndVersion, size + 1);
-            insert.executeUpdate();
-        }
-    }
-
-    private static List<String> keyAndVersion(EncodedChange row) {
-        List<String> values = new ArrayList<>(row.key());
-        values.add(Long.toString(row.version().orElseThrow()));
-        return values;
-    }
-
-    private static String key(EncodedChange row) {
-        return key(row.definition(), row.keyNames());
-    }
-
-    /** The key as a JSON array, in SQL. */
-    static String key(TableDefinition table, List<String> names) {
-        return "jsonb_build_array("
-                + SqlFragments.listed(names.size(), i -> {
-                    TableDefinition.ColumnShape column = table.column(names.get(i));
-                    return COMPARABLE
-                            .getOrDefault(column.type().name(), Function.identity())
-                            .apply("s.c" + i + "::" + column.sqlType());
-                })
-                + ")";
     }
 }

@@ -3,7 +3,6 @@ package io.effectivelyonce.jdbc.table;
 import io.effectivelyonce.jdbc.encoding.NamedValueEncoder;
 import io.effectivelyonce.jdbc.row.ColumnValue;
 import io.effectivelyonce.jdbc.row.RowChange;
-import io.effectivelyonce.postgres.SqlIdentifier;
 import io.effectivelyonce.sink.RecordException;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +19,7 @@ import java.util.OptionalLong;
  * @param kept the columns for which the record has no value, so that the row keeps its own
  * @param moved whether the row had another key before
  */
-record EncodedChange(
+public record EncodedChange(
         int index,
         TableDefinition definition,
         boolean deletion,
@@ -72,7 +71,7 @@ record EncodedChange(
         return encoder.of(
                 column.value(),
                 definition.column(column.name()).type(),
-                () -> "column " + SqlIdentifier.quoted(column.name()));
+                () -> "column " + ColumnValue.quoted(column.name()));
     }
 
     /** Whether an insert would fail because of a missing value, although an update of an existing row could succeed. */

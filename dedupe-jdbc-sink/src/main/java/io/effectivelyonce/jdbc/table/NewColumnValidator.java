@@ -4,16 +4,14 @@ import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.jdbc.config.TableModeOptions;
 import io.effectivelyonce.jdbc.row.ColumnValue;
 import io.effectivelyonce.jdbc.row.RowChange;
-import io.effectivelyonce.postgres.SqlIdentifier;
 import io.effectivelyonce.sink.RecordException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Refuses new columns for the fields of a record if they must not or can't be created. */
 final class NewColumnValidator {
-    private static final int LONGEST_NAME = 63;
-    private static final Set<String> SYSTEM_COLUMNS = Set.of("ctid", "xmin", "xmax", "cmin", "cmax", "tableoid");
+
     private static final Set<String> ENVELOPE = Set.of("op", "source");
 
     private NewColumnValidator() {}
@@ -24,9 +22,9 @@ final class NewColumnValidator {
      * @throws DatabaseException if the records are change events instead of rows
      * @throws RecordException if a column can't have the name
      */
-    static void validate(RowChange change, List<ColumnValue> columns) throws DatabaseException {
+    static void validate(ColumnRules rules, RowChange change, List<ColumnValue> columns) throws DatabaseException {
         rejectEnvelope(change);
-        columns.forEach(column -> checkName(column.name()));
+        columns.forEach(column -> checkName(rules, column.name()));
     }
 
     /** A change event of Debezium contains rows, but isn't one. A table that is meant for such events has their columns. */
@@ -39,14 +37,11 @@ final class NewColumnValidator {
         }
     }
 
-    /** The server silently truncates a longer name, so the column would be missing again for the next record. */
-    private static void checkName(String column) {
-        if (column.getBytes(StandardCharsets.UTF_8).length > LONGEST_NAME || SYSTEM_COLUMNS.contains(column)) {
-            throw new RecordException(
-                    "PostgreSQL can't have a column named " + SqlIdentifier.quoted(column) + ": names have up to "
-                            + LONGEST_NAME
-                            + " bytes, and some are reserved. Rename the field with the transform ReplaceField, or name"
-                            + " the fields to write with " + TableModeOptions.FIELDS_WHITELIST);
+    private static void checkName(ColumnRules rules, String column) {
+        Optional<String> problem = rules.nameProblem(column);
+        if (problem.isPresent()) {
+            throw new RecordException(problem.get() + ". Rename the field with the transform ReplaceField, or name"
+                    + " the fields to write with " + TableModeOptions.FIELDS_WHITELIST);
         }
     }
 }

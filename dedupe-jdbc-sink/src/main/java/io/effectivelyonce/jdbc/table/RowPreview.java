@@ -2,29 +2,30 @@ package io.effectivelyonce.jdbc.table;
 
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.inspect.Effect;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /** Plans the write of a change as a task would, without writing, locking or altering anything. */
 public final class RowPreview {
-    private final Connection connection;
+    private final TableAccess access;
     private final TableConfig config;
-    private final RowLookup rows;
 
-    public RowPreview(Connection connection, TableConfig config) {
-        this.connection = connection;
-        this.config = config;
-        this.rows = new RowLookup(connection, config);
+    /** The access gets a factory that opens no connection, so that it can't change a table */
+    public RowPreview(TableName table, Function<ConnectionFactory, TableAccess> access) {
+        this.access = access.apply(() -> {
+            throw new ConnectException("the task would first create or alter table " + table);
+        });
+        this.config = this.access.config();
     }
 
     /**
@@ -40,58 +41,43 @@ public final class RowPreview {
         List<WritePlanner.Step> steps = new ArrayList<>();
         WritePlanner plan = new WritePlanner(config, steps);
         if (TableWriter.mustLock(config, List.of(row))) {
-            plan.add(row, new RowState(0, !newer || exists(table, change), OptionalLong.empty(), OptionalLong.empty()));
+            plan.add(
+                    row,
+                    new RowState(
+                            0,
+                            !newer || access.rows().exists(table, change),
+                            OptionalLong.empty(),
+                            OptionalLong.empty()));
         } else {
             plan.addWithoutState(row);
         }
-        String note = newer
-                ? "Each parameter is an array, with one element for each row of a batch."
-                : "It would not run now: the row has had this version or a higher one.";
+
         return steps.stream()
                 .map(WritePlanner.Step::write)
                 .filter(RowWrite::hasEffect)
                 .findFirst()
-                .map(write -> new Effect(
-                        action,
-                        new RowSqlBuilder(config.guard().map(TableConfig.Guard::column)).of(write),
-                        parameters(write),
-                        "",
-                        note))
+                .map(write -> access.rows().preview(action, write))
+                .map(effect -> newer
+                        ? effect
+                        : withNote(effect, "It would not run now: the row has had this version or a higher one."))
                 .orElseGet(() -> new Effect(action, "", Map.of(), "", "There is no row or column to change."));
     }
 
-    /** The evolver gets no connection, so it can't change a table. */
     private TableDefinition definition(RowChange change) throws SQLException, DatabaseException {
-        ConnectionFactory none = () -> {
-            throw new ConnectException("the task would first create or alter table " + change.table());
-        };
-        TableDefinitions definitions = new TableDefinitions(connection, new SchemaEvolver(none, config), config);
-        connection.setAutoCommit(false);
+        TableDefinitions definitions = new TableDefinitions(access);
+        access.connection().setAutoCommit(false);
         definitions.prepare(List.of(change));
-        connection.setAutoCommit(true);
+        access.connection().setAutoCommit(true);
         return definitions.of(change.table());
     }
 
     /** The guard table is missing before a task's first start. */
     private boolean isNewer(TableDefinition table, RowChange change) throws SQLException {
-        return (config.remembersDeleted()
-                        && !new DeletedRowsTable(config.guard().orElseThrow()).exists(connection))
-                || !rows.newerThanTheirRows(table, List.of(change)).isEmpty();
+        return (config.remembersDeleted() && !access.deletedRows().orElseThrow().exists())
+                || access.rows().isNewer(table, change);
     }
 
-    private boolean exists(TableDefinition table, RowChange change) throws SQLException {
-        List<String> key = RowLookup.keyNames(List.of(change));
-        String condition =
-                "EXISTS (SELECT FROM " + table.sql() + " AS o WHERE " + RowLookup.equal(table, key, key, 0) + ")";
-        return !rows.matching(table, List.of(change), key, condition).isEmpty();
-    }
-
-    private static Map<String, String> parameters(RowWrite write) {
-        Map<String, String> values = new LinkedHashMap<>();
-        for (int i = 0; i < write.columns().size(); i++) {
-            values.put(
-                    (i + 1) + " " + write.columns().get(i), write.textValues().get(i));
-        }
-        return values;
+    private static Effect withNote(Effect effect, String note) {
+        return new Effect(effect.action(), effect.sql(), effect.values(), "", note);
     }
 }

@@ -10,9 +10,9 @@ import java.util.OptionalLong;
  * @param version its version; empty if it has none
  * @param deleted the version with which it was last deleted; empty if unknown
  */
-record RowState(long key, boolean exists, OptionalLong version, OptionalLong deleted) {
+public record RowState(long key, boolean exists, OptionalLong version, OptionalLong deleted) {
 
-    RowState deletedAt(long version) {
+    public RowState deletedAt(long version) {
         return new RowState(key, exists, this.version, OptionalLong.of(version));
     }
 

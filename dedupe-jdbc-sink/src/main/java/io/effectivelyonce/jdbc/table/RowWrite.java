@@ -12,10 +12,11 @@ import java.util.List;
  * @param columns the columns that get a value
  * @param textValues their values, encoded as text
  */
-record RowWrite(Kind kind, TableDefinition definition, int keyColumns, List<String> columns, List<String> textValues)
+public record RowWrite(
+        Kind kind, TableDefinition definition, int keyColumns, List<String> columns, List<String> textValues)
         implements RowToInsert {
 
-    enum Kind {
+    public enum Kind {
         INSERT,
         UPSERT,
         UPDATE,
@@ -23,23 +24,23 @@ record RowWrite(Kind kind, TableDefinition definition, int keyColumns, List<Stri
     }
 
     /** What writes must have in common to be combined into one statement. */
-    record Form(Kind kind, TableDefinition definition, int keyColumns, List<String> columns) {}
+    public record Form(Kind kind, TableDefinition definition, int keyColumns, List<String> columns) {}
 
-    Form form() {
+    public Form form() {
         return new Form(kind, definition, keyColumns, columns);
     }
 
-    RowWrite asInsert() {
+    public RowWrite asInsert() {
         return new RowWrite(Kind.INSERT, definition, keyColumns, columns, textValues);
     }
 
     /** Whether the statement could change a row. */
-    boolean hasEffect() {
+    public boolean hasEffect() {
         return kind != Kind.UPDATE || setsAnyColumn();
     }
 
     /** Whether it sets any column of an existing row. */
-    boolean setsAnyColumn() {
+    public boolean setsAnyColumn() {
         for (int i = keyColumns; i < columns.size(); i++) {
             if (sets(i)) {
                 return true;
@@ -49,12 +50,12 @@ record RowWrite(Kind kind, TableDefinition definition, int keyColumns, List<Stri
     }
 
     /** Whether it sets this column of an existing row. An identity that is always generated can't be changed. */
-    boolean sets(int column) {
+    public boolean sets(int column) {
         return column >= keyColumns && !definition.column(columns.get(column)).identity();
     }
 
     /** Whether the server fills a column with a value that depends on the order in which rows are inserted. */
-    boolean isNumbered() {
+    public boolean isNumbered() {
         return (kind == Kind.INSERT || kind == Kind.UPSERT) && !columns.containsAll(definition.numbered());
     }
 }

@@ -1,6 +1,6 @@
 package io.effectivelyonce.jdbc.table;
 
-import io.effectivelyonce.jdbc.encoding.PostgresType;
+import io.effectivelyonce.jdbc.encoding.ColumnType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +20,7 @@ import java.util.Set;
  * @param numbered the columns whose default depends on the order in which rows are inserted, such as those with a sequence
  * @param view whether it is a view, whose unique keys aren't in the catalog
  */
-record TableDefinition(
+public record TableDefinition(
         String sql,
         Map<String, ColumnShape> columns,
         List<String> required,
@@ -40,14 +40,14 @@ record TableDefinition(
      * @param textual whether values are equal only if their text is
      * @param modifier its length or precision, as the catalog encodes it; -1 if it has none
      */
-    record ColumnShape(
-            String sqlType, PostgresType type, boolean identity, boolean generated, boolean textual, int modifier) {
-        ColumnShape of(PostgresType other) {
+    public record ColumnShape(
+            String sqlType, ColumnType type, boolean identity, boolean generated, boolean textual, int modifier) {
+        public ColumnShape of(ColumnType other) {
             return new ColumnShape(sqlType, other, identity, generated, textual, modifier);
         }
     }
 
-    boolean has(String column) {
+    public boolean has(String column) {
         return columns.containsKey(column);
     }
 
@@ -56,7 +56,7 @@ record TableDefinition(
         return FoldedName.of(missing).filter(this::has);
     }
 
-    ColumnShape column(String name) {
+    public ColumnShape column(String name) {
         return columns.get(name);
     }
 
@@ -65,13 +65,13 @@ record TableDefinition(
     }
 
     /** A copy with one more unique key. */
-    TableDefinition with(Set<String> key) {
+    public TableDefinition with(Set<String> key) {
         List<Set<String>> more = new ArrayList<>(keys);
         more.add(key);
         return new TableDefinition(sql, columns, required, more, orderIrrelevant, hasForeignKeys, numbered, view);
     }
 
-    boolean unique(Set<String> key) {
+    public boolean unique(Set<String> key) {
         return keys.contains(key);
     }
 

@@ -7,7 +7,6 @@ import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.config.TableModeOptions;
 import io.effectivelyonce.jdbc.row.ColumnValue;
 import io.effectivelyonce.jdbc.row.RowChange;
-import io.effectivelyonce.postgres.SqlIdentifier;
 import io.effectivelyonce.sink.RecordException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -25,9 +24,11 @@ import java.util.stream.Collectors;
  * Caches the definitions of tables. A table is read again when a record has a column that it lacks. Other changes to a table make a
  * statement fail, and the next session reads all definitions again.
  */
-final class TableDefinitions {
+public final class TableDefinitions {
     private final Connection connection;
-    private final TableDefinitionReader reader;
+    private final TableCatalog reader;
+    private final ColumnRules rules;
+    private final TableRequirements requirements;
     private final TableConfig config;
     private final SchemaEvolver evolver;
     private final ColumnWidener widener;
@@ -36,16 +37,18 @@ final class TableDefinitions {
     /** The keys that have been checked, by the names of their columns. */
     private final Map<TableName, Set<List<String>>> checkedKeys = new HashMap<>();
 
-    TableDefinitions(Connection connection, SchemaEvolver evolver, TableConfig config) {
-        this.connection = connection;
-        this.reader = new TableDefinitionReader(connection);
-        this.config = config;
-        this.evolver = evolver;
-        this.widener = new ColumnWidener(connection, evolver, config);
+    TableDefinitions(TableAccess access) {
+        this.connection = access.connection();
+        this.reader = access.catalog();
+        this.config = access.config();
+        this.evolver = access.evolver();
+        this.rules = access.columns();
+        this.requirements = new TableRequirements(access);
+        this.widener = new ColumnWidener(access);
     }
 
     /** A table that {@link #prepare} has read. */
-    TableDefinition of(TableName table) {
+    public TableDefinition of(TableName table) {
         return known.get(table);
     }
 
@@ -54,7 +57,7 @@ final class TableDefinitions {
         return changes.stream().allMatch(this::isPrepared);
     }
 
-    boolean isPrepared(RowChange change) {
+    public boolean isPrepared(RowChange change) {
         TableDefinition definition = known.get(change.table());
         return definition != null
                 && change.others().stream().allMatch(column -> definition.has(column.name()))
@@ -105,7 +108,7 @@ final class TableDefinitions {
             if (checkedKeys.computeIfAbsent(table, first -> new HashSet<>()).add(key)) {
                 addViewKey(table, Set.copyOf(key));
                 Optional<TableRequirements.Problem> problem =
-                        new TableRequirements(config).problem(table, definition(table), Set.copyOf(key));
+                        requirements.problem(table, definition(table), Set.copyOf(key));
                 if (problem.isPresent()) {
                     checkedKeys.remove(table);
                     throw DatabaseException.configuration(problem.get().message()
@@ -187,8 +190,8 @@ final class TableDefinitions {
         Optional<RowChange> example =
                 config.create() ? changes.stream().filter(this::describesTable).findFirst() : Optional.empty();
         if (example.isPresent()) {
-            NewColumnValidator.validate(example.get(), example.get().key());
-            NewColumnValidator.validate(example.get(), example.get().others());
+            NewColumnValidator.validate(rules, example.get(), example.get().key());
+            NewColumnValidator.validate(rules, example.get(), example.get().others());
             FoldedName.warnOfSecond("table " + table, folded(table));
             try {
                 evolver.create(table, example.get());
@@ -219,7 +222,7 @@ final class TableDefinitions {
         for (RowChange change : changes) {
             for (ColumnValue column : change.others()) {
                 if (!definition.has(column.name()) && seen.add(column.name())) {
-                    NewColumnValidator.validate(change, List.of(column));
+                    NewColumnValidator.validate(rules, change, List.of(column));
                     missing.add(new MissingColumn(column, change.described()));
                 }
             }
@@ -232,7 +235,7 @@ final class TableDefinitions {
                 missing.stream().filter(one -> !one.described()).findFirst();
         if (undescribed.isPresent()) {
             throw new RecordException("table " + table + " has no column "
-                    + SqlIdentifier.quoted(undescribed.get().column().name())
+                    + ColumnValue.quoted(undescribed.get().column().name())
                     + " for a field of the record; "
                     + FoldedName.remedy(
                             definition(table).folded(undescribed.get().column().name()))
@@ -241,7 +244,7 @@ final class TableDefinitions {
         }
         if (!config.evolve()) {
             throw DatabaseException.configuration("table " + table + " has no column "
-                    + SqlIdentifier.quoted(missing.get(0).column().name())
+                    + ColumnValue.quoted(missing.get(0).column().name())
                     + " for a field of the records' schema; "
                     + FoldedName.remedy(
                             definition(table).folded(missing.get(0).column().name()))
@@ -257,17 +260,17 @@ final class TableDefinitions {
         for (MissingColumn added : missing) {
             if (!definition(table).has(added.column().name())) {
                 throw DatabaseException.configuration(
-                        "column " + SqlIdentifier.quoted(added.column().name()) + " was added to table " + table
+                        "column " + ColumnValue.quoted(added.column().name()) + " was added to table " + table
                                 + " but is missing; look for something that removes it, such as an event trigger");
             }
         }
     }
 
     private void add(TableName table, List<ColumnValue> columns) throws SQLException, DatabaseException {
-        Optional<String> statement = SchemaEvolver.adding(config, definition(table), columns);
+        Optional<String> statement = evolver.adding(definition(table), columns);
         if (statement.isPresent()) {
             try {
-                evolver.run(table, statement.get());
+                evolver.add(table, columns);
             } catch (SQLException e) {
                 throw SqlStateClassifier.beforeAnyRecord(
                         "adding columns to table " + table + " (" + statement.get() + ")", e);

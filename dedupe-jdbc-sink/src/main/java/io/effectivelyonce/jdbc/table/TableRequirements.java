@@ -3,20 +3,24 @@ package io.effectivelyonce.jdbc.table;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.config.TableModeOptions;
+import io.effectivelyonce.jdbc.encoding.ColumnType;
+import io.effectivelyonce.jdbc.row.ColumnValue;
 import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
-import io.effectivelyonce.postgres.SqlIdentifier;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Checks that a table has everything that the configuration requires. */
 final class TableRequirements {
-    private static final Set<String> WHOLE_NUMBERS = Set.of("int4", "int8");
-
     private final TableConfig config;
+    private final ColumnRules rules;
+    private final SchemaEvolver evolver;
 
-    TableRequirements(TableConfig config) {
-        this.config = config;
+    TableRequirements(TableAccess access) {
+        this.config = access.config();
+        this.rules = access.columns();
+        this.evolver = access.evolver();
     }
 
     /**
@@ -41,14 +45,14 @@ final class TableRequirements {
             if (!definition.has(column)) {
                 return problem(
                         TableModeOptions.PK_FIELDS,
-                        "table " + table + " has no column " + SqlIdentifier.quoted(column)
+                        "table " + table + " has no column " + ColumnValue.quoted(column)
                                 + " for the key; " + FoldedName.remedy(definition.folded(column))
                                 + "add it, or name others with " + TableModeOptions.PK_FIELDS);
             }
             if (config.remembersDeleted() && !definition.column(column).textual()) {
                 return problem(
                         TableModeOptions.DELETE_MODE,
-                        "column " + SqlIdentifier.quoted(column) + " of table " + table
+                        "column " + ColumnValue.quoted(column) + " of table " + table
                                 + " has a nondeterministic collation: versions of deleted rows can't be kept for such keys; set "
                                 + TableModeOptions.DELETE_MODE + "=soft");
             }
@@ -67,7 +71,7 @@ final class TableRequirements {
                 table,
                 definition,
                 guard.column(),
-                WHOLE_NUMBERS,
+                rules::holdsVersions,
                 TableModeOptions.VERSION_COLUMN,
                 "a version needs a column of type bigint (or integer)");
     }
@@ -77,7 +81,7 @@ final class TableRequirements {
                 table,
                 definition,
                 flag,
-                Set.of("bool"),
+                rules::holdsBooleans,
                 TableModeOptions.DELETE_COLUMN,
                 "the mark of deleted rows needs a column of type boolean");
     }
@@ -86,22 +90,22 @@ final class TableRequirements {
             TableName table,
             TableDefinition definition,
             String name,
-            Set<String> types,
+            Predicate<ColumnType> fits,
             String key,
             String requirement) {
         if (!definition.has(name)) {
             return Optional.of(new Problem(
                     key,
-                    "table " + table + " has no column " + SqlIdentifier.quoted(name) + ", which " + key + " names; "
+                    "table " + table + " has no column " + ColumnValue.quoted(name) + ", which " + key + " names; "
                             + requirement,
-                    SchemaEvolver.adding(config, definition, List.of())));
+                    evolver.adding(definition, List.of())));
         }
         ColumnShape column = definition.column(name);
-        return types.contains(column.type().name()) && !column.generated()
+        return fits.test(column.type()) && !column.generated()
                 ? Optional.empty()
                 : problem(
                         key,
-                        "column " + SqlIdentifier.quoted(name) + " of table " + table + " is of type "
+                        "column " + ColumnValue.quoted(name) + " of table " + table + " is of type "
                                 + column.type().name() + (column.generated() ? " and computed" : "") + "; "
                                 + requirement);
     }

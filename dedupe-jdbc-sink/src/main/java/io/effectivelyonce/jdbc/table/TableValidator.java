@@ -5,11 +5,9 @@ import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.config.TableConfig.InsertMode;
 import io.effectivelyonce.jdbc.config.TableConfig.KeyMode;
 import io.effectivelyonce.jdbc.config.TableModeOptions;
+import io.effectivelyonce.jdbc.row.ColumnValue;
 import io.effectivelyonce.jdbc.row.RowKeyExtractor;
 import io.effectivelyonce.jdbc.table.TableRequirements.Problem;
-import io.effectivelyonce.postgres.Catalog;
-import io.effectivelyonce.postgres.SqlIdentifier;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,23 +19,23 @@ import java.util.Set;
 
 /** Checks that the database fits the configuration, before any record is written. */
 public final class TableValidator {
-    private static final String OWNS =
-            "SELECT pg_has_role(relowner, 'USAGE') AND relkind <> 'v' FROM pg_class WHERE oid = to_regclass(?)";
 
     private final TableConfig config;
-    private final Connection connection;
+    private final TableAccess access;
+    private final TableCatalog catalog;
     private final Map<String, String> problems = new LinkedHashMap<>();
 
     /** By option, the statements that remove its problem from all tables checked so far. */
     private final Map<String, List<String>> remedies = new HashMap<>();
 
-    public TableValidator(TableConfig config, Connection connection) {
-        this.config = config;
-        this.connection = connection;
+    public TableValidator(TableAccess access) {
+        this.config = access.config();
+        this.access = access;
+        this.catalog = access.catalog();
     }
 
     /** The tables known from the configuration. Those for topics that a pattern or a transform names are missing. */
-    public List<TableName> tables() {
+    public static List<TableName> tables(TableConfig config) {
         List<String> topics = config.tables().constant() ? List.of("topic") : config.topics();
         return topics.stream().map(config.tables()::of).distinct().toList();
     }
@@ -49,9 +47,9 @@ public final class TableValidator {
      */
     public Map<String, String> guardProblems(boolean writtenBefore) throws SQLException {
         if (config.remembersDeleted()) {
-            DeletedRowsTable table = new DeletedRowsTable(config.guard().orElseThrow());
-            Optional<String> loss = table.lossProblem(connection, writtenBefore);
-            (loss.isPresent() ? loss : table.problem(connection))
+            DeletedRowsTable table = access.deletedRows().orElseThrow();
+            Optional<String> loss = table.lossProblem(writtenBefore);
+            (loss.isPresent() ? loss : table.problem())
                     .ifPresent(problem -> problems.put(TableModeOptions.GUARD_TABLE, problem));
         }
         return problems;
@@ -59,15 +57,15 @@ public final class TableValidator {
 
     /** The problems with a table, by the option that causes each. */
     public Map<String, String> problems(TableName table) throws SQLException {
-        TableDefinitionReader reader = new TableDefinitionReader(connection);
-        Optional<TableDefinition> definition = reader.read(table);
+
+        Optional<TableDefinition> definition = catalog.read(table);
         if (definition.isEmpty()) {
             missing(table);
             return problems;
         }
-        boolean adds = config.evolve() && Catalog.isTrue(connection, OWNS, table.sql());
-        new TableRequirements(config)
-                .problem(table, reader.withKey(definition.get(), Set.copyOf(keyColumns())), Set.copyOf(keyColumns()))
+        boolean adds = config.evolve() && catalog.mayAlter(table);
+        new TableRequirements(access)
+                .problem(table, catalog.withKey(definition.get(), Set.copyOf(keyColumns())), Set.copyOf(keyColumns()))
                 .filter(problem -> !adds || problem.sql().isEmpty())
                 .ifPresent(this::report);
         fields(table, definition.get());
@@ -85,7 +83,7 @@ public final class TableValidator {
     }
 
     private void reportPrivilege(String key, String message, String privilege, TableName table) throws SQLException {
-        String role = SqlIdentifier.quoted(connection.getMetaData().getUserName());
+        String role = catalog.role();
         report(new Problem(key, message, Optional.of("GRANT " + privilege + " ON " + table.sql() + " TO " + role)));
     }
 
@@ -94,12 +92,12 @@ public final class TableValidator {
             problems.put(
                     TableModeOptions.TABLE_NAME_FORMAT,
                     "table " + table + " does not exist; "
-                            + FoldedName.remedy(new TableDefinitionReader(connection).folded(table))
+                            + FoldedName.remedy(catalog.folded(table))
                             + "create it, correct " + TableModeOptions.TABLE_NAME_FORMAT
                             + ", or set " + TableModeOptions.AUTO_CREATE + "=true");
             return;
         }
-        Catalog.reasonNotCreatable(connection, table)
+        catalog.reasonNotCreatable(table)
                 .ifPresent(reason -> problems.put(
                         TableModeOptions.AUTO_CREATE,
                         "table " + table + " does not exist and " + reason
@@ -121,7 +119,7 @@ public final class TableValidator {
             if (!config.evolve() && !definition.has(column)) {
                 problems.put(
                         TableModeOptions.FIELDS_WHITELIST,
-                        "table " + table + " has no column " + SqlIdentifier.quoted(column) + "; "
+                        "table " + table + " has no column " + ColumnValue.quoted(column) + "; "
                                 + FoldedName.remedy(definition.folded(column)) + "add it, or set "
                                 + TableModeOptions.AUTO_EVOLVE + "=true");
             }
@@ -143,7 +141,7 @@ public final class TableValidator {
             needed.add("SELECT");
         }
         for (String privilege : needed) {
-            if (!granted("has_any_column_privilege", table, privilege)) {
+            if (!catalog.isGranted(privilege, table)) {
                 reportPrivilege(
                         TableModeOptions.INSERT_MODE,
                         "the role needs " + String.join(", ", needed) + " on table " + table + "; it lacks "
@@ -152,13 +150,9 @@ public final class TableValidator {
                         table);
             }
         }
-        if (hard && !granted("has_table_privilege", table, "DELETE")) {
+        if (hard && !catalog.isGranted("DELETE", table)) {
             reportPrivilege(
                     TableModeOptions.DELETE_ENABLED, "the role needs DELETE on table " + table, "DELETE", table);
         }
-    }
-
-    private boolean granted(String function, TableName table, String privilege) throws SQLException {
-        return Catalog.isTrue(connection, "SELECT " + function + "(to_regclass(?), ?)", table.sql(), privilege);
     }
 }

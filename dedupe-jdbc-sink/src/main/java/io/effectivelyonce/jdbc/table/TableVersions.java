@@ -2,7 +2,6 @@ package io.effectivelyonce.jdbc.table;
 
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.TableName;
-import io.effectivelyonce.jdbc.postgres.statement.CatalogVersion;
 import io.effectivelyonce.jdbc.row.RowChange;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -11,16 +10,17 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 
-/** Remembers the {@link CatalogVersion} of each table, so that no batch commits that was combined by an outdated definition. */
+/** Remembers a digest of each table, so that no batch commits that was combined by an outdated definition. */
 final class TableVersions {
     private final Connection connection;
+    private final TableCatalog catalog;
     private final TableDefinitions definitions;
     private final Map<TableName, String> digests = new HashMap<>();
 
-    TableVersions(Connection connection, TableDefinitions definitions) {
-        this.connection = connection;
+    TableVersions(TableAccess access, TableDefinitions definitions) {
+        this.connection = access.connection();
+        this.catalog = access.catalog();
         this.definitions = definitions;
     }
 
@@ -32,7 +32,7 @@ final class TableVersions {
     void read(List<RowChange> changes) throws SQLException, DatabaseException {
         Map<TableName, String> current;
         try {
-            current = current(changes);
+            current = catalog.digests(tables(changes));
         } finally {
             connection.rollback();
         }
@@ -50,20 +50,11 @@ final class TableVersions {
      * @throws DatabaseException a conflict, if one has been altered
      */
     void check(List<RowChange> changes) throws SQLException, DatabaseException {
-        Map<TableName, String> current = current(changes);
+        Map<TableName, String> current = catalog.digests(tables(changes));
         if (!digests.entrySet().containsAll(current.entrySet())) {
             digests.keySet().removeAll(current.keySet());
             throw DatabaseException.conflict("the table was altered in the meantime");
         }
-    }
-
-    private Map<TableName, String> current(List<RowChange> changes) throws SQLException {
-        Set<TableName> tables = tables(changes);
-        CatalogVersion version = CatalogVersion.read(
-                connection, tables.stream().map(TableName::sql).collect(Collectors.toSet()), List.of());
-        return tables.stream()
-                .collect(Collectors.toMap(
-                        table -> table, table -> version.digests().get(table.sql())));
     }
 
     private static Set<TableName> tables(List<RowChange> changes) {

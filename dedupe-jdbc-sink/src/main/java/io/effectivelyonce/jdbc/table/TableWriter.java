@@ -1,14 +1,12 @@
 package io.effectivelyonce.jdbc.table;
 
 import io.effectivelyonce.database.BoundValue;
-import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.config.TableConfig.InsertMode;
 import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.sink.RecordException;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -29,31 +27,23 @@ public final class TableWriter {
     /** After more consecutive conflicts than this, the task pauses before it retries. */
     private static final int CONFLICTS_BEFORE_PAUSE = 3;
 
-    private final Connection connection;
     private final TableConfig config;
     private final SchemaEvolver evolver;
     private final TableDefinitions definitions;
-    private final RowLocker locker;
+    private final RowStore store;
     private final Optional<DeletedRowsTable> deletedRows;
-    private final RowSqlBuilder sql;
-    private final RowWriter writer;
-    private final BacklogWriter backlog;
+
     private final TableVersions versions;
     private final Map<String, Integer> exclusiveFor = new HashMap<>();
     private int conflicts;
 
-    /** @param others opens connections for statements that must not be part of the transaction */
-    public TableWriter(Connection connection, ConnectionFactory others, TableConfig config) {
-        this.connection = connection;
-        this.config = config;
-        this.evolver = new SchemaEvolver(others, config);
-        this.definitions = new TableDefinitions(connection, evolver, config);
-        this.locker = new RowLocker(connection, config);
-        this.deletedRows = config.remembersDeleted() ? config.guard().map(DeletedRowsTable::new) : Optional.empty();
-        this.sql = new RowSqlBuilder(config.guard().map(TableConfig.Guard::column));
-        this.writer = new RowWriter(connection, sql);
-        this.backlog = new BacklogWriter(connection, config, writer, deletedRows);
-        this.versions = new TableVersions(connection, definitions);
+    public TableWriter(TableAccess access) {
+        this.config = access.config();
+        this.evolver = access.evolver();
+        this.definitions = new TableDefinitions(access);
+        this.store = access.rows();
+        this.deletedRows = access.deletedRows();
+        this.versions = new TableVersions(access, definitions);
     }
 
     /**
@@ -68,14 +58,14 @@ public final class TableWriter {
         }
         DeletedRowsTable table = deletedRows.get();
         try {
-            Optional<String> loss = table.lossProblem(connection, writtenBefore);
+            Optional<String> loss = table.lossProblem(writtenBefore);
             if (loss.isPresent()) {
                 throw DatabaseException.configuration(loss.get());
             }
-            if (table.mayCreate() && !table.exists(connection)) {
+            if (table.mayCreate() && !table.exists()) {
                 evolver.run(table.name(), table.definition());
             }
-            Optional<String> problem = table.problem(connection);
+            Optional<String> problem = table.problem();
             if (problem.isPresent()) {
                 throw DatabaseException.configuration(problem.get());
             }
@@ -97,7 +87,7 @@ public final class TableWriter {
      */
     public void prepare(List<RowChange> changes) throws DatabaseException {
         try {
-            writer.forgetTables();
+            store.forgetTables();
             definitions.prepare(changes);
             versions.read(changes);
         } catch (SQLException e) {
@@ -105,8 +95,8 @@ public final class TableWriter {
         }
     }
 
-    public BlockedRows blockedRows() {
-        return new BlockedRows(connection, definitions, config);
+    public TableDefinitions definitions() {
+        return definitions;
     }
 
     /** Whether the table of a change has been altered since it was read. Must be called between transactions. */
@@ -120,7 +110,7 @@ public final class TableWriter {
 
     /** Whether this session has written any record with this column to the change's table. */
     public boolean hasWritten(RowChange change, String column) {
-        return sql.hasNamed(definitions.of(change.table()).sql(), column);
+        return store.hasNamed(definitions.of(change.table()), column);
     }
 
     /** The columns and types that a change writes, for messages. */
@@ -145,18 +135,26 @@ public final class TableWriter {
             return encodeAndWrite(changes);
         } catch (SQLException e) {
             List<BoundValue> given = changes.size() == 1 ? given(changes.get(0)) : List.of();
-            throw SqlStateClassifier.ofStatement(writer.toString(), given, e);
+            throw SqlStateClassifier.ofStatement(store.target(), given, e);
         }
     }
 
     private List<RowOutcome> encodeAndWrite(List<RowChange> changes) throws SQLException, DatabaseException {
         List<EncodedChange> rows = new ArrayList<>(changes.size());
         for (RowChange change : changes) {
-            rows.add(EncodedChange.of(rows.size(), change, definitions.of(change.table()), config.encoder()));
+            TableDefinition table = definitions.of(change.table());
+            try {
+                rows.add(EncodedChange.of(rows.size(), change, table, config.encoder()));
+            } catch (RecordException error) {
+                if (changes.size() > 1) {
+                    throw error;
+                }
+                return List.of(store.outcomeWithoutValues(table, change).orElseThrow(() -> error));
+            }
         }
         try {
             List<RowOutcome> outcomes = writeRows(rows);
-            if (rows.size() > 1) {
+            if (store.dependsOnDefinition(rows.size())) {
                 versions.check(changes);
             }
             conflicts = 0;
@@ -168,7 +166,7 @@ public final class TableWriter {
     }
 
     private List<RowOutcome> writeRows(List<EncodedChange> rows) throws SQLException, DatabaseException {
-        if (backlog.write(rows)) {
+        if (store.writeBacklog(rows)) {
             return Collections.nCopies(rows.size(), RowOutcome.WRITTEN);
         }
         return mustLock(config, rows) ? lockAndWrite(rows) : writeWithoutLocks(rows);
@@ -187,7 +185,7 @@ public final class TableWriter {
         List<WritePlanner.Step> steps = new ArrayList<>(rows.size());
         WritePlanner plan = new WritePlanner(config, steps);
         List<RowOutcome> outcomes = rows.stream().map(plan::addWithoutState).toList();
-        writer.write(steps, false);
+        store.write(steps, false);
         return outcomes;
     }
 
@@ -206,7 +204,7 @@ public final class TableWriter {
         Map<Group, WritePlanner> plans = new LinkedHashMap<>();
         List<RowOutcome> outcomes = plan(rows, states(groups, rows.size()), steps, plans);
         requireExclusiveLock(plans);
-        writer.write(steps, true);
+        store.write(steps, true);
         if (deletedRows.isPresent()) {
             for (WritePlanner plan : plans.values()) {
                 updateDeletedRows(deletedRows.get(), plan);
@@ -221,10 +219,11 @@ public final class TableWriter {
             groups.forEach(
                     (group, rows) -> tables.put(group.table(), rows.get(0).definition()));
             for (TableDefinition table : tables.values()) {
-                DeletedRowsTable.lock(
-                        connection,
-                        table,
-                        exclusiveFor.merge(table.sql(), -1, (left, one) -> Math.max(one, left + one)) >= 0);
+                deletedRows
+                        .get()
+                        .lock(
+                                table,
+                                exclusiveFor.merge(table.sql(), -1, (left, one) -> Math.max(one, left + one)) >= 0);
             }
         }
     }
@@ -232,9 +231,9 @@ public final class TableWriter {
     private List<RowState> states(Map<Group, List<EncodedChange>> groups, int size) throws SQLException {
         List<RowState> states = new ArrayList<>(Collections.nCopies(size, null));
         for (List<EncodedChange> group : groups.values()) {
-            List<RowState> locked = locker.lock(group);
+            List<RowState> locked = store.lock(group);
             if (deletedRows.isPresent()) {
-                deletedRows.get().readVersions(connection, group, locked);
+                deletedRows.get().readVersions(group, locked);
             }
             for (int i = 0; i < group.size(); i++) {
                 states.set(group.get(i).index(), locked.get(i));
@@ -270,11 +269,11 @@ public final class TableWriter {
 
     private void updateDeletedRows(DeletedRowsTable deletedRows, WritePlanner plan)
             throws SQLException, DatabaseException {
-        if (!plan.inserted().isEmpty() && deletedRows.hasNewerDelete(connection, plan.inserted())) {
+        if (!plan.inserted().isEmpty() && deletedRows.hasNewerDelete(plan.inserted())) {
             throw DatabaseException.conflict("a row was deleted by another session at the same time");
         }
         if (!plan.deleted().isEmpty()) {
-            deletedRows.saveVersions(connection, plan.deleted());
+            deletedRows.saveVersions(plan.deleted());
         }
     }
 }

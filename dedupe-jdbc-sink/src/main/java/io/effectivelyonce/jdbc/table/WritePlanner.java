@@ -3,8 +3,8 @@ package io.effectivelyonce.jdbc.table;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.config.TableConfig.InsertMode;
 import io.effectivelyonce.jdbc.config.TableModeOptions;
+import io.effectivelyonce.jdbc.row.ColumnValue;
 import io.effectivelyonce.jdbc.table.RowWrite.Kind;
-import io.effectivelyonce.postgres.SqlIdentifier;
 import io.effectivelyonce.sink.RecordException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,9 +17,9 @@ import java.util.OptionalLong;
  * Decides what to write for changes of one table whose keys have the same columns, and determines the outcome of each. It treats each change
  * as if the ones before it were already written.
  */
-final class WritePlanner {
+public final class WritePlanner {
     /** A write, and the row that it is for. */
-    record Step(EncodedChange row, Object key, RowWrite write) {}
+    public record Step(EncodedChange row, Object key, RowWrite write) {}
 
     private final TableConfig config;
     private final List<Step> steps;
@@ -29,7 +29,7 @@ final class WritePlanner {
     private boolean deletesMissingRow;
 
     /** @param steps the list to which writes are added, after those of other tables for earlier events */
-    WritePlanner(TableConfig config, List<Step> steps) {
+    public WritePlanner(TableConfig config, List<Step> steps) {
         this.config = config;
         this.steps = steps;
     }
@@ -49,7 +49,7 @@ final class WritePlanner {
     }
 
     /** Adds a change whose row was not locked. */
-    RowOutcome addWithoutState(EncodedChange row) {
+    public RowOutcome addWithoutState(EncodedChange row) {
         if (row.deletion()) {
             step(row, row.key(), Kind.DELETE, List.of(), List.of());
         } else {
@@ -75,10 +75,9 @@ final class WritePlanner {
         } else if (config.mode() == InsertMode.UPDATE && !state.exists()) {
             missing();
         } else if (!state.exists() && !row.kept().isEmpty()) {
-            throw new RecordException(
-                    "column " + SqlIdentifier.quoted(row.kept().get(0))
-                            + " has no value in the record, because the source omits large values that didn't change, and there is no row that has it; "
-                            + "take a new snapshot of the source table, or set REPLICA IDENTITY FULL on it");
+            throw new RecordException("column " + ColumnValue.quoted(row.kept().get(0))
+                    + " has no value in the record, because the source omits large values that didn't change, and there is no row that has it; "
+                    + "take a new snapshot of the source table, or set REPLICA IDENTITY FULL on it");
         } else {
             boolean update = config.mode() == InsertMode.UPDATE || (state.exists() && row.lacksRequired());
             write(

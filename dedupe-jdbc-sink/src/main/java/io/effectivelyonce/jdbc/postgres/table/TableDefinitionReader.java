@@ -1,9 +1,12 @@
-package io.effectivelyonce.jdbc.table;
+package io.effectivelyonce.jdbc.postgres.table;
 
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.encoding.PostgresType;
+import io.effectivelyonce.jdbc.postgres.statement.CatalogVersion;
 import io.effectivelyonce.jdbc.postgres.statement.RowOrder;
 import io.effectivelyonce.jdbc.sql.SqlFragments;
+import io.effectivelyonce.jdbc.table.TableCatalog;
+import io.effectivelyonce.jdbc.table.TableDefinition;
 import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
 import io.effectivelyonce.postgres.Catalog;
 import io.effectivelyonce.postgres.SqlIdentifier;
@@ -23,7 +26,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Reads the definition of a table from the server's catalog. */
-final class TableDefinitionReader {
+final class TableDefinitionReader implements TableCatalog {
     private static final String TABLE = "SELECT quote_ident(nspname) || '.' || quote_ident(relname), "
             + RowOrder.IRRELEVANT + " AND " + RowOrder.ONE_KEY
             + ", EXISTS (SELECT FROM pg_constraint WHERE contype = 'f' AND family && ARRAY[conrelid, confrelid]), relkind = 'v'"
@@ -56,28 +59,56 @@ final class TableDefinitionReader {
             WHERE indrelid = to_regclass(?) AND indisunique AND indimmediate AND indisvalid
                   AND indpred IS NULL AND indexprs IS NULL""";
 
+    private static final String OWNS =
+            "SELECT pg_has_role(relowner, 'USAGE') AND relkind <> 'v' FROM pg_class WHERE oid = to_regclass(?)";
+
     private final Connection connection;
 
     TableDefinitionReader(Connection connection) {
         this.connection = connection;
     }
 
-    /** The current definition of the table; empty if it doesn't exist. */
-    Optional<TableDefinition> read(TableName table) throws SQLException {
+    @Override
+    public Optional<TableDefinition> read(TableName table) throws SQLException {
         try (PreparedStatement statement = prepare(TABLE, table);
                 ResultSet row = statement.executeQuery()) {
             return row.next() ? Optional.of(read(table, row)) : Optional.empty();
         }
     }
 
-    /** The table whose name is the missing name in lower case, if there is one. */
-    Optional<String> folded(TableName missing) throws SQLException {
-        TableName folded = new TableName(missing.parts().stream()
-                .map(part -> FoldedName.of(part).orElse(part))
-                .toList());
-        return !folded.equals(missing) && Catalog.exists(connection, folded)
-                ? Optional.of(folded.toString())
-                : Optional.empty();
+    @Override
+    public boolean exists(TableName table) throws SQLException {
+        return Catalog.exists(connection, table);
+    }
+
+    @Override
+    public Map<TableName, String> digests(Set<TableName> tables) throws SQLException {
+        CatalogVersion version = CatalogVersion.read(
+                connection, tables.stream().map(TableName::sql).collect(Collectors.toSet()), List.of());
+        return tables.stream()
+                .collect(Collectors.toMap(
+                        table -> table, table -> version.digests().get(table.sql())));
+    }
+
+    @Override
+    public Optional<String> reasonNotCreatable(TableName table) throws SQLException {
+        return Catalog.reasonNotCreatable(connection, table);
+    }
+
+    @Override
+    public boolean mayAlter(TableName table) throws SQLException {
+        return Catalog.isTrue(connection, OWNS, table.sql());
+    }
+
+    @Override
+    public boolean isGranted(String privilege, TableName table) throws SQLException {
+        String function = privilege.equals("DELETE") ? "has_table_privilege" : "has_any_column_privilege";
+        return Catalog.isTrue(connection, "SELECT " + function + "(to_regclass(?), ?)", table.sql(), privilege);
+    }
+
+    @Override
+    public String role() throws SQLException {
+        return SqlIdentifier.quoted(connection.getMetaData().getUserName());
     }
 
     private TableDefinition read(TableName table, ResultSet row) throws SQLException {
@@ -131,7 +162,8 @@ final class TableDefinitionReader {
      * Adds the key to the unique keys of a view if it is one. Only the planner can tell, because it looks for the index of the underlying
      * table.
      */
-    TableDefinition withKey(TableDefinition definition, Set<String> key) throws SQLException {
+    @Override
+    public TableDefinition withKey(TableDefinition definition, Set<String> key) throws SQLException {
         if (!definition.view()
                 || key.isEmpty()
                 || definition.unique(key)

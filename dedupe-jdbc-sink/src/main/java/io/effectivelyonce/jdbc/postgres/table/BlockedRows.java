@@ -1,8 +1,10 @@
-package io.effectivelyonce.jdbc.table;
+package io.effectivelyonce.jdbc.postgres.table;
 
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.row.RowChange;
+import io.effectivelyonce.jdbc.table.TableDefinition;
+import io.effectivelyonce.jdbc.table.TableDefinitions;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -54,7 +56,7 @@ public final class BlockedRows {
     private final TableConfig config;
     private final RowLookup lookup;
 
-    BlockedRows(Connection connection, TableDefinitions definitions, TableConfig config) {
+    public BlockedRows(Connection connection, TableDefinitions definitions, TableConfig config) {
         this.connection = connection;
         this.definitions = definitions;
         this.config = config;

@@ -1,9 +1,10 @@
-package io.effectivelyonce.jdbc.table;
+package io.effectivelyonce.jdbc.postgres.table;
 
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.config.TableModeOptions;
 import io.effectivelyonce.jdbc.sql.SqlFragments;
+import io.effectivelyonce.jdbc.table.TableValidator;
 import io.effectivelyonce.postgres.Catalog;
 import io.effectivelyonce.postgres.SqlIdentifier;
 import java.sql.Connection;
@@ -92,8 +93,9 @@ public final class CopyRules {
                     1,
                     connection.createArrayOf(
                             "text",
-                            new TableValidator(config, connection)
-                                    .tables().stream().map(TableName::sql).toArray()));
+                            TableValidator.tables(config).stream()
+                                    .map(TableName::sql)
+                                    .toArray()));
             query.setBoolean(2, off);
             query.setBoolean(3, off);
             try (ResultSet rows = query.executeQuery()) {

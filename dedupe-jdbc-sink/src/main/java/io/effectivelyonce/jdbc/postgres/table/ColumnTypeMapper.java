@@ -1,4 +1,4 @@
-package io.effectivelyonce.jdbc.table;
+package io.effectivelyonce.jdbc.postgres.table;
 
 import io.effectivelyonce.core.data.LogicalType;
 import java.util.Map;

@@ -1,12 +1,15 @@
-package io.effectivelyonce.jdbc.table;
+package io.effectivelyonce.jdbc.postgres.table;
 
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.jdbc.postgres.statement.TextCopy;
 import io.effectivelyonce.jdbc.sql.SqlFragments;
 import io.effectivelyonce.jdbc.statement.DistinctKeyBatches;
 import io.effectivelyonce.jdbc.statement.KeySort;
+import io.effectivelyonce.jdbc.table.RowWrite;
 import io.effectivelyonce.jdbc.table.RowWrite.Form;
 import io.effectivelyonce.jdbc.table.RowWrite.Kind;
+import io.effectivelyonce.jdbc.table.TableDefinition;
+import io.effectivelyonce.jdbc.table.WritePlanner;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;

@@ -1,9 +1,13 @@
-package io.effectivelyonce.jdbc.table;
+package io.effectivelyonce.jdbc.postgres.table;
 
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.statement.OptimisticWrites;
-import java.sql.Connection;
+import io.effectivelyonce.jdbc.table.DeletedRowsTable;
+import io.effectivelyonce.jdbc.table.EncodedChange;
+import io.effectivelyonce.jdbc.table.RowWrite;
+import io.effectivelyonce.jdbc.table.TableDefinition;
+import io.effectivelyonce.jdbc.table.WritePlanner;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -15,15 +19,15 @@ import java.util.Optional;
  * else that all versions are higher. The server shows whether that was true; if not, the transaction is repeated in the usual way.
  */
 final class BacklogWriter {
-    private final Connection connection;
+
     private final TableConfig config;
     private final RowWriter writer;
     private final Optional<DeletedRowsTable> deletedRows;
     private final OptimisticWrites newRows = new OptimisticWrites();
     private final OptimisticWrites higherVersions = new OptimisticWrites();
 
-    BacklogWriter(Connection connection, TableConfig config, RowWriter writer, Optional<DeletedRowsTable> deletedRows) {
-        this.connection = connection;
+    BacklogWriter(TableConfig config, RowWriter writer, Optional<DeletedRowsTable> deletedRows) {
+
         this.config = config;
         this.writer = writer;
         this.deletedRows = deletedRows;
@@ -76,10 +80,10 @@ final class BacklogWriter {
     private void unlessDeleted(List<EncodedChange> rows, OptimisticWrites.Attempt write)
             throws SQLException, DatabaseException {
         if (deletedRows.isPresent()) {
-            DeletedRowsTable.lock(connection, rows.get(0).definition(), false);
+            deletedRows.get().lock(rows.get(0).definition(), false);
         }
         write.run();
-        if (deletedRows.isPresent() && deletedRows.get().hasNewerDelete(connection, rows)) {
+        if (deletedRows.isPresent() && deletedRows.get().hasNewerDelete(rows)) {
             throw DatabaseException.conflict("a row was deleted with a higher version");
         }
     }

@@ -1,11 +1,13 @@
-package io.effectivelyonce.jdbc.table;
+package io.effectivelyonce.jdbc.postgres.table;
 
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.jdbc.encoding.PostgresType;
 import io.effectivelyonce.jdbc.encoding.ValueEncoder;
 import io.effectivelyonce.jdbc.row.ColumnValue;
 import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.sql.SqlFragments;
+import io.effectivelyonce.jdbc.table.TableDefinition;
 import io.effectivelyonce.postgres.SqlIdentifier;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -35,7 +37,7 @@ final class RowLookup {
                 + equal(table, key, key, 0) + ")";
         if (config.remembersDeleted()) {
             version += ", (SELECT version FROM " + guard.table().sql() + " WHERE table_name = own.name AND row_key = "
-                    + DeletedRowsTable.key(table, key) + ")";
+                    + PostgresDeletedRows.key(table, key) + ")";
         }
         return matching(table, changes, key, "s.c" + key.size() + "::bigint > greatest(-1, " + version + ")");
     }
@@ -95,8 +97,7 @@ final class RowLookup {
     private static List<String> values(TableDefinition table, RowChange change, List<String> columns) {
         List<String> values = new ArrayList<>();
         for (String name : columns) {
-            values.add(ValueEncoder.of(
-                    change.column(name).orElseThrow().value(),
+            values.add(ValueEncoder.of(change.column(name).orElseThrow().value(), (PostgresType)
                     table.column(name).type()));
         }
         values.add(Long.toString(change.version().orElse(0)));

@@ -1,4 +1,4 @@
-package io.effectivelyonce.jdbc.table;
+package io.effectivelyonce.jdbc.postgres.table;
 
 import io.effectivelyonce.jdbc.encoding.PostgresType;
 import io.effectivelyonce.jdbc.encoding.ValueEncoder;
@@ -58,7 +58,7 @@ final class ColumnFit {
     static Optional<String> neededType(SelectedValue value, ColumnShape column) {
         if (value.schema() == null
                 || column.generated()
-                || holds(column.type(), column.modifier(), value.schema(), value.value())) {
+                || holds((PostgresType) column.type(), column.modifier(), value.schema(), value.value())) {
             return Optional.empty();
         }
         String type = ColumnTypeMapper.of(value.schema());

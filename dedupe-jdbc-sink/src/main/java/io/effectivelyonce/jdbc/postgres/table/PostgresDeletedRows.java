@@ -1,0 +1,142 @@
+package io.effectivelyonce.jdbc.postgres.table;
+
+import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.jdbc.sql.SqlFragments;
+import io.effectivelyonce.jdbc.table.DeletedRowsTable;
+import io.effectivelyonce.jdbc.table.EncodedChange;
+import io.effectivelyonce.jdbc.table.RowState;
+import io.effectivelyonce.jdbc.table.TableCatalog;
+import io.effectivelyonce.jdbc.table.TableDefinition;
+import io.effectivelyonce.postgres.Catalog;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/**
+ * The versions of deleted rows in PostgreSQL: {@code (table_name text, row_key jsonb, version bigint,
+ * deleted_at timestamptz default now(), primary key (table_name, row_key))}. Users may rely on this layout: {@code table_name} is the
+ * table's name in SQL with its schema, {@code row_key} an array of the key's values in the order of the key.
+ */
+final class PostgresDeletedRows extends DeletedRowsTable {
+    private static final String LAYOUT = """
+            SELECT (SELECT string_agg(attname || ' ' || format_type(atttypid, NULL), ', ' ORDER BY attname) FROM pg_attribute
+                    WHERE attrelid = c.oid AND attname IN ('table_name', 'row_key', 'version') AND NOT attisdropped)
+                       = 'row_key jsonb, table_name text, version bigint'
+                AND EXISTS (SELECT FROM pg_index WHERE indrelid = c.oid AND indisunique AND indimmediate AND indisvalid
+                            AND indpred IS NULL AND indexprs IS NULL AND indnkeyatts = 2
+                            AND (SELECT count(*) FROM pg_attribute
+                                 WHERE attrelid = c.oid AND attnum = ANY ((indkey::int2[])[0:indnkeyatts - 1])
+                                       AND attname IN ('table_name', 'row_key')) = 2)
+                AND relpersistence = 'p'
+            FROM pg_class c WHERE oid = to_regclass(?)""";
+
+    /** Makes the JSON of equal keys equal, for types whose text depends on the session or differs between equal values. */
+    private static final Map<String, Function<String, String>> COMPARABLE = Map.of(
+            "timestamptz", key -> "(" + key + " AT TIME ZONE 'UTC')",
+            "citext", key -> "lower(" + key + "::text)",
+            "bpchar", key -> "rtrim(" + key + "::text)");
+
+    private final Connection connection;
+
+    PostgresDeletedRows(Connection connection, TableCatalog catalog, TableConfig.Guard guard) {
+        super(catalog, guard);
+        this.connection = connection;
+    }
+
+    @Override
+    protected String definition() {
+        return "CREATE TABLE IF NOT EXISTS " + name.sql()
+                + " (table_name text NOT NULL, row_key jsonb NOT NULL, version bigint NOT NULL, deleted_at timestamptz NOT"
+                + " NULL DEFAULT now(), PRIMARY KEY (table_name, row_key))";
+    }
+
+    @Override
+    protected boolean hasLayout() throws SQLException {
+        return Catalog.isTrue(connection, LAYOUT, name.sql());
+    }
+
+    @Override
+    public void lock(TableDefinition table, boolean exclusive) throws SQLException {
+        try (PreparedStatement lock = connection.prepareStatement("SELECT pg_advisory_xact_lock"
+                + (exclusive ? "" : "_shared") + "(hashtextextended('effectively once guards ' || ?, 0))")) {
+            lock.setString(1, table.sql());
+            lock.execute();
+        }
+    }
+
+    @Override
+    public void readVersions(List<EncodedChange> rows, List<RowState> states) throws SQLException {
+        int size = rows.get(0).key().size();
+        String sql = "SELECT a.ord, g.version FROM (SELECT ord, " + key(rows.get(0)) + " AS row_key FROM "
+                + SqlFragments.numberedRows(size, "s") + ") a JOIN " + name.sql()
+                + " AS g ON g.table_name = ? AND g.row_key = a.row_key";
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            statement.setFetchSize(0);
+            SqlFragments.bindRows(statement, 1, rows, EncodedChange::key, size);
+            statement.setString(size + 1, rows.get(0).definition().sql());
+            try (ResultSet resultSet = statement.executeQuery()) {
+                while (resultSet.next()) {
+                    int row = resultSet.getInt(1) - 1;
+                    states.set(row, states.get(row).deletedAt(resultSet.getLong(2)));
+                }
+            }
+        }
+    }
+
+    @Override
+    public boolean hasNewerDelete(List<EncodedChange> inserted) throws SQLException {
+        int size = inserted.get(0).key().size();
+        String sql = "SELECT count(*) FROM (SELECT " + key(inserted.get(0)) + " AS row_key, s.c" + size
+                + "::bigint AS version FROM " + SqlFragments.rows(size + 1, "s") + ") a JOIN " + name.sql()
+                + " AS g ON g.table_name = ? AND g.row_key = a.row_key AND g.version >= a.version";
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            SqlFragments.bindRows(statement, 1, inserted, PostgresDeletedRows::keyAndVersion, size + 1);
+            statement.setString(size + 2, inserted.get(0).definition().sql());
+            try (ResultSet resultSet = statement.executeQuery()) {
+                return resultSet.next() && resultSet.getLong(1) > 0;
+            }
+        }
+    }
+
+    @Override
+    public void saveVersions(List<EncodedChange> deleted) throws SQLException {
+        int size = deleted.get(0).key().size();
+        String sql =
+                "INSERT INTO " + name.sql() + " AS g (table_name, row_key, version) SELECT ?, " + key(deleted.get(0))
+                        + ", s.c" + size + "::bigint FROM " + SqlFragments.rows(size + 1, "s")
+                        + " ORDER BY 2 ON CONFLICT (table_name, row_key) DO UPDATE SET version = EXCLUDED.version, deleted_at = now()"
+                        + " WHERE g.version < EXCLUDED.version";
+        try (PreparedStatement insert = connection.prepareStatement(sql)) {
+            insert.setString(1, deleted.get(0).definition().sql());
+            SqlFragments.bindRows(insert, 2, deleted, PostgresDeletedRows::keyAndVersion, size + 1);
+            insert.executeUpdate();
+        }
+    }
+
+    private static List<String> keyAndVersion(EncodedChange row) {
+        List<String> values = new ArrayList<>(row.key());
+        values.add(Long.toString(row.version().orElseThrow()));
+        return values;
+    }
+
+    private static String key(EncodedChange row) {
+        return key(row.definition(), row.keyNames());
+    }
+
+    /** The key as a JSON array, in SQL. */
+    static String key(TableDefinition table, List<String> names) {
+        return "jsonb_build_array("
+                + SqlFragments.listed(names.size(), i -> {
+                    TableDefinition.ColumnShape column = table.column(names.get(i));
+                    return COMPARABLE
+                            .getOrDefault(column.type().name(), Function.identity())
+                            .apply("s.c" + i + "::" + column.sqlType());
+                })
+                + ")";
+    }
+}

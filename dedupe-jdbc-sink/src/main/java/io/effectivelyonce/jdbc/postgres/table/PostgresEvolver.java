@@ -1,0 +1,52 @@
+package io.effectivelyonce.jdbc.postgres.table;
+
+import io.effectivelyonce.database.ConnectionFactory;
+import io.effectivelyonce.database.IdentifierSyntax;
+import io.effectivelyonce.database.TableName;
+import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.jdbc.sql.SqlFragments;
+import io.effectivelyonce.jdbc.table.ColumnRules;
+import io.effectivelyonce.jdbc.table.SchemaEvolver;
+import io.effectivelyonce.jdbc.table.TableCatalog;
+import io.effectivelyonce.jdbc.table.TableDefinition;
+import io.effectivelyonce.postgres.AdvisoryLock;
+import io.effectivelyonce.postgres.SqlIdentifier;
+import java.sql.Connection;
+import java.sql.SQLException;
+
+/** Alters tables under an advisory lock, because concurrent statements can conflict in the catalog despite {@code IF NOT EXISTS}. */
+final class PostgresEvolver extends SchemaEvolver {
+    PostgresEvolver(ConnectionFactory connections, TableConfig config, ColumnRules rules) {
+        super(connections, config, rules, IdentifierSyntax.POSTGRES);
+    }
+
+    @Override
+    protected void exclusively(Connection connection, TableName table, SchemaEvolver.Work work) throws SQLException {
+        new AdvisoryLock(table, LOCK_TIMEOUT).run(connection, work::run);
+    }
+
+    @Override
+    protected TableCatalog catalog(Connection connection) {
+        return new TableDefinitionReader(connection);
+    }
+
+    @Override
+    protected String tableOptions(Connection connection) {
+        return "";
+    }
+
+    @Override
+    protected String addColumn(String definition) {
+        return "ADD COLUMN IF NOT EXISTS " + definition;
+    }
+
+    @Override
+    protected String widening(TableDefinition table, String column, String type) {
+        return "ALTER TABLE " + table.sql() + " ALTER COLUMN " + SqlIdentifier.quoted(column) + " TYPE " + type;
+    }
+
+    @Override
+    protected void executeInUtc(Connection connection, String sql) throws SQLException {
+        SqlFragments.run(connection, "SET LOCAL TimeZone = 'UTC'; " + sql);
+    }
+}

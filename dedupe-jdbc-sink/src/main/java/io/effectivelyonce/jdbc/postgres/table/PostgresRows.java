@@ -1,0 +1,100 @@
+package io.effectivelyonce.jdbc.postgres.table;
+
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.jdbc.row.RowChange;
+import io.effectivelyonce.jdbc.table.DeletedRowsTable;
+import io.effectivelyonce.jdbc.table.EncodedChange;
+import io.effectivelyonce.jdbc.table.RowState;
+import io.effectivelyonce.jdbc.table.RowStore;
+import io.effectivelyonce.jdbc.table.RowWrite;
+import io.effectivelyonce.jdbc.table.TableDefinition;
+import io.effectivelyonce.jdbc.table.WritePlanner;
+import io.effectivelyonce.sink.inspect.Effect;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The rows of PostgreSQL's tables. */
+final class PostgresRows implements RowStore {
+    private final RowLocker locker;
+    private final RowLookup lookup;
+    private final RowSqlBuilder sql;
+    private final RowWriter writer;
+    private final BacklogWriter backlog;
+
+    PostgresRows(Connection connection, TableConfig config, Optional<DeletedRowsTable> deletedRows) {
+        this.locker = new RowLocker(connection, config);
+        this.lookup = new RowLookup(connection, config);
+        this.sql = new RowSqlBuilder(config.guard().map(TableConfig.Guard::column));
+        this.writer = new RowWriter(connection, sql);
+        this.backlog = new BacklogWriter(config, writer, deletedRows);
+    }
+
+    @Override
+    public List<RowState> lock(List<EncodedChange> rows) throws SQLException {
+        return locker.lock(rows);
+    }
+
+    @Override
+    public void write(List<WritePlanner.Step> steps, boolean locked) throws SQLException, DatabaseException {
+        writer.write(steps, locked);
+    }
+
+    @Override
+    public boolean writeBacklog(List<EncodedChange> rows) throws SQLException, DatabaseException {
+        return backlog.write(rows);
+    }
+
+    @Override
+    public boolean exists(TableDefinition table, RowChange change) throws SQLException {
+        List<String> key = RowLookup.keyNames(List.of(change));
+        String condition =
+                "EXISTS (SELECT FROM " + table.sql() + " AS o WHERE " + RowLookup.equal(table, key, key, 0) + ")";
+        return !lookup.matching(table, List.of(change), key, condition).isEmpty();
+    }
+
+    @Override
+    public boolean isNewer(TableDefinition table, RowChange change) throws SQLException {
+        return !lookup.newerThanTheirRows(table, List.of(change)).isEmpty();
+    }
+
+    /** The definition decides how rows are combined. */
+    @Override
+    public boolean dependsOnDefinition(int rows) {
+        return rows > 1;
+    }
+
+    @Override
+    public void forgetTables() {
+        writer.forgetTables();
+    }
+
+    @Override
+    public boolean hasNamed(TableDefinition table, String column) {
+        return sql.hasNamed(table.sql(), column);
+    }
+
+    @Override
+    public String target() {
+        return writer.toString();
+    }
+
+    @Override
+    public Effect preview(String action, RowWrite write) {
+        Map<String, String> values = new LinkedHashMap<>();
+        for (int i = 0; i < write.columns().size(); i++) {
+            values.put(
+                    (i + 1) + " " + write.columns().get(i), write.textValues().get(i));
+        }
+        return new Effect(
+                action,
+                sql.of(write),
+                values,
+                "",
+                "Each parameter is an array, with one element for each row of a batch.");
+    }
+}

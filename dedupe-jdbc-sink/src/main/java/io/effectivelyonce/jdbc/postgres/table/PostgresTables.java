@@ -1,0 +1,32 @@
+package io.effectivelyonce.jdbc.postgres.table;
+
+import io.effectivelyonce.database.ConnectionFactory;
+import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.jdbc.table.ColumnRules;
+import io.effectivelyonce.jdbc.table.DeletedRowsTable;
+import io.effectivelyonce.jdbc.table.TableAccess;
+import io.effectivelyonce.jdbc.table.TableCatalog;
+import java.sql.Connection;
+import java.util.Optional;
+
+/** Table mode on PostgreSQL. */
+public final class PostgresTables {
+    private PostgresTables() {}
+
+    /** The factory opens connections for statements that must not be part of the transaction */
+    public static TableAccess on(Connection connection, ConnectionFactory others, TableConfig config) {
+        TableCatalog catalog = new TableDefinitionReader(connection);
+        ColumnRules columns = new PostgresColumnRules();
+        Optional<DeletedRowsTable> deletedRows = config.guard()
+                .filter(guard -> config.remembersDeleted())
+                .map(guard -> new PostgresDeletedRows(connection, catalog, guard));
+        return new TableAccess(
+                connection,
+                config,
+                catalog,
+                columns,
+                new PostgresEvolver(others, config, columns),
+                new PostgresRows(connection, config, deletedRows),
+                deletedRows);
+    }
+}

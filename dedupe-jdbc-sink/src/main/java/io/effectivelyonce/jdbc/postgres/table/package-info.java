@@ -1,0 +1,2 @@
+/** The SQL of table mode for PostgreSQL. */
+package io.effectivelyonce.jdbc.postgres.table;

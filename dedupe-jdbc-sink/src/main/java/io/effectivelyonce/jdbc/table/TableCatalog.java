@@ -1,0 +1,45 @@
+package io.effectivelyonce.jdbc.table;
+
+import io.effectivelyonce.database.TableName;
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** What a server tells about its tables. */
+public interface TableCatalog {
+    boolean exists(TableName table) throws SQLException;
+
+    /** The current definition of the table; empty if it doesn't exist. */
+    Optional<TableDefinition> read(TableName table) throws SQLException;
+
+    /** Adds the key to the unique keys of a view if it is one. */
+    default TableDefinition withKey(TableDefinition definition, Set<String> key) throws SQLException {
+        return definition;
+    }
+
+    /** For each table, a text that changes when it is altered. */
+    Map<TableName, String> digests(Set<TableName> tables) throws SQLException;
+
+    /** Why the role can't create the table, as the end of a sentence; empty if it can. */
+    Optional<String> reasonNotCreatable(TableName table) throws SQLException;
+
+    /** False if it is known that the role can't add columns. */
+    boolean mayAlter(TableName table) throws SQLException;
+
+    /** Whether the role has SELECT, INSERT, UPDATE or DELETE. */
+    boolean isGranted(String privilege, TableName table) throws SQLException;
+
+    /** The role, as GRANT names it. */
+    String role() throws SQLException;
+
+    /** The table whose name is the missing name in lower case, if there is one. */
+    default Optional<String> folded(TableName missing) throws SQLException {
+        TableName folded = new TableName(
+                missing.parts().stream()
+                        .map(part -> FoldedName.of(part).orElse(part))
+                        .toList(),
+                missing.syntax());
+        return !folded.equals(missing) && exists(folded) ? Optional.of(folded.toString()) : Optional.empty();
+    }
+}
