@@ -2,8 +2,10 @@ package io.effectivelyonce.jdbc.config;
 
 import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.core.config.OptionGroup;
+import io.effectivelyonce.database.Database;
 import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.database.DriverSettingsValidator;
+import io.effectivelyonce.database.IdentifierSyntax;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.sink.selector.Selector;
 import java.util.List;
@@ -231,7 +233,7 @@ public final class TableModeOptions {
                 tables(config),
                 Set.copyOf(options.getList(FIELDS_WHITELIST)),
                 deletes(options),
-                guard(options),
+                guard(options, syntax(config)),
                 options.getBoolean(AUTO_CREATE),
                 options.getBoolean(AUTO_EVOLVE),
                 JdbcSinkConfig.reaction(options.getString(ON_MISSING_ROW)),
@@ -247,7 +249,12 @@ public final class TableModeOptions {
                 config.getOrDefault(TABLE_NAME_FORMAT, "${topic}").trim(),
                 config.getOrDefault(QUOTE, "always").trim().equalsIgnoreCase("always"),
                 DriverSettingsValidator.database(
-                        config.getOrDefault(DatabaseOptions.URL, ""), config.get(DatabaseOptions.USER)));
+                        config.getOrDefault(DatabaseOptions.URL, ""), config.get(DatabaseOptions.USER)),
+                syntax(config));
+    }
+
+    private static IdentifierSyntax syntax(Map<String, String> config) {
+        return Database.of(config.getOrDefault(DatabaseOptions.URL, "").trim()).identifiers();
     }
 
     private static String upper(AbstractConfig options, String key) {
@@ -265,14 +272,14 @@ public final class TableModeOptions {
                 : Optional.empty();
     }
 
-    private static Optional<TableConfig.Guard> guard(AbstractConfig options) {
+    private static Optional<TableConfig.Guard> guard(AbstractConfig options, IdentifierSyntax syntax) {
         String from = options.getString(VERSION_FROM);
         return from.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new TableConfig.Guard(
                         Selector.parse(from),
                         options.getString(VERSION_COLUMN),
-                        TableName.parse(options.getString(GUARD_TABLE)),
+                        TableName.parse(options.getString(GUARD_TABLE), syntax),
                         options.getBoolean(GUARD_CREATE)));
     }
 }

@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.config;
 
+import io.effectivelyonce.database.IdentifierSyntax;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.sink.selector.RecordTemplate;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ public final class TableNameFormat {
     private final String format;
     private final boolean quoted;
     private final Optional<String> database;
+    private final IdentifierSyntax syntax;
     private final Map<String, TableName> known = new HashMap<>();
 
     /** The topic of each table whose name contains only a part of the topic. */
@@ -30,7 +32,8 @@ public final class TableNameFormat {
      * @param quoted whether names keep their case; otherwise they are converted to lower case, as in SQL
      * @param database the database of the connection, if known; SQL allows its name before schema and table
      */
-    TableNameFormat(String format, boolean quoted, Optional<String> database) {
+    TableNameFormat(String format, boolean quoted, Optional<String> database, IdentifierSyntax syntax) {
+        this.syntax = syntax;
         this.format = format;
         this.quoted = quoted;
         this.database = database;
@@ -73,7 +76,7 @@ public final class TableNameFormat {
             rest = rest.substring(dot + 1);
             parts = parts(topic, rest);
         }
-        TableName named = new TableName(List.copyOf(parts));
+        TableName named = new TableName(List.copyOf(parts), syntax);
         TableName table = named.asStored();
         boolean hasWholeTopic = format.contains(TOPIC) && rest.equals(topic) && table.equals(named);
         demandOneTopic(topic, table, !constant() && !hasWholeTopic);
@@ -105,10 +108,11 @@ public final class TableNameFormat {
         String text =
                 RecordTemplate.parse(format).fill(each -> each.ofTopic(named).orElseThrow(this::otherPlaceholder));
         List<String> parts = new ArrayList<>();
+        char ownQuote = syntax.quoted("").charAt(0);
         int at = 0;
         while (at <= text.length()) {
-            boolean quotedPart = at < text.length() && text.charAt(at) == '"';
-            int end = quotedPart ? text.indexOf('"', at + 1) : dotOrEnd(text, at);
+            boolean quotedPart = at < text.length() && (text.charAt(at) == '"' || text.charAt(at) == ownQuote);
+            int end = quotedPart ? text.indexOf(text.charAt(at), at + 1) : dotOrEnd(text, at);
             String part = end < 0 ? "" : text.substring(quotedPart ? at + 1 : at, end);
             int next = quotedPart ? end + 1 : end;
             if (part.isEmpty() || part.indexOf('"') >= 0 || (next < text.length() && text.charAt(next) != '.')) {

@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.mysql;
 
+import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseCheck;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.RefreshableConnectionConfig;
@@ -17,8 +18,11 @@ import io.effectivelyonce.jdbc.mysql.claims.Transactions;
 import io.effectivelyonce.jdbc.mysql.statement.MySqlStatements;
 import io.effectivelyonce.jdbc.mysql.statement.RunningStatements;
 import io.effectivelyonce.jdbc.mysql.statement.StatementCheck;
+import io.effectivelyonce.jdbc.mysql.table.MySqlTables;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.jdbc.statement.Statements;
+import io.effectivelyonce.jdbc.table.TableAccess;
+import io.effectivelyonce.jdbc.table.TableWriter;
 import io.effectivelyonce.mysql.MySqlSessions;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -53,7 +57,17 @@ public final class MySqlDialect implements Dialect {
             throw DatabaseException.configuration(String.join("; ", problems));
         }
         prepareOwnTables(connection, connectedBefore);
-        return new MySqlSession(config, connection, describe(connection), Optional.empty());
+        Optional<TableWriter> writer = config.table().map(any -> new TableWriter(tables(connection, others)));
+        if (writer.isPresent()) {
+            writer.get()
+                    .prepareGuardTable(connectedBefore || OffsetsTable.consumerHasWritten(connection, offsetsTable()));
+        }
+        return new MySqlSession(config, connection, describe(connection), writer);
+    }
+
+    @Override
+    public TableAccess tables(Connection connection, ConnectionFactory others) {
+        return MySqlTables.on(connection, others, config.table().orElseThrow(), running);
     }
 
     @Override

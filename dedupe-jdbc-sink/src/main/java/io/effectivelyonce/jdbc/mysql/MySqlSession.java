@@ -8,6 +8,7 @@ import io.effectivelyonce.jdbc.dialect.WriteSession;
 import io.effectivelyonce.jdbc.mysql.claims.MySqlOffsetsTable;
 import io.effectivelyonce.jdbc.mysql.claims.MySqlTransactionStart;
 import io.effectivelyonce.jdbc.mysql.claims.Transactions;
+import io.effectivelyonce.jdbc.mysql.table.MySqlCopyRules;
 import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import io.effectivelyonce.jdbc.statement.Statements;
@@ -28,6 +29,7 @@ final class MySqlSession extends WriteSession {
     private final Statements statements;
     private final Optional<TableWriter> tables;
 
+    private final Optional<String> warning;
     private long lastUse = System.nanoTime();
 
     MySqlSession(JdbcSinkConfig config, Connection connection, Statements statements, Optional<TableWriter> tables)
@@ -39,6 +41,9 @@ final class MySqlSession extends WriteSession {
         this.start = new MySqlTransactionStart(connection, config, transactions);
         this.statements = statements;
         this.tables = tables;
+        this.warning = config.table().isPresent()
+                ? MySqlCopyRules.apply(connection, config.table().get())
+                : Optional.empty();
 
         connection.setAutoCommit(false);
     }
@@ -56,6 +61,11 @@ final class MySqlSession extends WriteSession {
     @Override
     public Optional<TableWriter> tables() {
         return tables;
+    }
+
+    @Override
+    public Optional<String> warning() {
+        return warning;
     }
 
     @Override

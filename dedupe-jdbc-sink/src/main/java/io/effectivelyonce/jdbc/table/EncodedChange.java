@@ -67,6 +67,23 @@ public record EncodedChange(
                 change.moved());
     }
 
+    /** Encodes only the key. */
+    public static EncodedChange keyOf(RowChange change, TableDefinition definition, NamedValueEncoder encoder) {
+        return new EncodedChange(
+                0,
+                definition,
+                change.deletion(),
+                change.version(),
+                change.key().stream().map(ColumnValue::name).toList(),
+                change.key().stream()
+                        .map(column -> text(column, definition, encoder))
+                        .toList(),
+                List.of(),
+                List.of(),
+                List.of(),
+                change.moved());
+    }
+
     private static String text(ColumnValue column, TableDefinition definition, NamedValueEncoder encoder) {
         return encoder.of(
                 column.value(),

@@ -16,7 +16,7 @@ public record RowState(long key, boolean exists, OptionalLong version, OptionalL
         return new RowState(key, exists, this.version, OptionalLong.of(version));
     }
 
-    RowState written(OptionalLong newVersion) {
+    public RowState written(OptionalLong newVersion) {
         return new RowState(key, true, newVersion, deleted);
     }
 

@@ -13,12 +13,14 @@ import java.util.Set;
  * @param sql its name in SQL, with its schema
  * @param columns its columns by name
  * @param required the columns for which a new row needs a value
- * @param keys the columns of each unique key that ON CONFLICT can name
+ * @param keys the columns of each unique key that can identify a row
  * @param orderIrrelevant whether the order in which different rows are written has no effect: no trigger, rule or row security, no
  *     foreign key to itself, no default, check or domain that could read other rows, and no second unique key
  * @param hasForeignKeys whether the table has foreign keys or is referenced by one
  * @param numbered the columns whose default depends on the order in which rows are inserted, such as those with a sequence
  * @param view whether it is a view, whose unique keys aren't in the catalog
+ * @param upserts whether one statement can safely insert or update a row; if not, the sink first looks for the row
+ * @param problem why no row may be written to it; empty if rows may
  */
 public record TableDefinition(
         String sql,
@@ -28,12 +30,14 @@ public record TableDefinition(
         boolean orderIrrelevant,
         boolean hasForeignKeys,
         List<String> numbered,
-        boolean view) {
+        boolean view,
+        boolean upserts,
+        Optional<String> problem) {
 
     /**
      * A column.
      *
-     * @param sqlType its type in SQL, without length or precision: a cast would silently truncate or round values that the column refuses
+     * @param sqlType its type as the dialect's statements need it; for a cast without length or precision, which would cut values
      * @param type the type for which values are encoded; for a domain its base type
      * @param identity whether it is an identity column that is always generated
      * @param generated whether the server computes the values, so that none can be written
@@ -68,11 +72,12 @@ public record TableDefinition(
     public TableDefinition with(Set<String> key) {
         List<Set<String>> more = new ArrayList<>(keys);
         more.add(key);
-        return new TableDefinition(sql, columns, required, more, orderIrrelevant, hasForeignKeys, numbered, view);
+        return new TableDefinition(
+                sql, columns, required, more, orderIrrelevant, hasForeignKeys, numbered, view, upserts, problem);
     }
 
     public boolean unique(Set<String> key) {
-        return keys.contains(key);
+        return keys.stream().anyMatch(own -> own.size() == key.size() && own.containsAll(key));
     }
 
     /** Cheap, because it is computed for each row. Few definitions have the same table name. */

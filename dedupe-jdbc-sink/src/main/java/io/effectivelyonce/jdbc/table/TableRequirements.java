@@ -33,7 +33,10 @@ final class TableRequirements {
 
     /** The first problem with the table for rows with this key; an empty key isn't checked. */
     Optional<Problem> problem(TableName table, TableDefinition definition, Set<String> key) {
-        return keyProblem(table, definition, key)
+        return definition
+                .problem()
+                .flatMap(message -> problem(TableModeOptions.TABLE_NAME_FORMAT, message))
+                .or(() -> keyProblem(table, definition, key))
                 .or(() -> config.guard().flatMap(guard -> versionProblem(table, definition, guard)))
                 .or(() -> config.deletes()
                         .flatMap(TableConfig.Deletes::flag)

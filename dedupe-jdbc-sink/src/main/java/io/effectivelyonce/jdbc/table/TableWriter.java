@@ -177,8 +177,11 @@ public final class TableWriter {
         return config.guard().isPresent()
                 || config.mode() == InsertMode.UPDATE
                 || rows.stream()
-                        .anyMatch(row ->
-                                row.deletion() ? flags : config.mode() == InsertMode.UPSERT && row.lacksRequired());
+                        .anyMatch(row -> row.deletion()
+                                ? flags
+                                : config.mode() == InsertMode.UPSERT
+                                        && (row.lacksRequired()
+                                                || !row.definition().upserts()));
     }
 
     private List<RowOutcome> writeWithoutLocks(List<EncodedChange> rows) throws SQLException, DatabaseException {

@@ -83,7 +83,7 @@ public final class WritePlanner {
             write(
                     row,
                     initial.key(),
-                    update ? Kind.UPDATE : config.mode() == InsertMode.INSERT ? Kind.INSERT : Kind.UPSERT);
+                    update ? Kind.UPDATE : config.mode() == InsertMode.INSERT ? Kind.INSERT : upsert(row, state));
             if (!state.exists()) {
                 inserted.put(initial.key(), row);
             } else {
@@ -98,7 +98,7 @@ public final class WritePlanner {
      * A deleted row is only inserted again with all its values, unless it had another key before. So an update that lacks some of them is
      * older than the deletion, even if its version is higher: the source has sent it again.
      */
-    private static Optional<RowOutcome> late(EncodedChange row, RowState state) {
+    public static Optional<RowOutcome> late(EncodedChange row, RowState state) {
         if (!row.kept().isEmpty()
                 && !row.moved()
                 && !state.exists()
@@ -110,6 +110,13 @@ public final class WritePlanner {
             return Optional.empty();
         }
         return Optional.of(row.version().getAsLong() == floor.getAsLong() ? RowOutcome.TIED : RowOutcome.LATE);
+    }
+
+    private static Kind upsert(EncodedChange row, RowState state) {
+        if (row.definition().upserts()) {
+            return Kind.UPSERT;
+        }
+        return state.exists() ? Kind.UPDATE : Kind.INSERT;
     }
 
     private void missing() {
@@ -141,7 +148,7 @@ public final class WritePlanner {
         if (!state.exists() && row.version().isEmpty()) {
             return state;
         }
-        write(row, state.key(), state.exists() ? Kind.UPDATE : Kind.UPSERT);
+        write(row, state.key(), state.exists() ? Kind.UPDATE : upsert(row, state));
         return state.written(row.version());
     }
 
@@ -154,7 +161,7 @@ public final class WritePlanner {
         List<String> names = new ArrayList<>(row.names());
         List<String> textValues = new ArrayList<>(row.textValues());
         names.add(flag.get());
-        textValues.add(Boolean.toString(row.deletion()));
+        textValues.add(row.deletion() ? "1" : "0");
         step(row, key, kind, names, textValues);
     }
 

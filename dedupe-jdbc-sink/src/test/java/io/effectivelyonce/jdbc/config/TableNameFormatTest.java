@@ -3,6 +3,7 @@ package io.effectivelyonce.jdbc.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.effectivelyonce.database.IdentifierSyntax;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -30,7 +31,7 @@ class TableNameFormatTest {
                 "fixed|any.topic.there.may.be|\"fixed\"",
             })
     void dotsSeparateNamesUnlessTheyAreQuoted(String format, String topic, String sql) {
-        assertThat(new TableNameFormat(format, true, Optional.of("db"))
+        assertThat(new TableNameFormat(format, true, Optional.of("db"), IdentifierSyntax.POSTGRES)
                         .of(topic)
                         .sql())
                 .isEqualTo(sql);
@@ -38,7 +39,7 @@ class TableNameFormatTest {
 
     @Test
     void unquotedNamesAreLowerCaseUnlessTheFormatQuotesThem() {
-        assertThat(new TableNameFormat("App.\"${topic}\"", false, Optional.empty())
+        assertThat(new TableNameFormat("App.\"${topic}\"", false, Optional.empty(), IdentifierSyntax.POSTGRES)
                         .of("Orders")
                         .sql())
                 .isEqualTo("\"app\".\"Orders\"");
@@ -56,7 +57,8 @@ class TableNameFormatTest {
                 "${source.table}|c"
             })
     void anInvalidNameIsRefused(String format, String topic) {
-        assertThatThrownBy(() -> new TableNameFormat(format, true, Optional.of("db")).of(topic))
+        assertThatThrownBy(
+                        () -> new TableNameFormat(format, true, Optional.of("db"), IdentifierSyntax.POSTGRES).of(topic))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("table.name.format")
                 .hasMessageContaining(topic);
@@ -64,7 +66,7 @@ class TableNameFormatTest {
 
     @Test
     void twoTopicsWhoseLastNamesAreTheSameDontShareATable() {
-        TableNameFormat format = new TableNameFormat("${topic}", true, Optional.empty());
+        TableNameFormat format = new TableNameFormat("${topic}", true, Optional.empty(), IdentifierSyntax.POSTGRES);
         format.of("one.public.people");
         assertThat(format.of("one.public.people").sql()).isEqualTo("\"public\".\"people\"");
         for (String other : List.of("two.public.people", "public.people")) {
@@ -72,7 +74,8 @@ class TableNameFormatTest {
                     .hasMessageContaining("for topic " + other + " and for topic one.public.people")
                     .hasMessageContaining("RegexRouter");
         }
-        assertThat(new TableNameFormat("public.people", true, Optional.empty()).of("two.public.people"))
+        assertThat(new TableNameFormat("public.people", true, Optional.empty(), IdentifierSyntax.POSTGRES)
+                        .of("two.public.people"))
                 .isEqualTo(format.of("one.public.people"));
     }
 
@@ -80,7 +83,8 @@ class TableNameFormatTest {
     void twoTopicsWhoseNamesTheServerWouldTruncateToOneDontShareATable() {
         String longest = "ö".repeat(31) + "a";
         for (String first : List.of(longest, longest + "-one")) {
-            TableNameFormat format = new TableNameFormat("app.${topic}", true, Optional.empty());
+            TableNameFormat format =
+                    new TableNameFormat("app.${topic}", true, Optional.empty(), IdentifierSyntax.POSTGRES);
             assertThat(format.of(first).sql()).isEqualTo("\"app\".\"" + longest + "\"");
             assertThatThrownBy(() -> format.of(longest + "-two"))
                     .hasMessageContaining("for topic " + longest + "-two and for topic " + first);

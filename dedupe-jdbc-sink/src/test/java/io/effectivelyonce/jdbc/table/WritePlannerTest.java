@@ -30,7 +30,9 @@ class WritePlannerTest {
             true,
             false,
             List.of(),
-            false);
+            false,
+            true,
+            Optional.empty());
     private static final RowState MISSING = new RowState(1, false, OptionalLong.empty(), OptionalLong.empty());
 
     private final List<WritePlanner.Step> steps = new ArrayList<>();

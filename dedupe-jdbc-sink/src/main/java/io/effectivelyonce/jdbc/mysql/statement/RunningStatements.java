@@ -15,15 +15,26 @@ public final class RunningStatements {
 
     /** Returns the number of rows that the statement has affected or returned. */
     int execute(Connection connection, String sql, Object[] arguments) throws SQLException {
+        return run(connection, sql, arguments, statement -> {
+            int affected = AffectedRows.of(statement, statement.execute());
+            ServerWarnings.check(statement);
+            return affected;
+        });
+    }
+
+    /** Executes a statement whose parameters are set, and counts its rows. */
+    public interface Execution {
+        int of(PreparedStatement statement) throws SQLException;
+    }
+
+    public int run(Connection connection, String sql, Object[] arguments, Execution execution) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             // two thirds of the socket timeout, so that the server ends the statement and frees its locks before the
             // sink gives up
             statement.setQueryTimeout(connection.getNetworkTimeout() / 1_500);
             Commands.bind(statement, arguments);
             running.put(connection, statement);
-            int affected = AffectedRows.of(statement, statement.execute());
-            ServerWarnings.check(statement);
-            return affected;
+            return execution.of(statement);
         } finally {
             running.remove(connection);
         }

@@ -146,7 +146,9 @@ final class TableDefinitionReader implements TableCatalog {
                 row.getBoolean(2),
                 row.getBoolean(3),
                 numbered,
-                row.getBoolean(4));
+                row.getBoolean(4),
+                true,
+                Optional.empty());
     }
 
     /** Values are encoded for the base type of a domain, also if domains are nested or are the element type of an array. */

@@ -1,0 +1,47 @@
+package io.effectivelyonce.jdbc.mysql.table;
+
+import io.effectivelyonce.database.IdentifierSyntax;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntConsumer;
+
+/** A statement that is being put together, with the values of its parameters. */
+final class BoundSql {
+    private final StringBuilder text = new StringBuilder();
+    private final List<Object> values = new ArrayList<>();
+
+    BoundSql(String beginning) {
+        text.append(beginning);
+    }
+
+    static String quoted(String name) {
+        return IdentifierSyntax.MYSQL.quoted(name);
+    }
+
+    BoundSql add(String sql) {
+        text.append(sql);
+        return this;
+    }
+
+    BoundSql bind(Object value) {
+        values.add(value);
+        return add("?");
+    }
+
+    /** Calls {@code item} for each index below {@code count}, and adds the separator between the calls. */
+    BoundSql list(int count, String separator, IntConsumer item) {
+        for (int i = 0; i < count; i++) {
+            add(i == 0 ? "" : separator);
+            item.accept(i);
+        }
+        return this;
+    }
+
+    String text() {
+        return text.toString();
+    }
+
+    List<Object> values() {
+        return values;
+    }
+}

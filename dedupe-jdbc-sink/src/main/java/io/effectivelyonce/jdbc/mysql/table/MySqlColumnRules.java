@@ -1,0 +1,158 @@
+package io.effectivelyonce.jdbc.mysql.table;
+
+import io.effectivelyonce.core.data.LogicalType;
+import io.effectivelyonce.jdbc.encoding.ColumnType;
+import io.effectivelyonce.jdbc.mysql.value.MySqlType;
+import io.effectivelyonce.jdbc.row.ColumnValue;
+import io.effectivelyonce.jdbc.table.ColumnRules;
+import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
+import io.effectivelyonce.sink.selector.SelectedValue;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.connect.data.Schema;
+
+/** Chooses types that lose nothing of a value. JSON becomes text, because MySQL's own type keeps numbers as doubles. */
+final class MySqlColumnRules implements ColumnRules {
+    private static final String TEXT = "longtext CHARACTER SET utf8mb4";
+    private static final String BLOB = "longblob";
+    private static final int KEY_BYTES = 3072;
+    private static final int LONGEST_NAME = 64;
+    private static final int MOST_DIGITS = 65;
+    private static final int MOST_PLACES = 30;
+
+    @Override
+    public String typeOf(Schema field) {
+        return switch (LogicalType.of(field)) {
+            case DECIMAL -> decimal(Math.min(MOST_PLACES, parameter(field, "scale", MOST_PLACES)));
+            case DATE -> "date";
+            case TIME -> "time(6)";
+            // timestamp ends in 2038
+            case TIMESTAMP, ZONED_TIMESTAMP -> "datetime(6)";
+            case UUID -> "char(36)";
+            case BITS -> parameter(field, "length", Integer.MAX_VALUE) <= Long.SIZE ? "bit(64)" : BLOB;
+            case GEOMETRY -> "geometry";
+            default -> plain(field.type());
+        };
+    }
+
+    private static String plain(Schema.Type type) {
+        return switch (type) {
+            case BOOLEAN -> "boolean";
+            case INT8 -> "tinyint";
+            case INT16 -> "smallint";
+            case INT32 -> "int";
+            case INT64 -> "bigint";
+            case FLOAT32 -> "float";
+            case FLOAT64 -> "double";
+            case BYTES -> BLOB;
+            default -> TEXT;
+        };
+    }
+
+    private static int parameter(Schema field, String name, int otherwise) {
+        String text = field.parameters() == null ? "" : field.parameters().getOrDefault(name, "");
+        return text.matches("\\d{1,9}") ? Integer.parseInt(text) : otherwise;
+    }
+
+    private static String decimal(int places) {
+        return "decimal(" + MOST_DIGITS + "," + places + ")";
+    }
+
+    @Override
+    public String keyTypeOf(Schema field, int keyColumns) {
+        String type = typeOf(field);
+        return switch (type) {
+            case TEXT -> "varchar(" + KEY_BYTES / 4 / keyColumns + ")";
+            case BLOB -> "varbinary(" + KEY_BYTES / keyColumns + ")";
+            default -> type;
+        };
+    }
+
+    /** Empty also if no type holds both the value and the rows; encoding then refuses the value, or warns of lost digits. */
+    @Override
+    public Optional<String> neededType(SelectedValue value, ColumnShape column) {
+        MySqlType type = (MySqlType) column.type();
+        if (!value.hasValue()
+                || column.generated()
+                || type.holds(value)
+                || !column.sqlType().startsWith(type.declared())) {
+            return Optional.empty();
+        }
+        boolean becameText = value.value() instanceof String
+                && LogicalType.of(value.schema()) == LogicalType.NONE
+                && type.isNumber();
+        return Stream.concat(wider(type, value.schema()), becameText ? Stream.of(TEXT) : Stream.empty())
+                .filter(wider -> type.changedTo(wider).holds(value))
+                .findFirst();
+    }
+
+    /** The types that hold all values of a type, the narrowest first. */
+    private static Stream<String> wider(MySqlType type, Schema field) {
+        return switch (type.name()) {
+            case "tinyint", "smallint", "mediumint", "int" ->
+                Stream.concat(Stream.of("bigint"), decimals(0, MOST_PLACES, field));
+            // Debezium sends the upper half of bigint unsigned as negative numbers, which must not be stored
+            case "bigint" -> type.isUnsigned() ? Stream.empty() : decimals(0, MOST_PLACES, field);
+            case "decimal" ->
+                decimals(type.scale(), Math.min(MOST_PLACES, MOST_DIGITS - type.length() + type.scale()), field);
+            case "bit" -> Stream.of("bit(64)");
+            case "float", "double" -> Stream.of("double");
+            case "date", "datetime" -> Stream.of("datetime(6)");
+            case "timestamp" -> Stream.of("timestamp(6)", "datetime(6)");
+            case "time" -> Stream.of("time(6)");
+            case "char", "varchar", "enum" -> longer("varchar", type, "longtext");
+            case "binary", "varbinary" -> longer("varbinary", type, BLOB);
+            case "tinytext", "text", "mediumtext", "set" -> Stream.of("longtext");
+            case "tinyblob", "blob", "mediumblob" -> Stream.of(BLOB);
+            case "json" -> Stream.of(TEXT);
+            default -> Stream.empty();
+        };
+    }
+
+    /** Begins with the places of the source, because each change of the type copies the table. */
+    private static Stream<String> decimals(int fewestPlaces, int mostPlaces, Schema field) {
+        return IntStream.rangeClosed(
+                        Math.max(fewestPlaces, Math.min(mostPlaces, parameter(field, "scale", 0))), mostPlaces)
+                .mapToObj(MySqlColumnRules::decimal);
+    }
+
+    /** Lengths that an index can have come first. */
+    private static Stream<String> longer(String name, MySqlType type, String unlimited) {
+        return Stream.concat(
+                Stream.of(255, KEY_BYTES / 4)
+                        .filter(length -> length >= type.length())
+                        .map(length -> name + "(" + length + ")"),
+                Stream.of(unlimited));
+    }
+
+    @Override
+    public boolean converts(Schema field, ColumnShape column) {
+        return field.type() == Schema.Type.STRING
+                && LogicalType.of(field) == LogicalType.NONE
+                && (column.type().name().contains("time")
+                        || column.type().name().equals("json"));
+    }
+
+    @Override
+    public boolean holdsVersions(ColumnType type) {
+        return type.name().equals("int") || type.name().equals("bigint");
+    }
+
+    @Override
+    public boolean holdsBooleans(ColumnType type) {
+        return type.name().equals("tinyint") || type.name().equals("bit");
+    }
+
+    @Override
+    public Optional<String> nameProblem(String column) {
+        boolean valid = !column.isEmpty()
+                && column.length() <= LONGEST_NAME
+                && column.equals(column.stripTrailing())
+                && column.chars().noneMatch(c -> c == 0 || Character.isSurrogate((char) c));
+        return valid
+                ? Optional.empty()
+                : Optional.of("the server can't have a column named " + ColumnValue.quoted(column)
+                        + ": names have up to " + LONGEST_NAME + " characters, no emoji, and no space at their end");
+    }
+}

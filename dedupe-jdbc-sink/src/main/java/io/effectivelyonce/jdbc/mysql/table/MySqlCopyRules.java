@@ -1,0 +1,44 @@
+package io.effectivelyonce.jdbc.mysql.table;
+
+import io.effectivelyonce.database.TableName;
+import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.jdbc.config.TableModeOptions;
+import io.effectivelyonce.jdbc.mysql.statement.Commands;
+import io.effectivelyonce.jdbc.table.TableValidator;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The foreign keys and triggers that can make a copy differ from its source, where they have acted already. */
+public final class MySqlCopyRules {
+    private static final String TRIGGERS = "SELECT concat('trigger ', TRIGGER_NAME) FROM information_schema.TRIGGERS"
+            + " WHERE EVENT_OBJECT_SCHEMA = coalesce(?, database()) AND EVENT_OBJECT_TABLE = ?";
+    private static final String CASCADES =
+            "SELECT concat('foreign key ', CONSTRAINT_NAME) FROM information_schema.REFERENTIAL_CONSTRAINTS"
+                    + " WHERE CONSTRAINT_SCHEMA = coalesce(?, database()) AND TABLE_NAME = ? AND DELETE_RULE IN ('CASCADE', 'SET NULL')";
+
+    private MySqlCopyRules() {}
+
+    /** Switches foreign keys off for the session of a declared copy, and returns a warning of the rules that the user sees still acting. */
+    public static Optional<String> apply(Connection connection, TableConfig config) throws SQLException {
+        if (config.replica()) {
+            Commands.update(connection, "SET SESSION foreign_key_checks = 0");
+        } else if (config.deletes().isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> rules = new ArrayList<>();
+        for (TableName table : TableValidator.tables(config)) {
+            for (String sql : config.replica() ? List.of(TRIGGERS) : List.of(TRIGGERS, CASCADES)) {
+                Commands.about(connection, table, sql).forEach(rule -> rules.add(rule + " of " + table));
+            }
+        }
+        return rules.isEmpty()
+                ? Optional.empty()
+                : Optional.of("These act on the tables, so a copy can lose rows or differ from its source: "
+                        + String.join(", ", rules) + ". If the tables are a copy, drop them. "
+                        + TableModeOptions.REPLICATION_ROLE
+                        + "=replica switches off foreign keys, but this server can't switch off triggers");
+    }
+}

@@ -1,0 +1,200 @@
+package io.effectivelyonce.jdbc.mysql.table;
+
+import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.jdbc.encoding.JsonEncoder;
+import io.effectivelyonce.jdbc.mysql.value.MySqlType;
+import io.effectivelyonce.jdbc.mysql.value.MySqlValues;
+import io.effectivelyonce.jdbc.table.DeletedRowsTable;
+import io.effectivelyonce.jdbc.table.EncodedChange;
+import io.effectivelyonce.jdbc.table.RowState;
+import io.effectivelyonce.jdbc.table.TableCatalog;
+import io.effectivelyonce.jdbc.table.TableDefinition;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The versions of deleted rows in MySQL and MariaDB. {@code table_name} is the table's name in SQL, with its database only if that is
+ * another one, so that a dump can be restored under any name. {@code row_key} is a JSON array of the key's encoded values, for people.
+ *
+ * <p>A version is found by {@code key_hash}, the SHA-256 of those values in UTF-8, each after its length in bytes and a colon. If {@link
+ * ComparableKeys} gives the key another form, the version is stored under both: one finds other spellings, and the other outlasts a change
+ * of the collation. The row with the empty hash is the table's lock.
+ */
+final class MySqlDeletedRows extends DeletedRowsTable {
+    private static final int MOST_ROWS = 500;
+
+    private final SqlRunner runner;
+    private final TableCatalog catalog;
+    private String ownDatabase;
+
+    MySqlDeletedRows(SqlRunner runner, TableCatalog catalog, TableConfig.Guard guard) {
+        super(catalog, guard);
+        this.runner = runner;
+        this.catalog = catalog;
+    }
+
+    @Override
+    protected String definition() {
+        return "CREATE TABLE IF NOT EXISTS " + name.sql()
+                + " (table_name varbinary(400) NOT NULL, key_hash varbinary(32) NOT NULL, row_key text NOT NULL,"
+                + " version bigint NOT NULL, deleted_at datetime(6) NOT NULL DEFAULT CURRENT_TIMESTAMP(6),"
+                + " PRIMARY KEY (table_name, key_hash)) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4";
+    }
+
+    @Override
+    protected boolean hasLayout() throws SQLException {
+        Map<String, String> types = Map.of(
+                "table_name",
+                "varbinary(400)",
+                "key_hash",
+                "varbinary(32)",
+                "row_key",
+                "text",
+                "version",
+                "bigint",
+                "deleted_at",
+                "datetime");
+        return catalog.read(name)
+                .filter(table ->
+                        table.problem().isEmpty() && table.upserts() && table.unique(Set.of("table_name", "key_hash")))
+                .filter(table -> types.keySet().stream()
+                        .allMatch(column -> table.has(column)
+                                && ((MySqlType) table.column(column).type())
+                                        .declared()
+                                        .startsWith(types.get(column))))
+                .isPresent();
+    }
+
+    /** Inserting the row locks it exclusively. Its date keeps it from being deleted with old versions. */
+    @Override
+    public void lock(TableDefinition table, boolean exclusive) throws SQLException {
+        if (runner.query(select(table).add("= '' " + (exclusive ? "FOR UPDATE" : "LOCK IN SHARE MODE")), row -> {})
+                == 0) {
+            runner.update(insert().bind(nameOf(table))
+                    .add(", '', '[]', 0, '9999-12-31') ON DUPLICATE KEY UPDATE version = 0"));
+        }
+    }
+
+    @Override
+    public void readVersions(List<EncodedChange> rows, List<RowState> states) throws SQLException {
+        List<OptionalLong> versions = versions(rows);
+        // the spellings of a key must agree, because the planner keeps the state of the first
+        Map<Long, Long> byRow = new HashMap<>();
+        for (int i = 0; i < rows.size(); i++) {
+            if (versions.get(i).isPresent()) {
+                byRow.merge(states.get(i).key(), versions.get(i).getAsLong(), Math::max);
+            }
+        }
+        states.replaceAll(state -> byRow.containsKey(state.key()) ? state.deletedAt(byRow.get(state.key())) : state);
+    }
+
+    @Override
+    public boolean hasNewerDelete(List<EncodedChange> inserted) throws SQLException {
+        List<OptionalLong> versions = versions(inserted);
+        return IntStream.range(0, inserted.size())
+                .anyMatch(i -> versions.get(i).orElse(Long.MIN_VALUE)
+                        >= inserted.get(i).version().orElseThrow());
+    }
+
+    private List<OptionalLong> versions(List<EncodedChange> rows) throws SQLException {
+        List<List<String>> hashes = hashes(rows);
+        Map<String, Long> stored = new HashMap<>();
+        for (List<String> part :
+                runner.split(hashes.stream().flatMap(List::stream).distinct().toList(), MOST_ROWS, MySqlValues::size)) {
+            runner.query(
+                    select(rows.get(0).definition()).add("IN (x'" + String.join("',x'", part) + "')"),
+                    row -> stored.put(HexFormat.of().formatHex(row.getBytes(1)), row.getLong(2)));
+        }
+        return hashes.stream()
+                .map(ofRow -> ofRow.stream()
+                        .filter(stored::containsKey)
+                        .mapToLong(stored::get)
+                        .max())
+                .toList();
+    }
+
+    @Override
+    public void saveVersions(List<EncodedChange> deleted) throws SQLException {
+        String table = nameOf(deleted.get(0).definition());
+        List<List<String>> hashes = hashes(deleted);
+        Map<String, List<Object>> rows = new TreeMap<>();
+        for (int i = 0; i < deleted.size(); i++) {
+            EncodedChange row = deleted.get(i);
+            for (String hash : hashes.get(i)) {
+                rows.put(
+                        hash,
+                        List.of(
+                                table,
+                                HexFormat.of().parseHex(hash),
+                                JsonEncoder.of(null, row.key()),
+                                row.version().orElseThrow()));
+            }
+        }
+        for (List<List<Object>> part : runner.split(List.copyOf(rows.values()), MOST_ROWS, KeyedStatements::size)) {
+            BoundSql sql = insert();
+            sql.list(part.size(), "),(", i -> {
+                part.get(i).forEach(value -> sql.bind(value).add(","));
+                sql.add("now(6)");
+            });
+            runner.update(sql.add(
+                    ") ON DUPLICATE KEY UPDATE version = greatest(version, VALUES(version)), deleted_at = now(6)"));
+        }
+    }
+
+    private BoundSql select(TableDefinition table) throws SQLException {
+        return new BoundSql("SELECT key_hash, version FROM " + name.sql() + " WHERE table_name = ")
+                .bind(nameOf(table))
+                .add(" AND key_hash ");
+    }
+
+    private BoundSql insert() {
+        return new BoundSql(
+                "INSERT INTO " + name.sql() + " (table_name, key_hash, row_key, version, deleted_at) VALUES (");
+    }
+
+    private String nameOf(TableDefinition table) throws SQLException {
+        if (ownDatabase == null) {
+            BoundSql sql = new BoundSql("SELECT IF(@@lower_case_table_names = 0, d, lower(d)) FROM (SELECT coalesce(")
+                    .bind(name.parts().size() > 1 ? name.parts().get(0) : null)
+                    .add(", database()) AS d) AS own");
+            runner.query(sql, row -> ownDatabase = BoundSql.quoted(row.getString(1)) + ".");
+        }
+        return table.sql().startsWith(ownDatabase) ? table.sql().substring(ownDatabase.length()) : table.sql();
+    }
+
+    /** The one or two hashes of each row. */
+    private List<List<String>> hashes(List<EncodedChange> rows) throws SQLException {
+        List<List<String>> comparable = ComparableKeys.of(runner, rows);
+        return IntStream.range(0, rows.size())
+                .mapToObj(i -> Stream.of(rows.get(i).key(), comparable.get(i))
+                        .distinct()
+                        .map(MySqlDeletedRows::hash)
+                        .toList())
+                .toList();
+    }
+
+    private static String hash(List<String> key) {
+        try {
+            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            for (String value : key) {
+                byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
+                digest.update((bytes.length + ":").getBytes(StandardCharsets.UTF_8));
+                digest.update(bytes);
+            }
+            return HexFormat.of().formatHex(digest.digest());
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java runtime has SHA-256", e);
+        }
+    }
+}

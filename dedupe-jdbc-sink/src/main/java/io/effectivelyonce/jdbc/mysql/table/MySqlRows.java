@@ -1,0 +1,240 @@
+package io.effectivelyonce.jdbc.mysql.table;
+
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.FailureCause;
+import io.effectivelyonce.database.SqlStateClassifier;
+import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.jdbc.row.ColumnValue;
+import io.effectivelyonce.jdbc.row.RowChange;
+import io.effectivelyonce.jdbc.table.DeletedRowsTable;
+import io.effectivelyonce.jdbc.table.EncodedChange;
+import io.effectivelyonce.jdbc.table.RowOutcome;
+import io.effectivelyonce.jdbc.table.RowState;
+import io.effectivelyonce.jdbc.table.RowStore;
+import io.effectivelyonce.jdbc.table.RowWrite;
+import io.effectivelyonce.jdbc.table.TableDefinition;
+import io.effectivelyonce.jdbc.table.WritePlanner;
+import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.inspect.Effect;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * Writes rows in the order of their events, and adjacent ones of the same form with one statement. Nothing is reordered, because the
+ * server hides triggers from most users.
+ */
+final class MySqlRows implements RowStore {
+    private static final int MOST_INSERTS = 5_000;
+    private static final int NO_DEFAULT = 1364;
+
+    private final SqlRunner runner;
+    private final TableConfig config;
+    private final Optional<String> versionColumn;
+    private final RowStates states;
+    private final Optional<DeletedRowsTable> deletedRows;
+
+    /** The columns that statements have named, by table. */
+    private final Map<String, Set<String>> named = new HashMap<>();
+
+    private String target = "no table";
+
+    MySqlRows(SqlRunner runner, TableConfig config, Optional<DeletedRowsTable> deletedRows) {
+        this.runner = runner;
+        this.config = config;
+        this.versionColumn = config.guard().map(TableConfig.Guard::column);
+        this.states = new RowStates(runner, versionColumn);
+        this.deletedRows = deletedRows;
+    }
+
+    @Override
+    public List<RowState> lock(List<EncodedChange> rows) throws SQLException {
+        target = "table " + rows.get(0).definition().sql();
+        return states.read(rows, true);
+    }
+
+    @Override
+    public void write(List<WritePlanner.Step> steps, boolean locked) throws SQLException, DatabaseException {
+        List<RowWrite> run = new ArrayList<>();
+        Set<Object> updated = new HashSet<>();
+        for (WritePlanner.Step step : steps) {
+            RowWrite write = step.write();
+            if (!write.hasEffect()) {
+                continue;
+            }
+            boolean update = write.kind() == RowWrite.Kind.UPDATE;
+            if (!run.isEmpty()
+                    && (!write.form().equals(run.get(0).form()) || (update && updated.contains(step.key())))) {
+                writeAlike(run);
+                run.clear();
+                updated.clear();
+            }
+            run.add(write);
+            if (update) {
+                updated.add(step.key());
+            }
+        }
+        if (!run.isEmpty()) {
+            writeAlike(run);
+        }
+    }
+
+    private void writeAlike(List<RowWrite> writes) throws SQLException, DatabaseException {
+        RowWrite form = writes.get(0);
+        target = "table " + form.definition().sql();
+        noteColumns(form);
+        KeyedStatements statements = statementsFor(form);
+        List<List<Object>> rows =
+                writes.stream().map(write -> statements.row(write.textValues())).toList();
+        List<List<List<Object>>> parts = switch (form.kind()) {
+            case INSERT, UPSERT -> runner.split(rows, MOST_INSERTS, KeyedStatements::size);
+            case UPDATE, DELETE -> runner.split(rows, KeyedStatements.MOST_KEYS, statements::sizeWithKeys);
+        };
+        for (List<List<Object>> part : parts) {
+            try {
+                if (runner.update(statement(form, statements, part)) != part.size()
+                        && form.kind() == RowWrite.Kind.UPDATE) {
+                    throw conflict();
+                }
+            } catch (SQLException e) {
+                if (KeyedStatements.foundHigherVersion(e) || wasInsertedMeanwhile(e, form, part)) {
+                    throw conflict();
+                }
+                if (e.getErrorCode() == NO_DEFAULT) {
+                    rejectIfOthersHaveColumn(form);
+                }
+                throw e;
+            }
+        }
+    }
+
+    private static KeyedStatements statementsFor(RowWrite form) {
+        return new KeyedStatements(form.definition(), form.columns(), form.keyColumns());
+    }
+
+    private BoundSql statement(RowWrite form, KeyedStatements statements, List<List<Object>> rows) {
+        return switch (form.kind()) {
+            case INSERT -> statements.insert(rows);
+            case UPSERT -> statements.upsert(rows, versionColumn);
+            case UPDATE -> statements.update(rows);
+            case DELETE -> statements.delete(rows);
+        };
+    }
+
+    private void noteColumns(RowWrite form) {
+        Set<String> columns = MySqlTableCatalog.inAnyCase(List.of());
+        for (String column : form.columns()) {
+            if (!columns.add(column)) {
+                throw new RecordException(
+                        "column " + ColumnValue.quoted(column)
+                                + " would get two values, because the server ignores the case of its name; spell it alike in the key, the value and the options, or rename a field");
+            }
+        }
+        named.computeIfAbsent(form.definition().sql(), table -> MySqlTableCatalog.inAnyCase(List.of()))
+                .addAll(columns);
+    }
+
+    /** A missing row can't be locked. If all are still missing, the duplicate is in another unique key. */
+    private boolean wasInsertedMeanwhile(SQLException error, RowWrite form, List<List<Object>> rows)
+            throws SQLException {
+        if (form.kind() != RowWrite.Kind.INSERT
+                || config.mode() == TableConfig.InsertMode.INSERT
+                || SqlStateClassifier.causeOf(error) != FailureCause.DUPLICATE_KEY) {
+            return false;
+        }
+        KeyedStatements statements = statementsFor(form);
+        for (List<List<Object>> part : runner.split(
+                rows, KeyedStatements.MOST_KEYS, row -> statements.sizeWithKeys(row.subList(0, form.keyColumns())))) {
+            if (runner.query(statements.select(part, "NULL"), row -> {}) > 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** If no record has had the column, a migration has probably added it, and the record isn't at fault. */
+    private void rejectIfOthersHaveColumn(RowWrite form) {
+        Set<String> given = MySqlTableCatalog.inAnyCase(form.columns());
+        for (String column : form.definition().required()) {
+            if (!given.contains(column) && hasNamed(form.definition(), column)) {
+                throw new RecordException("a new row of " + target + " needs a value for column " + column + " (error "
+                        + NO_DEFAULT + "); send the whole row, or give the column a default");
+            }
+        }
+    }
+
+    private DatabaseException conflict() {
+        return DatabaseException.conflict(target + " was changed by another session at the same time");
+    }
+
+    @Override
+    public boolean exists(TableDefinition table, RowChange change) throws SQLException {
+        return states.read(List.of(EncodedChange.keyOf(change, table, config.encoder())), false)
+                .get(0)
+                .exists();
+    }
+
+    @Override
+    public boolean isNewer(TableDefinition table, RowChange change) throws SQLException {
+        return outcomeWithoutValues(table, change).isEmpty();
+    }
+
+    /** Encoding checks lengths and ranges, which don't matter for a change that is too old to be written. */
+    @Override
+    public Optional<RowOutcome> outcomeWithoutValues(TableDefinition table, RowChange change) throws SQLException {
+        if (versionColumn.isEmpty()) {
+            return Optional.empty();
+        }
+        List<EncodedChange> key = List.of(EncodedChange.keyOf(change, table, config.encoder()));
+        List<RowState> state = states.read(key, false);
+        if (deletedRows.isPresent()) {
+            deletedRows.get().readVersions(key, state);
+        }
+        return WritePlanner.late(key.get(0), state.get(0));
+    }
+
+    /** The definition decides how each value is converted, and whether an upsert is safe. */
+    @Override
+    public boolean dependsOnDefinition(int rows) {
+        return true;
+    }
+
+    @Override
+    public boolean hasNamed(TableDefinition table, String column) {
+        return named.getOrDefault(table.sql(), Set.of()).contains(column);
+    }
+
+    @Override
+    public String target() {
+        return target;
+    }
+
+    @Override
+    public Effect preview(String action, RowWrite write) {
+        KeyedStatements statements = statementsFor(write);
+        List<Object> row = statements.row(write.textValues());
+        // with the indexes of the columns as its values, the statement shows which column each parameter is for
+        BoundSql sql = statement(
+                write,
+                statements,
+                List.of(List.copyOf(IntStream.range(0, row.size()).boxed().toList())));
+        Map<String, String> values = new LinkedHashMap<>();
+        for (Object index : sql.values()) {
+            int column = (Integer) index;
+            values.put(
+                    (values.size() + 1) + " " + write.columns().get(column),
+                    row.get(column) instanceof byte[] bytes
+                            ? "0x" + HexFormat.of().formatHex(bytes)
+                            : write.textValues().get(column));
+        }
+        return new Effect(action, sql.text(), values, "", "Adjacent rows with the same columns share a statement.");
+    }
+}

@@ -1,0 +1,175 @@
+package io.effectivelyonce.jdbc.mysql.table;
+
+import io.effectivelyonce.database.TableName;
+import io.effectivelyonce.jdbc.mysql.statement.Commands;
+import io.effectivelyonce.jdbc.mysql.value.MySqlColumns;
+import io.effectivelyonce.jdbc.table.TableCatalog;
+import io.effectivelyonce.jdbc.table.TableDefinition;
+import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
+import io.effectivelyonce.mysql.MySqlCatalog;
+import io.effectivelyonce.mysql.MySqlDatabase;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/** Reads the definitions of tables. The names of columns match in any case, as they do in the server. */
+final class MySqlTableCatalog implements TableCatalog {
+    private static final String TABLE =
+            "SELECT TABLE_SCHEMA, TABLE_NAME, TABLE_TYPE = 'VIEW' FROM information_schema.TABLES"
+                    + MySqlColumns.OF_TABLE;
+
+    /** A prefix or an expression gives an empty name, because such a key doesn't identify a row by the values of columns. */
+    private static final String KEYS =
+            "SELECT INDEX_NAME, IF(SUB_PART IS NULL, coalesce(COLUMN_NAME, ''), '') FROM information_schema.STATISTICS"
+                    + MySqlColumns.OF_TABLE + " AND NON_UNIQUE = 0";
+
+    private static final Pattern NEXT_NUMBER = Pattern.compile(" AUTO_INCREMENT=\\d+");
+
+    private final Connection connection;
+
+    MySqlTableCatalog(Connection connection) {
+        this.connection = connection;
+    }
+
+    static Set<String> inAnyCase(List<String> columns) {
+        Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        names.addAll(columns);
+        return names;
+    }
+
+    @Override
+    public boolean exists(TableName table) throws SQLException {
+        return new MySqlDatabase().exists(connection, table);
+    }
+
+    @Override
+    public Optional<TableDefinition> read(TableName table) throws SQLException {
+        try (PreparedStatement query = MySqlColumns.query(connection, TABLE, table);
+                ResultSet row = query.executeQuery()) {
+            return row.next()
+                    ? Optional.of(read(
+                            table,
+                            BoundSql.quoted(row.getString(1)) + "." + BoundSql.quoted(row.getString(2)),
+                            row.getBoolean(3)))
+                    : Optional.empty();
+        }
+    }
+
+    private TableDefinition read(TableName table, String sql, boolean view) throws SQLException {
+        Optional<String> problem = view
+                ? Optional.of(
+                        table
+                                + " is a view, whose keys and engine the server doesn't show; name its table, or write to it with statements")
+                : MySqlCatalog.engineProblem(connection, table);
+        List<String> lines = view ? List.of() : createTable(table).lines().toList();
+        List<MySqlColumns.Column> all = MySqlColumns.inOrder(connection, table);
+        Map<String, ColumnShape> columns = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        all.forEach(column -> columns.put(
+                column.name(),
+                new ColumnShape(
+                        definitionOf(column.name(), lines), column.type(), false, column.generated(), true, -1)));
+        List<String> numbered = names(all, MySqlColumns.Column::numbered);
+        List<Set<String>> keys = keys(table);
+        // an upsert would match any unique key, and would use up a number for each existing row
+        boolean upserts = keys.size() == 1 && keys.get(0).containsAll(numbered);
+        return new TableDefinition(
+                sql,
+                columns,
+                names(all, MySqlColumns.Column::required),
+                keys,
+                false,
+                false,
+                numbered,
+                view,
+                upserts,
+                problem);
+    }
+
+    private static List<String> names(List<MySqlColumns.Column> columns, Predicate<MySqlColumns.Column> wanted) {
+        return columns.stream().filter(wanted).map(MySqlColumns.Column::name).toList();
+    }
+
+    /** The column's type with all attributes; empty if it isn't found. */
+    private static String definitionOf(String column, List<String> createTable) {
+        String start = "  " + BoundSql.quoted(column) + " ";
+        return createTable.stream()
+                .filter(line -> line.startsWith(start))
+                .map(line -> line.substring(start.length()).replaceFirst(",$", ""))
+                .findFirst()
+                .orElse("");
+    }
+
+    private List<Set<String>> keys(TableName table) throws SQLException {
+        Map<String, Set<String>> keys = new TreeMap<>();
+        try (PreparedStatement query = MySqlColumns.query(connection, KEYS, table);
+                ResultSet rows = query.executeQuery()) {
+            while (rows.next()) {
+                keys.computeIfAbsent(rows.getString(1), index -> inAnyCase(List.of()))
+                        .add(rows.getString(2));
+            }
+        }
+        return List.copyOf(keys.values());
+    }
+
+    @Override
+    public Map<TableName, String> digests(Set<TableName> tables) throws SQLException {
+        Map<TableName, String> digests = new HashMap<>();
+        for (TableName table : tables) {
+            digests.put(table, NEXT_NUMBER.matcher(createTable(table)).replaceAll(""));
+        }
+        return digests;
+    }
+
+    private String createTable(TableName table) throws SQLException {
+        return text("SHOW CREATE TABLE " + table.sql(), 2);
+    }
+
+    @Override
+    public Optional<String> reasonNotCreatable(TableName table) throws SQLException {
+        return MySqlCatalog.reasonNotCreatable(connection, table);
+    }
+
+    /** Only altering it would tell. */
+    @Override
+    public boolean mayAlter(TableName table) {
+        return true;
+    }
+
+    @Override
+    public boolean isGranted(String privilege, TableName table) throws SQLException {
+        String statement = switch (privilege) {
+            case "SELECT" -> "SELECT 1 FROM " + table.sql();
+            case "INSERT" -> "INSERT INTO " + table.sql() + " () VALUES ()";
+            case "DELETE" -> "DELETE FROM " + table.sql();
+            default ->
+                "UPDATE " + table.sql() + " SET "
+                        + BoundSql.quoted(MySqlColumns.inOrder(connection, table).stream()
+                                .map(MySqlColumns.Column::name)
+                                .findFirst()
+                                .orElse(""))
+                        + " = DEFAULT";
+        };
+        return MySqlCatalog.permits(connection, statement);
+    }
+
+    @Override
+    public String role() throws SQLException {
+        String account = text("SELECT current_user()", 1);
+        int at = account.lastIndexOf('@');
+        return BoundSql.quoted(account.substring(0, at)) + "@" + BoundSql.quoted(account.substring(at + 1));
+    }
+
+    private String text(String sql, int column) throws SQLException {
+        return Commands.query(connection, sql, row -> row.getString(column)).get(0);
+    }
+}

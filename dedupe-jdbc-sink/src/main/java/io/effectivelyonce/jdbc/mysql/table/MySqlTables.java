@@ -1,0 +1,35 @@
+package io.effectivelyonce.jdbc.mysql.table;
+
+import io.effectivelyonce.database.ConnectionFactory;
+import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.jdbc.mysql.statement.RunningStatements;
+import io.effectivelyonce.jdbc.table.ColumnRules;
+import io.effectivelyonce.jdbc.table.DeletedRowsTable;
+import io.effectivelyonce.jdbc.table.TableAccess;
+import io.effectivelyonce.jdbc.table.TableCatalog;
+import java.sql.Connection;
+import java.util.Optional;
+
+/** Table mode on MySQL and MariaDB. */
+public final class MySqlTables {
+    private MySqlTables() {}
+
+    /** The factory opens connections for statements that must not be part of the transaction */
+    public static TableAccess on(
+            Connection connection, ConnectionFactory others, TableConfig config, RunningStatements running) {
+        SqlRunner runner = new SqlRunner(connection, running);
+        TableCatalog catalog = new MySqlTableCatalog(connection);
+        ColumnRules columns = new MySqlColumnRules();
+        Optional<DeletedRowsTable> deletedRows = config.guard()
+                .filter(guard -> config.remembersDeleted())
+                .map(guard -> new MySqlDeletedRows(runner, catalog, guard));
+        return new TableAccess(
+                connection,
+                config,
+                catalog,
+                columns,
+                new MySqlEvolver(others, config, columns),
+                new MySqlRows(runner, config, deletedRows),
+                deletedRows);
+    }
+}

@@ -1,0 +1,61 @@
+package io.effectivelyonce.jdbc.mysql.table;
+
+import io.effectivelyonce.jdbc.statement.KeySort;
+import io.effectivelyonce.jdbc.table.EncodedChange;
+import io.effectivelyonce.jdbc.table.RowState;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+
+/** Reads the states of rows that have one table and the same key columns. */
+final class RowStates {
+    private final SqlRunner runner;
+    private final String version;
+
+    RowStates(SqlRunner runner, Optional<String> versionColumn) {
+        this.runner = runner;
+        this.version = versionColumn.map(BoundSql::quoted).orElse("NULL");
+    }
+
+    /** The states in the order of the changes. Rows are locked in the order of their keys, so that tasks rarely deadlock. */
+    List<RowState> read(List<EncodedChange> rows, boolean lock) throws SQLException {
+        EncodedChange first = rows.get(0);
+        KeyedStatements statements = new KeyedStatements(
+                first.definition(), first.keyNames(), first.key().size());
+        List<List<String>> keys = ComparableKeys.of(runner, rows);
+        Map<List<String>, List<Object>> parameters = new HashMap<>();
+        Map<List<String>, RowState> states = new HashMap<>();
+        for (int i = 0; i < rows.size(); i++) {
+            parameters.put(keys.get(i), statements.row(rows.get(i).key()));
+            states.put(keys.get(i), new RowState(i, false, OptionalLong.empty(), OptionalLong.empty()));
+        }
+        List<List<String>> sorted =
+                KeySort.sorted(List.copyOf(states.keySet()), key -> sortable(key, parameters.get(key)));
+        for (List<List<String>> part :
+                runner.split(sorted, KeyedStatements.MOST_KEYS, key -> statements.sizeWithKeys(parameters.get(key)))) {
+            BoundSql sql = statements.select(part.stream().map(parameters::get).toList(), version);
+            runner.query(lock ? sql.add(" FOR UPDATE") : sql, row -> {
+                List<String> key = part.get(row.getInt(1));
+                long stored = row.getLong(2);
+                states.put(
+                        key, states.get(key).written(row.wasNull() ? OptionalLong.empty() : OptionalLong.of(stored)));
+            });
+        }
+        return keys.stream().map(states::get).collect(Collectors.toCollection(ArrayList::new));
+    }
+
+    /** A number with more digits comes later, as in the index. */
+    private static String sortable(List<String> key, List<Object> values) {
+        StringBuilder text = new StringBuilder();
+        for (int i = 0; i < key.size(); i++) {
+            text.append((char) (values.get(i) instanceof Number ? key.get(i).length() : 0))
+                    .append(key.get(i));
+        }
+        return text.toString();
+    }
+}

@@ -1,0 +1,60 @@
+package io.effectivelyonce.jdbc.mysql.table;
+
+import io.effectivelyonce.jdbc.mysql.statement.RunningStatements;
+import io.effectivelyonce.jdbc.mysql.value.PacketLimit;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.ToLongFunction;
+
+/** Runs statements within the limits of time and size. */
+final class SqlRunner {
+    private final Connection connection;
+
+    private final RunningStatements running;
+    private PacketLimit packets;
+
+    /** Reads the current row of a result. */
+    interface RowReader {
+        void read(ResultSet row) throws SQLException;
+    }
+
+    SqlRunner(Connection connection, RunningStatements running) {
+        this.running = running;
+        this.connection = connection;
+    }
+
+    /** Divides rows, in their order, into those of one statement each. */
+    <T> List<List<T>> split(List<T> rows, int mostRows, ToLongFunction<T> size) throws SQLException {
+        if (packets == null) {
+            packets = PacketLimit.read(connection);
+        }
+        List<List<T>> parts = new ArrayList<>();
+        for (int from = 0; from < rows.size(); from += mostRows) {
+            parts.addAll(packets.split(rows.subList(from, Math.min(rows.size(), from + mostRows)), size));
+        }
+        return parts;
+    }
+
+    /** Returns the number of rows that were found. */
+    int update(BoundSql sql) throws SQLException {
+        return running.run(connection, sql.text(), sql.values().toArray(), PreparedStatement::executeUpdate);
+    }
+
+    /** Returns the number of rows that were read. */
+    int query(BoundSql sql, RowReader reader) throws SQLException {
+        return running.run(connection, sql.text(), sql.values().toArray(), statement -> {
+            int count = 0;
+            try (ResultSet rows = statement.executeQuery()) {
+                while (rows.next()) {
+                    reader.read(rows);
+                    count++;
+                }
+            }
+            return count;
+        });
+    }
+}
