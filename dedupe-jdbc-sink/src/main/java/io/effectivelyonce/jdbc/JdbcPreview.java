@@ -2,14 +2,15 @@ package io.effectivelyonce.jdbc;
 
 import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
-import io.effectivelyonce.jdbc.row.ColumnValue;
 import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.sql.ParsedSql;
 import io.effectivelyonce.jdbc.statement.PreparedStatements;
 import io.effectivelyonce.jdbc.statement.StatementExplanation;
 import io.effectivelyonce.jdbc.statement.StatementRun;
+import io.effectivelyonce.jdbc.table.RowPreview;
 import io.effectivelyonce.jdbc.writer.JdbcEvent;
 import io.effectivelyonce.postgres.OnDemandConnection;
+import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.inspect.Effect;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import java.util.HexFormat;
@@ -20,7 +21,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.errors.ConnectException;
 
-/** Shows the statements or the row of an event. The server describes the statements, and executes none. */
+/** Shows the statements of an event. The server describes the statements, and executes none. */
 final class JdbcPreview {
     private final JdbcSinkConfig config;
     private final OnDemandConnection database;
@@ -65,22 +66,29 @@ final class JdbcPreview {
     }
 
     private Effect row(RowChange row) {
-        Map<String, String> values = new LinkedHashMap<>();
-        Stream.concat(row.key().stream(), row.others().stream())
-                .filter(column -> column.value().present())
-                .forEach(column -> values.put(column.name(), text(column.value())));
-        String action = row.deletion()
+        String verb = row.deletion()
                 ? "delete"
                 : ChoiceValidator.word(config.table().orElseThrow().mode());
         String version =
                 row.version().isPresent() ? ", version " + row.version().getAsLong() : "";
-        return new Effect(
-                action + " " + row.table() + version,
-                "",
-                values,
-                "",
-                "Key: " + row.key().stream().map(ColumnValue::name).toList()
-                        + ". The task converts the values to their columns' types.");
+        String action = verb + " " + row.table() + version;
+        try {
+            return database.run(
+                    "planning the row",
+                    connection -> new RowPreview(connection, config.table().orElseThrow()).of(action, row));
+        } catch (RecordException e) {
+            throw e;
+        } catch (ConnectException e) {
+            return new Effect(action, "", columns(row), "", "The SQL depends on the table: " + e.getMessage());
+        }
+    }
+
+    private static Map<String, String> columns(RowChange row) {
+        Map<String, String> values = new LinkedHashMap<>();
+        Stream.concat(row.key().stream(), row.others().stream())
+                .filter(column -> column.value().present())
+                .forEach(column -> values.put(column.name(), text(column.value())));
+        return values;
     }
 
     private static String text(SelectedValue selected) {

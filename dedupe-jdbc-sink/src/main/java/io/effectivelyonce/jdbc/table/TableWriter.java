@@ -171,10 +171,10 @@ public final class TableWriter {
         if (backlog.write(rows)) {
             return Collections.nCopies(rows.size(), RowOutcome.WRITTEN);
         }
-        return mustLock(rows) ? lockAndWrite(rows) : writeWithoutLocks(rows);
+        return mustLock(config, rows) ? lockAndWrite(rows) : writeWithoutLocks(rows);
     }
 
-    private boolean mustLock(List<EncodedChange> rows) {
+    static boolean mustLock(TableConfig config, List<EncodedChange> rows) {
         boolean flags = config.deletes().flatMap(TableConfig.Deletes::flag).isPresent();
         return config.guard().isPresent()
                 || config.mode() == InsertMode.UPDATE

@@ -15,12 +15,16 @@ import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Types;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaBuilder;
+import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -29,6 +33,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the sink's answers for the command-line tool with what its task then does. */
 class InspectorIT {
+    private static final String ORDERS = "SELECT array(SELECT orders FROM orders)::text";
+
     @RegisterExtension
     static final PostgresExtension postgres = new PostgresExtension(JdbcSinkProperties.TABLES);
 
@@ -89,6 +95,77 @@ class InspectorIT {
         }
 
         assertThat(postgres.rows(rows)).hasSize(3).isEqualTo(previewed);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"hard", "soft"})
+    void thePreviewedSqlOfTableModeGivesTheRowsOfTheTask(String deleteMode) throws SQLException {
+        postgres.run("CREATE TABLE orders (id int PRIMARY KEY, item text NOT NULL, tags text[], version bigint,"
+                + " deleted boolean DEFAULT false)");
+        JdbcSinkProperties sink = JdbcSinkProperties.rows(postgres)
+                .set("insert.mode", "upsert")
+                .set("pk.mode", "record_key")
+                .set("pk.fields", "id")
+                .set("delete.enabled", "true")
+                .set("delete.mode", deleteMode)
+                .set("version.from", "header.version")
+                .set("version.column", "version");
+        try (SinkTaskHarness task = sink.start();
+                SinkInspector<?> inspector = inspect(sink)) {
+            for (SinkRecord record : List.of(
+                    SinkRecords.versionedRow(0, 1, 7, Map.of("item", "tea")),
+                    SinkRecords.versionedRow(1, 2, 7, Map.of("tags", List.of("a,b", "c"))),
+                    SinkRecords.versionedRow(2, 3, 7, null))) {
+                List<String> before = postgres.rows(ORDERS);
+                String previewed =
+                        ordersAfter(inspector.preview(record).orElseThrow().get(0));
+                assertThat(postgres.rows(ORDERS)).isEqualTo(before);
+
+                task.write(record);
+
+                assertThat(postgres.rows(ORDERS)).containsExactly(previewed).isNotEqualTo(before);
+                assertThat(inspector.preview(record).orElseThrow().get(0).note())
+                        .contains("would not run");
+            }
+            assertThatThrownBy(() -> inspector.preview(SinkRecords.versionedRow(3, 4, 7, Map.of("colour", "red"))))
+                    .hasMessageContaining("has no column");
+        }
+    }
+
+    @Test
+    void aPreviewCreatesNoTable() {
+        Struct value = new Struct(SchemaBuilder.struct()
+                        .field("item", Schema.STRING_SCHEMA)
+                        .build())
+                .put("item", "tea");
+        try (SinkInspector<?> inspector =
+                inspect(JdbcSinkProperties.rows(postgres).set("auto.create", "true"))) {
+            Effect effect = inspector
+                    .preview(SinkRecords.row(0, 7, value))
+                    .orElseThrow()
+                    .get(0);
+
+            assertThat(effect.values()).containsEntry("item", "tea");
+            assertThat(effect.note()).contains("would first create");
+        }
+        assertThat(postgres.rows("SELECT 1 FROM pg_tables WHERE tablename = 'orders'"))
+                .isEmpty();
+    }
+
+    /** Runs the statement in a transaction that is never committed. */
+    private static String ordersAfter(Effect effect) throws SQLException {
+        try (Connection connection = postgres.connection()) {
+            connection.setAutoCommit(false);
+            PreparedStatement statement = connection.prepareStatement(effect.sql());
+            int index = 0;
+            for (String value : effect.values().values()) {
+                statement.setObject(++index, new String[] {value});
+            }
+            statement.execute();
+            ResultSet row = connection.createStatement().executeQuery(ORDERS);
+            row.next();
+            return row.getString(1);
+        }
     }
 
     private static SinkInspector<?> inspect(JdbcSinkProperties sink) {
