@@ -1,8 +1,8 @@
 package io.effectivelyonce.benchmarks.es;
 
 import io.effectivelyonce.benchmarks.BundleArchive;
-import io.effectivelyonce.benchmarks.ProcessorTime;
 import io.effectivelyonce.localstack.LocalStack;
+import io.effectivelyonce.localstack.ProcessorTime;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -1,9 +1,9 @@
 package io.effectivelyonce.benchmarks.jdbc;
 
-import io.effectivelyonce.benchmarks.ProcessorTime;
 import io.effectivelyonce.localstack.Database;
 import io.effectivelyonce.localstack.LocalStack;
 import io.effectivelyonce.localstack.LocalStackBuilder;
+import io.effectivelyonce.localstack.ProcessorTime;
 import io.effectivelyonce.localstack.TcpProxy;
 import java.io.IOException;
 import java.nio.file.Path;

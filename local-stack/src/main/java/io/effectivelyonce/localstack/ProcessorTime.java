@@ -1,4 +1,4 @@
-package io.effectivelyonce.benchmarks;
+package io.effectivelyonce.localstack;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
