@@ -11,6 +11,7 @@ import io.effectivelyonce.endtoend.environment.Connector;
 import io.effectivelyonce.endtoend.environment.Pipeline;
 import io.effectivelyonce.localstack.Database;
 import io.effectivelyonce.localstack.PostgresServer;
+import io.effectivelyonce.localstack.ProcessorTime;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -166,6 +167,9 @@ class CopiedSchemaIT {
 
     private void step(String name, Executable work) throws Throwable {
         Instant begin = Instant.now();
+        long worker = pipeline.stack().connect().pid();
+        double workerBefore = ProcessorTime.of(worker);
+        double serverBefore = ProcessorTime.of(server.pid());
         work.execute();
         for (String sink : SINKS) {
             for (String table : TABLES) {
@@ -176,12 +180,15 @@ class CopiedSchemaIT {
                 }
             }
             System.out.printf(
-                    "%d rows, seed %d, %s: %s found equal after %d s; most live heap so far %d MB%n",
+                    "%d rows, seed %d, %s: %s found equal after %d s; processor time of the worker %.0f s, of PostgreSQL %.0f s;"
+                            + " most live heap so far %d MB%n",
                     ROWS,
                     SEED,
                     name,
                     sink,
                     Duration.between(begin, Instant.now()).toSeconds(),
+                    ProcessorTime.of(worker) - workerBefore,
+                    ProcessorTime.of(server.pid()) - serverBefore,
                     mostHeap >> 20);
         }
     }
@@ -221,7 +228,7 @@ class CopiedSchemaIT {
     private void eventually(ThrowingRunnable check) {
         await().atMost(Duration.ofSeconds(90 + ROWS / 500))
                 .pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofMillis(200 + ROWS / 500))
+                .pollInterval(Duration.ofMillis(200 + ROWS / 200))
                 // at first an index doesn't exist
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .untilAsserted(() -> {

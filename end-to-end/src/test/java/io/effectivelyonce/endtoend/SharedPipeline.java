@@ -2,6 +2,7 @@ package io.effectivelyonce.endtoend;
 
 import io.effectivelyonce.endtoend.control.ReferenceSinkPlugin;
 import io.effectivelyonce.endtoend.environment.Pipeline;
+import io.effectivelyonce.localstack.WorkerSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -50,7 +51,8 @@ final class SharedPipeline implements ParameterResolver {
                 pipeline = Pipeline.start(
                         checkout,
                         folder,
-                        worker -> worker.plugin(avro)
+                        worker -> forLongRun(worker)
+                                .plugin(avro)
                                 .plugin(brokenSinks)
                                 // commits more often than in production, because tests wait for committed offsets
                                 .set("offset.flush.interval.ms", 500)
@@ -70,6 +72,13 @@ final class SharedPipeline implements ParameterResolver {
             } catch (SQLException | IOException | GeneralSecurityException e) {
                 throw new IllegalStateException("The shared pipeline did not start", e);
             }
+        }
+
+        /** The JVM's optimizing compiler pays off only if {@link CopiedSchemaIT} is given many rows. */
+        private static WorkerSettings forLongRun(WorkerSettings worker) {
+            return System.getProperty("copy.rows") == null
+                    ? worker
+                    : worker.jvm("-Xms1g", "-Xmx1g", "-XX:+UseSerialGC");
         }
 
         @Override
