@@ -114,7 +114,7 @@ public final class DatabaseException extends Exception {
             case UNAVAILABLE -> WaitCause.UNAVAILABLE;
             case LOGIN_REFUSED -> WaitCause.CREDENTIALS;
             case DEADLOCK, TIMEOUT, CONFLICT, LASTING_CONFLICT -> WaitCause.LOCK;
-            case MISCONFIGURED, COLUMN_TOO_NARROW -> WaitCause.TARGET;
+            case MISCONFIGURED, COLUMN_TOO_NARROW, UNKNOWN_SETTING -> WaitCause.TARGET;
             default -> WaitCause.RECORD;
         };
     }

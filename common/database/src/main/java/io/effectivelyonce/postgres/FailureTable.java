@@ -83,7 +83,7 @@ public final class FailureTable {
                     Clue.ANYTHING,
                     FailureCause.INVALID_DATA,
                     "the data breaks a rule"),
-            row("42704", Clue.SETTING, FailureCause.MISCONFIGURED, "a trigger, default or policy reads it"),
+            row("42704", Clue.SETTING, FailureCause.UNKNOWN_SETTING, "a trigger, default or policy reads it"),
             row(
                     "42704",
                     Clue.INSIDE_FUNCTION,
@@ -144,7 +144,7 @@ public final class FailureTable {
 
     /** Whether the configuration is known to be right, so that the remedy lies in the database. */
     private static boolean canBeWaitedOut(FailureCause cause, boolean worked) {
-        return worked || cause == FailureCause.COLUMN_TOO_NARROW;
+        return worked || cause == FailureCause.COLUMN_TOO_NARROW || cause == FailureCause.UNKNOWN_SETTING;
     }
 
     /**

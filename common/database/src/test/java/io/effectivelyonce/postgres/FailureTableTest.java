@@ -39,7 +39,7 @@ class FailureTableTest {
         "XX000, Rlwgeom_from_text,      RECORD_OR_TABLE",
         "22P02, Rstring_to_uuid,        INVALID_DATA",
         "42601, Rtsquery_yyerror,       INVALID_DATA",
-        "42704, Rfind_option,           MISCONFIGURED",
+        "42704, Rfind_option,           UNKNOWN_SETTING",
         "42704, WPL/pgSQL function f(), RECORD_OR_TABLE",
         "UE001, Rexec_stmt_raise,       INVALID_DATA",
         "40P01, '',                     DEADLOCK",

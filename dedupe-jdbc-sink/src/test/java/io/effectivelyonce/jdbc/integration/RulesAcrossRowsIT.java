@@ -222,10 +222,13 @@ class RulesAcrossRowsIT {
                 .containsExactly("new");
     }
 
-    @Test
-    void aNewTriggerThatReadsAnUnsetSettingIsWaitedFor() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aNewTriggerThatReadsAnUnsetSettingIsWaitedFor(boolean hasWritten) {
         try (SinkTaskHarness task = sink().start()) {
-            task.write(orders.put(1, "code", "a"));
+            if (hasWritten) {
+                task.write(orders.put(1, "code", "a"));
+            }
             postgres.run("""
                     CREATE FUNCTION stamp() RETURNS trigger LANGUAGE plpgsql AS
                         $$ BEGIN NEW.code := current_setting('app.clerk'); RETURN NEW; END $$;
@@ -234,6 +237,6 @@ class RulesAcrossRowsIT {
             postgres.run("ALTER DATABASE " + postgres.name() + " SET app.clerk = 'sink'");
             assertThat(task.awaitOutcomes().deadLetters()).isEmpty();
         }
-        assertThat(postgres.count("orders")).isEqualTo(3);
+        assertThat(postgres.count("orders")).isEqualTo(hasWritten ? 3 : 2);
     }
 }
