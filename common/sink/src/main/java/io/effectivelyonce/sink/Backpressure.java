@@ -31,11 +31,9 @@ final class Backpressure {
     /** Pauses all partitions while the task is full, and only those with held-up records while these records fill half of its limits. */
     <E> void apply(OffsetTracker<E> tracker, Limits limits, SinkWriter<E> writer) {
         Limits half = limits.dividedBy(2);
-        if (isFull(tracker, limits, writer)) {
-            pause(tracker.partitions(), tracker::partitions);
-        } else {
-            pause(tracker.isFull(half) ? tracker.filledBy(writer.heldUp(), half) : Set.of(), tracker::partitions);
-        }
+        Set<TopicPartition> heldUp = tracker.isFull(half) ? tracker.filledBy(writer.heldUp(), half) : Set.of();
+        tracker.markHeldUp(heldUp);
+        pause(isFull(tracker, limits, writer) ? tracker.partitions() : heldUp, tracker::partitions);
     }
 
     /** Held-up records never take all the room, because what they wait for may be among the records that follow. */

@@ -1,6 +1,7 @@
 package io.effectivelyonce.sink;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -22,6 +23,7 @@ final class CommittableOffsets<E> {
     private final Optional<OffsetStore<E>> offsetStore;
     private final OffsetTracker<E> tracker;
     private final Map<TopicPartition, Long> rewinds = new HashMap<>();
+    private final List<PartitionAssignment> toReadAgain = new ArrayList<>();
     private Map<PartitionAssignment, PartitionProgress> published = Map.of();
 
     CommittableOffsets(SinkTaskContext context, SinkWriter<E> writer, OffsetTracker<E> tracker) {
@@ -52,19 +54,32 @@ final class CommittableOffsets<E> {
         rewinds.clear();
     }
 
-    /** Rewinds the partitions whose commits the server has lost, and drops their unfinished work. */
+    /** Makes the next {@link #requestRewinds} go back to the offset that may be committed. The partition must have a pending record. */
+    void readAgain(PartitionAssignment assignment) {
+        toReadAgain.add(assignment);
+    }
+
+    /** Rewinds the partitions whose commits the server has lost or that the writer wants again, and drops their unfinished work. */
     void requestRewinds() {
-        offsetStore.map(OffsetStore::lostCommits).orElseGet(Map::of).forEach((assignment, offset) -> {
-            if (assignment.isActive()) {
-                TopicPartition partition = assignment.partition();
-                tracker.rewind(partition, offset);
-                writer.revoke(Set.of(assignment), Duration.ZERO);
-                rewinds.put(partition, offset);
-                context.offset(partition, offset);
-                // Connect commits before it seeks, and regards the new offset as committed after that
-                context.requestCommit();
-            }
-        });
+        offsetStore.map(OffsetStore::lostCommits).orElseGet(Map::of).forEach(this::rewind);
+        for (PartitionAssignment assignment : toReadAgain) {
+            tracker.lowestPending(assignment.partition())
+                    .ifPresent(
+                            pending -> rewind(assignment, upperBound(assignment).orElse(pending)));
+        }
+        toReadAgain.clear();
+    }
+
+    private void rewind(PartitionAssignment assignment, long offset) {
+        if (assignment.isActive()) {
+            TopicPartition partition = assignment.partition();
+            tracker.rewind(partition, offset);
+            writer.revoke(Set.of(assignment), Duration.ZERO);
+            rewinds.put(partition, offset);
+            context.offset(partition, offset);
+            // Connect commits before it seeks, and regards the new offset as committed after that
+            context.requestCommit();
+        }
     }
 
     /** Whether the partition is about to be rewound. Records that are delivered before that will be delivered again. */

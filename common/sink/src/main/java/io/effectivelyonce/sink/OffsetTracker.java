@@ -227,6 +227,11 @@ final class OffsetTracker<E> {
         return byPartition.keySet();
     }
 
+    /** Marks the assignments of these partitions, and of no others, as held up. */
+    void markHeldUp(Set<TopicPartition> partitions) {
+        states.forEach((partition, state) -> state.assignment.setHeldUp(partitions.contains(partition)));
+    }
+
     /** Ends the assignments of these partitions. */
     Set<PartitionAssignment> end(Collection<TopicPartition> partitions) {
         return partitions.stream().flatMap(p -> end(p).stream()).collect(Collectors.toUnmodifiableSet());

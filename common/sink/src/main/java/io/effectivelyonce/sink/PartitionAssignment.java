@@ -13,6 +13,7 @@ public final class PartitionAssignment {
     private final TopicPartition partition;
     private final OptionalLong rewoundTo;
     private volatile boolean active = true;
+    private volatile boolean heldUp;
 
     PartitionAssignment(TopicPartition partition) {
         this(partition, OptionalLong.empty());
@@ -28,10 +29,7 @@ public final class PartitionAssignment {
         return partition;
     }
 
-    /**
-     * The offset to which the task rewound the partition when this assignment began, because the server had lost commits; empty if it
-     * didn't.
-     */
+    /** The offset to which the task rewound the partition when this assignment began; empty if it didn't. */
     public OptionalLong rewoundTo() {
         return rewoundTo;
     }
@@ -39,6 +37,15 @@ public final class PartitionAssignment {
     /** Whether results are still processed. A writer need not start work for an assignment that has ended. */
     public boolean isActive() {
         return active;
+    }
+
+    /** Whether the partition is paused because too many of its records are {@linkplain SinkWriter#heldUp() held up}. */
+    public boolean isHeldUp() {
+        return heldUp;
+    }
+
+    void setHeldUp(boolean heldUp) {
+        this.heldUp = heldUp;
     }
 
     void end() {

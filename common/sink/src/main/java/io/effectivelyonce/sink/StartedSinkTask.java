@@ -216,6 +216,10 @@ public final class StartedSinkTask<E> {
                 complete(done.entry(), done.outcome());
             } else if (result instanceof WriteResult.Rejected<E> rejected && tracker.isPending(rejected.entry())) {
                 reject(rejected.entry(), rejected.error());
+            } else if (result instanceof WriteResult.Dropped<E>) {
+                tracker.complete(result.entry());
+            } else if (result instanceof WriteResult.ReadAgain<E>) {
+                committable.readAgain(result.entry().assignment());
             }
         }
         try {

@@ -1,7 +1,7 @@
 package io.effectivelyonce.sink;
 
 /**
- * The result of writing one record, reported when the server has confirmed or rejected it.
+ * The result of writing one record, reported when the server has confirmed or rejected it, or when the writer leaves it for later.
  *
  * @param <E> what a record is converted to
  */
@@ -20,4 +20,13 @@ public sealed interface WriteResult<E> {
 
     /** The record is invalid. Reported only after the transaction with the other records of its batch has been committed. */
     record Rejected<E>(PendingRecord<E> entry, RecordException error) implements WriteResult<E> {}
+
+    /**
+     * The record was not written, and is removed from memory. The writer must keep an earlier record of the partition pending, and end
+     * that with {@link ReadAgain}.
+     */
+    record Dropped<E>(PendingRecord<E> entry) implements WriteResult<E> {}
+
+    /** The record was not written. Its partition is delivered again from the offset that may be committed, as after a restart. */
+    record ReadAgain<E>(PendingRecord<E> entry) implements WriteResult<E> {}
 }

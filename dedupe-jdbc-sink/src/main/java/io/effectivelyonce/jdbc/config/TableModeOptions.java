@@ -143,7 +143,8 @@ public final class TableModeOptions {
                 Importance.MEDIUM,
                 "origin: rows are written as by any client. replica: the tables are a copy, so their foreign keys, cascades and"
                         + " triggers don't act again. If the role may not set PostgreSQL's session_replication_role, rows wait for"
-                        + " each other instead, and tables with cascades are refused.");
+                        + " each other instead, and tables with cascades are refused. A row that waits long for a unique value is"
+                        + " removed until its change can be written.");
         group.add(
                 ON_MISSING_ROW,
                 ConfigDef.Type.STRING,

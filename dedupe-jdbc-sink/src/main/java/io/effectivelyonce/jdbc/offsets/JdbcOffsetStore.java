@@ -235,13 +235,18 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
         return shows;
     }
 
-    /** Called after the transaction with these records was committed. */
-    public synchronized void committed(OffsetUpdates updates, List<PendingRecord<E>> records) {
+    /** Forgets records, in offset order, that were committed or that will be read again together with an earlier one. */
+    public synchronized void remove(List<PendingRecord<E>> records) {
         byPartition(records).forEach((assignment, ofPartition) -> {
             if (partitions.containsKey(assignment)) {
                 partitions.get(assignment).removeCommitted(ofPartition);
             }
         });
+    }
+
+    /** Called after the transaction with these records was committed. */
+    public synchronized void committed(OffsetUpdates updates, List<PendingRecord<E>> records) {
+        remove(records);
         for (OffsetUpdate update : updates.all()) {
             StoredPartition<E> partition = partitions.get(update.assignment());
             if (partition != null && update.next().isPresent()) {

@@ -22,6 +22,7 @@ public final class RowChange {
     private final boolean moved;
     private final boolean followed;
     private final boolean whole;
+    private boolean tookValues;
 
     /**
      * @param key the columns of the key
@@ -101,6 +102,21 @@ public final class RowChange {
         return version.isPresent() && (whole || deletion);
     }
 
+    /** Whether the record by itself gives the row's whole state, so that no earlier change matters. */
+    public boolean replacesEarlierChanges() {
+        return mayBeOvertaken() && !tookValues && !lacksValues();
+    }
+
+    private boolean lacksValues() {
+        return others.stream().anyMatch(column -> !column.value().present());
+    }
+
+    /** The deletion of the same row. */
+    public RowChange asDeletion(long atVersion) {
+        return new RowChange(
+                table, true, key, List.of(), OptionalLong.of(atVersion), described, false, followed, whole);
+    }
+
     /** Equal for all changes of one row. */
     public List<Object> rowId() {
         List<Object> id = new ArrayList<>(List.of(table));
@@ -119,7 +135,8 @@ public final class RowChange {
         if (next.version.orElse(0) <= version.orElse(0)) {
             return this;
         }
-        if (!next.deletion) {
+        if (next.lacksValues()) {
+            next.tookValues = true;
             next.others.replaceAll(column ->
                     column.value().present() ? column : column(column.name()).orElse(column));
         }

@@ -3,11 +3,13 @@ package io.effectivelyonce.jdbc.table;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.postgres.ConnectionFactory;
+import io.effectivelyonce.postgres.DatabaseException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +43,9 @@ public final class BlockedRows {
                       ORDER BY array_position(other_key, attnum))
             FROM rules WHERE has_table_privilege(other, 'SELECT') AND NOT row_security_active(other) GROUP BY 1, 3, 4, 5""";
 
+    /** Why a change waits, and whether that is for a unique value. */
+    public record Reason(String text, boolean uniqueValue) {}
+
     private enum Kind {
         PARENT,
         CHILDREN,
@@ -62,20 +67,34 @@ public final class BlockedRows {
     }
 
     /** The blocked changes, each with the reason. */
-    public Map<RowChange, String> among(List<RowChange> changes) throws SQLException {
-        Map<RowChange, String> blocked = new HashMap<>();
-        for (List<RowChange> group : changes.stream()
-                .filter(definitions::isPrepared)
-                .collect(Collectors.groupingBy(change -> List.of(change.table(), RowLookup.keyNames(List.of(change)))))
-                .values()) {
+    public Map<RowChange, Reason> among(List<RowChange> changes) throws SQLException {
+        Map<RowChange, Reason> blocked = new HashMap<>();
+        for (List<RowChange> group : byTable(changes)) {
             TableDefinition table = definitions.of(group.get(0).table());
             for (Rule rule : rules(table)) {
-                String reason = reason(table, rule);
+                Reason reason = new Reason(reason(table, rule), rule.kind() == Kind.UNIQUE);
                 lookup.newerThanTheirRows(table, refusedBy(rule, table, group))
                         .forEach(change -> blocked.put(change, reason));
             }
         }
         return blocked;
+    }
+
+    /** Removes the outdated rows of changes that wait for unique values, one for each row, and returns those whose rows it removed. */
+    public List<RowChange> removeOutdated(List<RowChange> changes) throws SQLException, DatabaseException {
+        List<RowChange> removed = new ArrayList<>();
+        for (List<RowChange> group : byTable(changes)) {
+            removed.addAll(new OutdatedRows(connection, config)
+                    .remove(definitions.of(group.get(0).table()), group));
+        }
+        return removed;
+    }
+
+    private Collection<List<RowChange>> byTable(List<RowChange> changes) {
+        return changes.stream()
+                .filter(definitions::isPrepared)
+                .collect(Collectors.groupingBy(change -> List.of(change.table(), RowLookup.keyNames(List.of(change)))))
+                .values();
     }
 
     private List<RowChange> refusedBy(Rule rule, TableDefinition table, List<RowChange> changes) throws SQLException {

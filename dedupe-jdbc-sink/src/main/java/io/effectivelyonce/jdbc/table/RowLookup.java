@@ -40,6 +40,18 @@ final class RowLookup {
         return matching(table, changes, key, "s.c" + key.size() + "::bigint > greatest(-1, " + version + ")");
     }
 
+    /** The changes whose rows exist with a lower version or none. */
+    List<RowChange> withOlderRows(TableDefinition table, List<RowChange> changes) throws SQLException {
+        List<String> key = keyNames(changes);
+        String version = SqlIdentifier.quoted(config.guard().orElseThrow().column());
+        return matching(
+                table,
+                changes,
+                key,
+                "(SELECT coalesce(o." + version + " < s.c" + key.size() + "::bigint, true) FROM " + table.sql()
+                        + " AS o WHERE " + equal(table, key, key, 0) + ")");
+    }
+
     static List<String> keyNames(List<RowChange> changes) {
         return changes.get(0).key().stream().map(ColumnValue::name).toList();
     }

@@ -87,7 +87,8 @@ final class BatchWriter {
         this.tolerance = tolerance;
         this.outage = new Outage("Writing to the database", config.retry());
         metrics.waiting().add(outage::since, () -> waitCause);
-        this.references = new ReferenceWait(config, sessions);
+        this.references = new ReferenceWait(
+                config, sessions, results, dropped -> offsets.ifPresent(store -> store.remove(dropped)));
         metrics.waiting().add(references::since, () -> WaitCause.RECORD);
         this.metrics = metrics;
         this.offsets = offsets;
@@ -98,8 +99,8 @@ final class BatchWriter {
      * Writes a batch, which is empty if only offsets or waiting records are due. Returns false if the writer has to stop.
      */
     boolean write(List<PendingRecord<JdbcEvent>> batch) throws InterruptedException {
-        references.beginBatch(batch);
-        if (!(batch.isEmpty() ? !nextOffsetWrite().isZero() || writeOffsets() : writeAll(List.of(batch)))) {
+        List<PendingRecord<JdbcEvent>> admitted = references.beginBatch(batch);
+        if (!(batch.isEmpty() ? !nextOffsetWrite().isZero() || writeOffsets() : writeAll(List.of(admitted)))) {
             return false;
         }
         return references.untilRetry().filter(Duration::isNegative).isEmpty() || retryWaiting();

@@ -6,20 +6,26 @@ import io.effectivelyonce.jdbc.config.BatchOptions;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.TableConfig.InsertMode;
 import io.effectivelyonce.jdbc.row.RowChange;
+import io.effectivelyonce.jdbc.table.BlockedRows.Reason;
 import io.effectivelyonce.postgres.DatabaseException;
+import io.effectivelyonce.postgres.FailureCause;
 import io.effectivelyonce.postgres.FailureTable;
 import io.effectivelyonce.sink.Coordinates;
 import io.effectivelyonce.sink.PendingRecord;
+import io.effectivelyonce.sink.ResultQueue;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,6 +35,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The time starts again with progress. For a record that waits alone, that is anything which a task of the connector writes. For one
  * that blocks its partition, it is only this task's backlog, so that steady traffic doesn't prolong the block.
+ *
+ * <p>In a copy, a wait that lasts stops blocking what it may be waiting for: the row gives up its old unique values, and its partition
+ * is {@linkplain ReadAhead read ahead}.
  */
 final class ReferenceWait {
     private static final Logger LOG = LoggerFactory.getLogger(ReferenceWait.class);
@@ -37,10 +46,19 @@ final class ReferenceWait {
     /** Despite progress, a wait ends after this multiple of its limit, because it holds back the offset of its partition. */
     private static final int LONGEST_WAIT = 60;
 
+    /** A wait counts as lasting after its limit divided by this. Most end sooner, when the other row's partition catches up. */
+    private static final int LASTING_DIVISOR = 10;
+
     private final JdbcSinkConfig config;
     private final SessionProvider sessions;
     private final Backoff backoff;
     private final WaitingRecords records = new WaitingRecords();
+    private final Duration lasting;
+    private final ReadAhead readAhead;
+
+    /** By row, the last record that this retry found in a lasting wait for a unique value. */
+    private final Map<List<Object>, PendingRecord<JdbcEvent>> outdated = new HashMap<>();
+
     private final RepeatedWarning warning = new RepeatedWarning(InstantSource.system());
 
     private volatile List<PendingRecord<JdbcEvent>> heldUp = List.of();
@@ -51,10 +69,17 @@ final class ReferenceWait {
     private Instant backlogProgress = Instant.EPOCH;
     private Optional<String> storedOffsets = Optional.empty();
 
-    ReferenceWait(JdbcSinkConfig config, SessionProvider sessions) {
+    /** @param onDrop gets the records that are removed from memory, to be read again */
+    ReferenceWait(
+            JdbcSinkConfig config,
+            SessionProvider sessions,
+            ResultQueue<JdbcEvent> results,
+            Consumer<List<PendingRecord<JdbcEvent>>> onDrop) {
         this.config = config;
         this.sessions = sessions;
         this.backoff = new Backoff(config.retry().first(), LONGEST_PAUSE);
+        this.lasting = config.referenceWait().dividedBy(LASTING_DIVISOR);
+        this.readAhead = new ReadAhead(lasting, records, results, onDrop);
     }
 
     /** The waiting records. Any thread may ask. */
@@ -67,8 +92,10 @@ final class ReferenceWait {
         return since;
     }
 
-    void beginBatch(List<PendingRecord<JdbcEvent>> batch) {
+    /** Returns the records that are to be written now. */
+    List<PendingRecord<JdbcEvent>> beginBatch(List<PendingRecord<JdbcEvent>> batch) {
         records.beginBatch(batch);
+        return readAhead.admit(batch);
     }
 
     /** Returns the records that don't have to wait behind another. */
@@ -78,8 +105,11 @@ final class ReferenceWait {
 
     /** Called after each batch and each retry. */
     void publish() {
-        heldUp = records.all();
-        since = records.oldest().map(Instant::toEpochMilli).orElse(0L);
+        heldUp = Stream.concat(records.all().stream(), readAhead.held()).toList();
+        since = Stream.concat(records.oldest().stream(), readAhead.waitingSince())
+                .mapToLong(Instant::toEpochMilli)
+                .min()
+                .orElse(0);
     }
 
     void written(List<PendingRecord<JdbcEvent>> part) {
@@ -107,7 +137,7 @@ final class ReferenceWait {
             return part;
         }
         if (part.size() == 1 && mayWait(part.get(0))) {
-            keep(part.get(0), error.getMessage());
+            keep(part.get(0), new Reason(error.getMessage(), error.reason() == FailureCause.DUPLICATE_KEY));
             return List.of();
         }
         return keepBlocked(part);
@@ -121,7 +151,7 @@ final class ReferenceWait {
         if (changes.isEmpty()) {
             return part;
         }
-        Map<RowChange, String> blocked =
+        Map<RowChange, Reason> blocked =
                 sessions.current().map(session -> session.blocked(changes)).orElse(Map.of());
         List<PendingRecord<JdbcEvent>> others = new ArrayList<>();
         for (PendingRecord<JdbcEvent> record : part) {
@@ -145,15 +175,22 @@ final class ReferenceWait {
         return one.isAfter(other) ? one : other;
     }
 
-    private void keep(PendingRecord<JdbcEvent> record, String reason) {
+    private void keep(PendingRecord<JdbcEvent> record, Reason reason) {
         records.add(record);
+        if (reason.uniqueValue()
+                && later(records.since(record), lastOutage).plus(lasting).isBefore(Instant.now())) {
+            record.event()
+                    .row()
+                    .filter(RowChange::replacesEarlierChanges)
+                    .ifPresent(change -> outdated.put(change.rowId(), record));
+        }
         if (warning.isDue("")) {
             LOG.warn(
                     "{} waits for the change of another row, since {}: {}. Other partitions continue. It is rejected once there has"
                             + " been no progress for {} ({} ms). If the table is a copy and the wait lasts, drop the constraint there.",
                     Coordinates.of(record.record()),
                     records.since(record).truncatedTo(ChronoUnit.SECONDS),
-                    reason,
+                    reason.text(),
                     BatchOptions.REFERENCE_WAIT,
                     config.referenceWait().toMillis());
         }
@@ -186,10 +223,42 @@ final class ReferenceWait {
 
     /** @param took the pause after an attempt in vain is longer than the attempt, so that new records get most of the time */
     void endRetry(Duration took) {
-        if (records.endRetry()) {
+        if (records.endRetry() || (isCopy() && (removeOutdatedRows() || readAhead.advance()))) {
             backoff.reset();
         } else {
             nextRetry = Instant.now().plus(backoff.next()).plus(took.multipliedBy(2));
         }
+        outdated.clear();
+        publish();
+    }
+
+    /** Whether the tables are a declared copy, and nothing but a record's version decides whether it is written. */
+    private boolean isCopy() {
+        return config.claims().isEmpty()
+                && config.statements().isEmpty()
+                && config.table()
+                        .filter(table ->
+                                table.replica() && table.mode() == InsertMode.UPSERT && table.remembersDeleted())
+                        .isPresent();
+    }
+
+    private boolean removeOutdatedRows() {
+        List<RowChange> changes = outdated.values().stream()
+                .filter(record -> record.assignment().isActive())
+                .map(WaitingRecords::row)
+                .toList();
+        List<RowChange> removed = sessions.current()
+                .filter(session -> !changes.isEmpty())
+                .map(session -> session.removeOutdated(changes))
+                .orElse(List.of());
+        if (!removed.isEmpty()) {
+            anyProgress = Instant.now();
+            LOG.warn(
+                    "{} still waits for a unique value. Its outdated row was removed ({} in all), in case rows swap their values."
+                            + " The copy lacks the row until the record is written.",
+                    Coordinates.of(outdated.get(removed.get(0).rowId()).record()),
+                    removed.size());
+        }
+        return !removed.isEmpty();
     }
 }

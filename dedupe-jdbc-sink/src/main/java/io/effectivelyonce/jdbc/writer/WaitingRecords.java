@@ -70,7 +70,12 @@ final class WaitingRecords {
 
     /** When the record began to wait; now if it hasn't waited before. */
     Instant since(PendingRecord<JdbcEvent> record) {
-        return retried.getOrDefault(record, Instant.now());
+        return retried.getOrDefault(record, waiting.getOrDefault(record, Instant.now()));
+    }
+
+    /** Forgets records that wait alone. */
+    void remove(List<PendingRecord<JdbcEvent>> records) {
+        records.forEach(waiting::remove);
     }
 
     boolean isRetried(PendingRecord<JdbcEvent> record) {

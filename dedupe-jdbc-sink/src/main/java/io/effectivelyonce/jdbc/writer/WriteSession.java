@@ -10,6 +10,7 @@ import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.sql.SqlFragments;
 import io.effectivelyonce.jdbc.statement.PreparedStatements;
+import io.effectivelyonce.jdbc.table.BlockedRows;
 import io.effectivelyonce.jdbc.table.CopyRules;
 import io.effectivelyonce.jdbc.table.TableWriter;
 import io.effectivelyonce.postgres.ConnectionConfig;
@@ -133,8 +134,18 @@ final class WriteSession implements AutoCloseable {
     }
 
     /** The changes that are known to need the change of another row, each with the reason. Must be called between transactions. */
-    Map<RowChange, String> blocked(List<RowChange> changes) {
+    Map<RowChange, BlockedRows.Reason> blocked(List<RowChange> changes) {
         return lookUp(() -> tables.orElseThrow().blockedRows().among(changes)).orElse(Map.of());
+    }
+
+    /** Commits {@link BlockedRows#removeOutdated}; empty if it fails. Must be called between transactions. */
+    List<RowChange> removeOutdated(List<RowChange> changes) {
+        return lookUp(() -> {
+                    List<RowChange> removed = tables.orElseThrow().blockedRows().removeOutdated(changes);
+                    commit();
+                    return removed;
+                })
+                .orElse(List.of());
     }
 
     /** A value that changes whenever a task of the consumer writes. Must be called between transactions. */
@@ -143,7 +154,7 @@ final class WriteSession implements AutoCloseable {
     }
 
     private interface Lookup<T> {
-        T run() throws SQLException;
+        T run() throws SQLException, DatabaseException;
     }
 
     /** Empty if it fails; the next write then meets the cause and reports it. */
@@ -151,7 +162,7 @@ final class WriteSession implements AutoCloseable {
         try {
             SqlFragments.run(connection, beginStatement.settings());
             return Optional.of(lookup.run());
-        } catch (SQLException | RecordException e) {
+        } catch (SQLException | DatabaseException | RecordException e) {
             return Optional.empty();
         } finally {
             rollback();

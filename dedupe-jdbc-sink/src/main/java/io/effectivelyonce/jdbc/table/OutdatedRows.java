@@ -1,0 +1,90 @@
+package io.effectivelyonce.jdbc.table;
+
+import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.jdbc.row.RowChange;
+import io.effectivelyonce.postgres.DatabaseException;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Removes rows of a copy whose next change waits for a unique value, so that they give up their own. Rows that swap values may belong to
+ * different tasks, so no single transaction could write both. The change stays pending and inserts the row again, also after a crash.
+ */
+final class OutdatedRows {
+    /** Foreign keys act through triggers too. 8 is the bit for DELETE. */
+    private static final String DELETE_HAS_EFFECTS = """
+            SELECT FROM to_regclass(?) AS own JOIN pg_class c ON c.oid = own OR c.oid IN (SELECT relid FROM pg_partition_tree(own))
+            WHERE relhasrules OR EXISTS (SELECT FROM pg_trigger WHERE tgrelid = c.oid AND tgtype & 8 <> 0 AND tgenabled::text
+                IN ('A', CASE current_setting('session_replication_role') WHEN 'replica' THEN 'R' ELSE 'O' END))""";
+
+    private final Connection connection;
+    private final TableConfig config;
+    private final TableConfig.Guard guard;
+
+    OutdatedRows(Connection connection, TableConfig config) {
+        this.connection = connection;
+        this.config = config;
+        this.guard = config.guard().orElseThrow();
+    }
+
+    /**
+     * Removes only rows that their change restores in full, and only if that affects no other row.
+     *
+     * @param changes at most one for each row, all with the same key columns
+     * @return the changes whose rows were removed
+     */
+    List<RowChange> remove(TableDefinition table, List<RowChange> changes) throws SQLException, DatabaseException {
+        List<RowChange> found = new RowLookup(connection, config).withOlderRows(table, changes);
+        if (found.isEmpty() || deleteHasEffects(table)) {
+            return List.of();
+        }
+        DeletedRowsTable.lock(connection, table, false);
+        List<String> stored = storedColumns(table);
+        List<RowChange> outdated = found.stream()
+                .filter(change -> change.columnNames().containsAll(stored))
+                .toList();
+        if (!outdated.isEmpty()) {
+            List<WritePlanner.Step> steps = new ArrayList<>();
+            deletions(table, outdated, 0).forEach(new WritePlanner(config, steps)::addWithoutState);
+            new RowWriter(connection, new RowSqlBuilder(Optional.of(guard.column()))).write(steps, false);
+            // earlier changes stay stale, and this one is still new
+            new DeletedRowsTable(guard).saveVersions(connection, deletions(table, outdated, -1));
+        }
+        return outdated;
+    }
+
+    private List<EncodedChange> deletions(TableDefinition table, List<RowChange> changes, int versionShift) {
+        return changes.stream()
+                .map(change -> change.asDeletion(change.version().orElseThrow() + versionShift))
+                .map(deletion -> EncodedChange.of(0, deletion, table, config.encoder()))
+                .toList();
+    }
+
+    /** Read each time, because the copy may have got a column of its own since the definition was read. */
+    private List<String> storedColumns(TableDefinition table) throws SQLException {
+        try (PreparedStatement query = connection.prepareStatement("""
+                SELECT array_agg(attname::text) FROM pg_attribute
+                WHERE attrelid = to_regclass(?) AND attnum > 0 AND NOT attisdropped AND attgenerated = '' AND attname <> ?""")) {
+            query.setString(1, table.sql());
+            query.setString(2, guard.column());
+            try (ResultSet rows = query.executeQuery()) {
+                rows.next();
+                return List.of((String[]) rows.getArray(1).getArray());
+            }
+        }
+    }
+
+    private boolean deleteHasEffects(TableDefinition table) throws SQLException {
+        try (PreparedStatement query = connection.prepareStatement(DELETE_HAS_EFFECTS)) {
+            query.setString(1, table.sql());
+            try (ResultSet rows = query.executeQuery()) {
+                return rows.next();
+            }
+        }
+    }
+}

@@ -1,0 +1,174 @@
+package io.effectivelyonce.jdbc.writer;
+
+import io.effectivelyonce.jdbc.row.RowChange;
+import io.effectivelyonce.sink.Coordinates;
+import io.effectivelyonce.sink.PartitionAssignment;
+import io.effectivelyonce.sink.PendingRecord;
+import io.effectivelyonce.sink.ResultQueue;
+import io.effectivelyonce.sink.WriteResult;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads on in a partition that its waiting rows have paused, because what they wait for may follow. The rows are dropped from memory, and
+ * the partition is read again afterwards; versions make that harmless. The first row stays pending, so no offset passes it.
+ *
+ * <p>Pause and pass take turns and have the same length. It doubles after a pass in vain, so in the end a pause outlasts the rows' wait.
+ */
+final class ReadAhead {
+    private static final Logger LOG = LoggerFactory.getLogger(ReadAhead.class);
+
+    /** A task can't see the end of a partition, so it assumes the end after this time without a record. */
+    private static final Duration QUIET = Duration.ofSeconds(5);
+
+    private final Duration firstLength;
+    private final WaitingRecords waiting;
+    private final ResultQueue<JdbcEvent> results;
+    private final Consumer<List<PendingRecord<JdbcEvent>>> onDrop;
+    private final Map<PartitionAssignment, Pass> passes = new HashMap<>();
+    private final Map<TopicPartition, FinishedPass> finished = new HashMap<>();
+
+    private static final class Pass {
+        final PendingRecord<JdbcEvent> first;
+        final Instant waitingSince;
+        final Duration length;
+        final Instant begin = Instant.now();
+        Instant lastRecord = begin;
+        long lastDropped;
+        long dropped;
+        boolean ended;
+
+        Pass(PendingRecord<JdbcEvent> first, Instant waitingSince, Duration length) {
+            this.first = first;
+            this.waitingSince = waitingSince;
+            this.length = length;
+            this.lastDropped = first.offset();
+        }
+    }
+
+    private record FinishedPass(long lastDropped, long dropped, Duration nextLength) {}
+
+    ReadAhead(
+            Duration firstLength,
+            WaitingRecords waiting,
+            ResultQueue<JdbcEvent> results,
+            Consumer<List<PendingRecord<JdbcEvent>>> onDrop) {
+        this.firstLength = firstLength;
+        this.waiting = waiting;
+        this.results = results;
+        this.onDrop = onDrop;
+    }
+
+    /** The records that hold back the offsets of the partitions which are read ahead. */
+    Stream<PendingRecord<JdbcEvent>> held() {
+        return passes.values().stream().map(pass -> pass.first);
+    }
+
+    Stream<Instant> waitingSince() {
+        return passes.values().stream().map(pass -> pass.waitingSince);
+    }
+
+    /** Returns the new records that may overtake dropped ones. Any other could need their values, so it is dropped too. */
+    List<PendingRecord<JdbcEvent>> admit(List<PendingRecord<JdbcEvent>> batch) {
+        if (passes.isEmpty()) {
+            return batch;
+        }
+        passes.forEach((assignment, pass) -> {
+            if (batch.stream().anyMatch(record -> record.assignment() == assignment)) {
+                pass.lastRecord = Instant.now();
+            }
+        });
+        Map<Boolean, List<PendingRecord<JdbcEvent>>> admitted = batch.stream()
+                .collect(Collectors.partitioningBy(record -> !passes.containsKey(record.assignment())
+                        || record.event()
+                                .row()
+                                .filter(RowChange::replacesEarlierChanges)
+                                .isPresent()));
+        drop(admitted.get(false));
+        return admitted.get(true);
+    }
+
+    /** Begins, continues and ends passes. Called when no waiting record could be written. Returns whether it made room. */
+    boolean advance() {
+        passes.keySet().removeIf(assignment -> !assignment.isActive());
+        boolean madeRoom = false;
+        for (List<PendingRecord<JdbcEvent>> partition : waiting.all().stream()
+                .filter(record -> record.assignment().isHeldUp())
+                .sorted(Comparator.comparingLong(PendingRecord::offset))
+                .collect(Collectors.groupingBy(PendingRecord::assignment))
+                .values()) {
+            madeRoom |= makeRoom(partition);
+        }
+        for (Pass pass : passes.values()) {
+            if (!pass.ended
+                    && (hasPassed(pass.length, pass.begin) || (!madeRoom && hasPassed(QUIET, pass.lastRecord)))) {
+                end(pass);
+            }
+        }
+        return madeRoom;
+    }
+
+    private boolean makeRoom(List<PendingRecord<JdbcEvent>> partition) {
+        PendingRecord<JdbcEvent> first = partition.get(0);
+        if (passes.containsKey(first.assignment())) {
+            drop(partition);
+        } else if (partition.stream().allMatch(WaitingRecords::waitsAlone) && beginIfDue(first)) {
+            drop(partition.subList(1, partition.size()));
+        } else {
+            return false;
+        }
+        waiting.remove(partition);
+        return true;
+    }
+
+    private boolean beginIfDue(PendingRecord<JdbcEvent> first) {
+        FinishedPass last = finished.computeIfPresent(
+                first.assignment().partition(), (partition, pass) -> first.offset() > pass.lastDropped() ? null : pass);
+        Duration length = last == null ? firstLength : last.nextLength();
+        if (!hasPassed(length, waiting.since(first))) {
+            return false;
+        }
+        LOG.warn(
+                "{} and more rows than the task can hold wait for other rows. Reading on for up to {} ms, in case their changes"
+                        + " follow, and then again from this record.",
+                Coordinates.of(first.record()),
+                length.toMillis());
+        passes.put(first.assignment(), new Pass(first, waiting.since(first), length));
+        return true;
+    }
+
+    private void drop(List<PendingRecord<JdbcEvent>> records) {
+        for (PendingRecord<JdbcEvent> record : records) {
+            Pass pass = passes.get(record.assignment());
+            pass.dropped++;
+            pass.lastDropped = Math.max(pass.lastDropped, record.offset());
+            pass.lastRecord = Instant.now();
+        }
+        onDrop.accept(records);
+        results.put(records.stream().map(WriteResult.Dropped<JdbcEvent>::new).toList());
+    }
+
+    /** The pass is kept until the task has rewound, because records may still arrive. */
+    private void end(Pass pass) {
+        pass.ended = true;
+        finished.compute(pass.first.assignment().partition(), (partition, last) -> {
+            boolean fewer = last != null && pass.dropped < last.dropped();
+            return new FinishedPass(pass.lastDropped, pass.dropped, pass.length.multipliedBy(fewer ? 1 : 2));
+        });
+        results.put(List.of(new WriteResult.ReadAgain<>(pass.first)));
+    }
+
+    private static boolean hasPassed(Duration time, Instant since) {
+        return Instant.now().isAfter(since.plus(time));
+    }
+}

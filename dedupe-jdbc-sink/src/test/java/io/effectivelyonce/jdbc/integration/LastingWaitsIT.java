@@ -1,0 +1,146 @@
+package io.effectivelyonce.jdbc.integration;
+
+import static io.effectivelyonce.sink.testing.Waiting.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.sink.testing.FakeCluster;
+import io.effectivelyonce.sink.testing.LogCapture;
+import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import java.time.Duration;
+import java.util.stream.IntStream;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Rows of a copy whose wait would block what they wait for. */
+class LastingWaitsIT {
+    private static final int BATCH = 10;
+    private static final String UNCHANGED = "__debezium_unavailable_value";
+
+    @RegisterExtension
+    static final PostgresExtension postgres = new PostgresExtension("""
+            CREATE TABLE orders (id int PRIMARY KEY, code text NOT NULL UNIQUE, note text, kafka_offset bigint);
+            INSERT INTO orders VALUES (1, 'a', 'old'), (2, 'b', 'old')""");
+
+    private final SourceRows orders = new SourceRows("orders");
+    private final FakeCluster cluster = new FakeCluster();
+
+    private static JdbcSinkProperties copy(int waitMillis) {
+        return SourceRows.sink(postgres, "orders")
+                .set("session.replication.role", "replica")
+                .set("batch.size", Integer.toString(BATCH))
+                .set("foreign.key.wait.ms", Integer.toString(waitMillis));
+    }
+
+    private SinkRecord order(int id, String code) {
+        return orders.put(id, "code", code, "note", "new");
+    }
+
+    @Test
+    void rowsOfTwoTasksSwapTheirUniqueValues() {
+        try (SinkTaskHarness one = copy(3_000).start();
+                SinkTaskHarness other = copy(3_000).start()) {
+            SinkRecord second = order(2, "a");
+            one.put(order(1, "b"));
+            other.write(new SinkRecord("orders", 1, null, second.key(), second.valueSchema(), second.value(), 0));
+            assertThat(other.deadLetters()).isEmpty();
+            assertThat(one.awaitOutcomes().deadLetters()).isEmpty();
+        }
+        assertThat(postgres.rows("SELECT id, code FROM orders ORDER BY id")).containsExactly("1 b", "2 a");
+    }
+
+    @Test
+    void theNextTaskRestoresARowThatGaveUpItsValue() {
+        cluster.append(order(1, "a"), order(1, "b"));
+        try (LogCapture log = new LogCapture();
+                SinkTaskHarness task = copy(3_000).start(cluster, 0).awaitWaiting()) {
+            await().until(() -> log.text().contains("outdated row was removed"));
+            assertThat(postgres.rows("SELECT id FROM orders")).containsExactly("2");
+            assertThat(task.committable()).isLessThan(2);
+        }
+        cluster.append(orders.put(1, "code", "c", "note", UNCHANGED));
+        try (SinkTaskHarness task = copy(3_000).start(cluster, 0)) {
+            assertThat(task.awaitOutcomes().deadLetters()).isEmpty();
+        }
+        assertThat(postgres.rows("SELECT code, note FROM orders WHERE id = 1")).containsExactly("c new");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"no copy", "large value", "own column", "trigger"})
+    void aRowStaysIfRemovingItCouldLoseSomething(String why) {
+        if (why.equals("own column")) {
+            postgres.run("ALTER TABLE orders ADD remark text");
+        } else if (why.equals("trigger")) {
+            postgres.run("""
+                    CREATE FUNCTION audit() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NULL; END';
+                    CREATE TRIGGER audit AFTER DELETE ON orders EXECUTE FUNCTION audit();
+                    ALTER TABLE orders ENABLE ALWAYS TRIGGER audit""");
+        }
+        try (SinkTaskHarness task = copy(150)
+                .set("session.replication.role", why.equals("no copy") ? "origin" : "replica")
+                .start()) {
+            task.write(orders.put(1, "code", "b", "note", why.equals("large value") ? UNCHANGED : "new"));
+            assertThat(task.deadLetters()).hasSize(1);
+        }
+        assertThat(postgres.count("orders")).isEqualTo(2);
+    }
+
+    @Test
+    void moreRowsThanATaskHoldsGetWhatFollowsInTheirOwnPartition() {
+        postgres.run("INSERT INTO orders SELECT n, n FROM generate_series(100, 139) AS n");
+        IntStream.range(100, 140).forEach(id -> cluster.append(order(id + 100, Integer.toString(id))));
+        cluster.append(orders.put(201, "code", "moved", "note", UNCHANGED));
+        IntStream.range(100, 140).forEach(id -> cluster.append(orders.delete(id)));
+        try (LogCapture log = new LogCapture();
+                SinkTaskHarness task = copy(4_000).start(cluster, 0)) {
+            await().pollInterval(Duration.ofMillis(5)).until(() -> {
+                assertThat(task.committable())
+                        .as("offset while rows are dropped")
+                        .isZero();
+                return task.poll(BATCH).rewinds() > 0;
+            });
+            readToTheEnd(task);
+            assertThat(task.deadLetters()).isEmpty();
+            assertThat(log.text()).contains("Reading on").doesNotContain("lost commits");
+            await().until(() -> task.poll().metric("waiting").intValue() == 0);
+        }
+        assertThat(postgres.rows("SELECT count(*), min(id) FROM orders WHERE note = 'new'"))
+                .containsExactly("40 200");
+        assertThat(postgres.rows("SELECT code FROM orders WHERE id = 201")).containsExactly("moved");
+    }
+
+    @Test
+    @Tag("slow")
+    void moreRowsThanATaskHoldsReverseTheirRanks() {
+        IntStream.range(100, 180).forEach(id -> cluster.append(order(id, Integer.toString(id))));
+        IntStream.range(100, 180).forEach(id -> cluster.append(order(id, Integer.toString(279 - id))));
+        try (SinkTaskHarness task = copy(4_000).start(cluster, 0)) {
+            readToTheEnd(task);
+            assertThat(task.deadLetters()).isEmpty();
+        }
+        assertThat(postgres.rows("SELECT id FROM orders WHERE code = (279 - id)::text"))
+                .hasSize(80);
+    }
+
+    @Test
+    @Tag("slow")
+    void rowsForWhichNothingFollowsAreRejectedInTheEnd() {
+        IntStream.range(100, 140).forEach(id -> cluster.append(order(id, "a")));
+        try (SinkTaskHarness task = copy(500).start(cluster, 0)) {
+            readToTheEnd(task);
+            assertThat(task.rewinds()).isPositive();
+            assertThat(task.deadLetters()).hasSizeGreaterThanOrEqualTo(40);
+        }
+        assertThat(postgres.count("orders")).isEqualTo(2);
+    }
+
+    private void readToTheEnd(SinkTaskHarness task) {
+        await().atMost(Duration.ofMinutes(1))
+                .pollInterval(Duration.ofMillis(5))
+                .until(() -> task.poll(BATCH).committable() == cluster.end(orders.partition()));
+    }
+}
