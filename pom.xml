@@ -98,7 +98,7 @@
     <!-- Tests and tools. -->
     <!-- bin/compatibility runs the tests with this tag -->
     <excluded.tags>slow</excluded.tags>
-    <short-lived.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+UseTransparentHugePages</short-lived.jvm>
+    <short-lived.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+UseTransparentHugePages -XX:MetaspaceSize=256m</short-lived.jvm>
     <slf4j.version>2.0.17</slf4j.version>
     <junit.version>5.14.4</junit.version>
     <jqwik.version>1.9.3</jqwik.version>
@@ -115,7 +115,7 @@
     <commons-compress.version>1.28.0</commons-compress.version>
     <error-prone.version>2.42.0</error-prone.version>
     <!-- its checks are three quarters of a build's work: switch them off to run something quickly -->
-    <error-prone.options/>
+    <error-prone.options>-XepExcludedPaths:.*/generated-sources/.*</error-prone.options>
     <palantir-java-format.version>2.101.0</palantir-java-format.version>
 
     <!-- Where local-stack finds the parts, and tests find the packaged plugins. -->
@@ -150,22 +150,30 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.15.0</version>
           <configuration>
+            <!-- Loads Error Prone once. As a plugin of javac it is loaded for each compilation, which takes longer than its checks. -->
+            <compilerId>javac-with-errorprone</compilerId>
             <showWarnings>true</showWarnings>
             <failOnWarning>true</failOnWarning>
             <compilerArgs>
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-Xplugin:ErrorProne ${error-prone.options}</arg>
+              <arg>${error-prone.options}</arg>
               <arg>-Xlint:all,-processing,-serial,-classfile,-options,-try</arg>
             </compilerArgs>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${error-prone.version}</version>
-              </path>
-            </annotationProcessorPaths>
           </configuration>
+          <dependencies>
+            <dependency>
+              <groupId>org.codehaus.plexus</groupId>
+              <artifactId>plexus-compiler-javac-errorprone</artifactId>
+              <!-- Maven 3.8 cannot load later versions -->
+              <version>2.15.0</version>
+            </dependency>
+            <dependency>
+              <groupId>com.google.errorprone</groupId>
+              <artifactId>error_prone_core</artifactId>
+              <version>${error-prone.version}</version>
+            </dependency>
+          </dependencies>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>

@@ -116,20 +116,13 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <annotationProcessorPaths combine.children="append">
+          <annotationProcessorPaths>
             <path>
               <groupId>org.openjdk.jmh</groupId>
               <artifactId>jmh-generator-annprocess</artifactId>
               <version>${jmh.version}</version>
             </path>
           </annotationProcessorPaths>
-          <!-- as everywhere, except for the benchmark classes that JMH generates -->
-          <compilerArgs combine.self="override">
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.*</arg>
-            <arg>-Xlint:all,-processing,-serial,-classfile,-options,-try</arg>
-          </compilerArgs>
         </configuration>
       </plugin>
       <plugin>
