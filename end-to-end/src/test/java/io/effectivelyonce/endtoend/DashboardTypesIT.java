@@ -1,5 +1,6 @@
 package io.effectivelyonce.endtoend;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 // it needs no servers, so it runs while those of other tests start
 @Order(2)
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class DashboardTypesIT {
     private static NodeChecks node;
 

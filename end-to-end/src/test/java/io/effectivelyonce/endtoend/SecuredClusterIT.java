@@ -1,5 +1,6 @@
 package io.effectivelyonce.endtoend;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ExtendWith(SharedPipeline.class)
 @Execution(ExecutionMode.CONCURRENT)
 @ResourceLock("SecuredWorker")
+@Tag("slow")
 class SecuredClusterIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
 

@@ -11,17 +11,20 @@ import java.util.stream.Stream;
 abstract sealed class BaseSettings<S extends BaseSettings<S>>
         permits BrokerSettings, ElasticsearchSettings, WorkerSettings {
     /**
-     * Options for servers that run only for minutes: the JVM's optimizing compiler would pay off too late, and large pages make memory
-     * cheaper.
+     * Options for servers that run only for minutes: the JVM's optimizing compiler would pay off too late, large pages make memory
+     * cheaper, and loading classes shouldn't cause full collections.
      */
     private static final List<String> SHORT_LIVED =
-            List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:+UseTransparentHugePages");
+            List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:+UseTransparentHugePages", "-XX:MetaspaceSize=256m");
+
+    /** Saves time at the start of servers that load none of the plugins' classes. */
+    static final String NO_VERIFICATION = "-XX:-BytecodeVerificationRemote";
 
     private final Map<String, String> settings = new LinkedHashMap<>();
     private List<String> jvm;
 
-    BaseSettings(String... memory) {
-        this.jvm = Stream.concat(Stream.of(memory), SHORT_LIVED.stream()).toList();
+    BaseSettings(String... own) {
+        this.jvm = Stream.concat(Stream.of(own), SHORT_LIVED.stream()).toList();
     }
 
     abstract S self();

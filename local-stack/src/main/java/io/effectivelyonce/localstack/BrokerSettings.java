@@ -8,7 +8,7 @@ public final class BrokerSettings extends BaseSettings<BrokerSettings> {
     private OptionalInt saslPort = OptionalInt.empty();
 
     BrokerSettings() {
-        super("-Xms256m", "-Xmx1g");
+        super("-Xms256m", "-Xmx1g", NO_VERIFICATION);
     }
 
     @Override

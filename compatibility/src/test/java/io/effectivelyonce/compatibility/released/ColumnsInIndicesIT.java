@@ -1,5 +1,8 @@
 package io.effectivelyonce.compatibility.released;
 
+import io.effectivelyonce.compatibility.SharedServers;
+import io.effectivelyonce.compatibility.Servers;
+import org.junit.jupiter.api.extension.ExtendWith;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -22,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the Elasticsearch sink writes each of Debezium's types into the fields that the releases left. */
+@ExtendWith(SharedServers.class)
 class ColumnsInIndicesIT {
     @RegisterExtension
     static final PluginExtension plugin = new PluginExtension(Plugin.ELASTICSEARCH);
@@ -30,18 +34,11 @@ class ColumnsInIndicesIT {
     private static final ReleasedFile FIRST = ReleasedFile.of("types/documents-3afc7f6.tsv");
     private static final ReleasedFile LATEST = ReleasedFile.of("types/documents-20a29de4.tsv");
 
-    private static LocalStack stack;
     private static SearchServer search;
 
     @BeforeAll
-    static void startServer(@TempDir Path folder) {
-        stack = LocalStack.in(folder).elasticsearch().start();
-        search = new SearchServer(stack.elasticsearch().url());
-    }
-
-    @AfterAll
-    static void stopServer() {
-        stack.close();
+    static void connect(Servers servers) {
+ search = new SearchServer(servers.elasticsearch());
     }
 
     /** Where a field takes both forms, it may already have documents of both releases, so either form is right. */

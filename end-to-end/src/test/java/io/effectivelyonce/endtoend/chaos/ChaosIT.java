@@ -1,5 +1,6 @@
 package io.effectivelyonce.endtoend.chaos;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.endtoend.Checkout;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 // it takes the longest, so it starts first, and other tests run at the same time
 @Order(1)
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class ChaosIT {
     private static final long SEED = 662_539_545;
     private static final int HARDEST = 9;

@@ -1,5 +1,6 @@
 package io.effectivelyonce.elasticsearch.integration;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Elasticsearch with its built-in security: TLS, users, API keys and privileges. */
+@Tag("slow")
 class SecuredServerIT {
     private static final String PASSWORD = "a-good-password";
     private static final String BASIC =

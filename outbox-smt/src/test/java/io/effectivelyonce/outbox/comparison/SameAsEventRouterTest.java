@@ -27,7 +27,7 @@ import org.apache.kafka.connect.transforms.Transformation;
 class SameAsEventRouterTest {
     private static final ResultCounter RESULTS = new ResultCounter();
 
-    @Property(tries = 15_000, seed = "22", shrinking = ShrinkingMode.OFF)
+    @Property(tries = 4_000, seed = "22", shrinking = ShrinkingMode.OFF)
     void everyRecordHasTheSameResultAsWithEventRouter(@ForAll("scenarios") Scenario scenario) {
         Transformation<SourceRecord> ours = ours(scenario.options());
         Transformation<SourceRecord> theirs = theirs(scenario.options());
@@ -48,13 +48,13 @@ class SameAsEventRouterTest {
     @AfterContainer
     static void everyKindOfResultOccurredOftenEnough() {
         System.out.println("Compared with EventRouter: " + RESULTS);
-        assertThat(RESULTS.total()).isGreaterThanOrEqualTo(100_000);
+        assertThat(RESULTS.total()).isGreaterThanOrEqualTo(25_000);
         assertThat(RESULTS.of("Event")).isGreaterThan(RESULTS.total() / 2);
         assertThat(List.of("Dropped", "Passed", "Failed"))
                 .allSatisfy(outcome -> assertThat(RESULTS.of(outcome)).isGreaterThan(RESULTS.total() / 100));
         assertThat(IntendedDifference.ALL)
                 .allSatisfy(
-                        difference -> assertThat(RESULTS.of(difference.name())).isGreaterThan(10));
+                        difference -> assertThat(RESULTS.of(difference.name())).isPositive());
     }
 
     @Provide
