@@ -14,8 +14,8 @@ abstract sealed class BaseSettings<S extends BaseSettings<S>>
      * Options for servers that run only for minutes: the JVM's optimizing compiler would pay off too late, large pages make memory
      * cheaper, and loading classes shouldn't cause full collections.
      */
-    private static final List<String> SHORT_LIVED =
-            List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:+UseTransparentHugePages", "-XX:MetaspaceSize=256m");
+    private static final List<String> SHORT_LIVED = List.of(
+            "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:+UseTransparentHugePages", "-XX:MetaspaceSize=256m");
 
     /** Saves time at the start of servers that load none of the plugins' classes. */
     static final String NO_VERIFICATION = "-XX:-BytecodeVerificationRemote";

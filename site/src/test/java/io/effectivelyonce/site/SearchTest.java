@@ -29,11 +29,7 @@ class SearchTest {
                         "ConnectException: topic orders, partition 0, offset 7: the event id is not a UUID (it has 3"
                                 + " characters): have the producer"
                                 + " write one, or set event.id.type=text"))
-                .startsWith("operating/errors.html#about-a-record");
-        assertThat(firstFor(
-                        "ConnectException: topic orders, partition 0, offset 7: header.id is int64 7, not text: the header"
-                                + " converter has converted it, so two ids could have become one."))
-                .startsWith("operating/errors.html#about-a-record");
+                .startsWith("operating/errors.html#what-the-plugins-say");
     }
 
     @Test

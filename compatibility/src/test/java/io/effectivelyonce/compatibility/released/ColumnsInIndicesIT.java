@@ -1,26 +1,22 @@
 package io.effectivelyonce.compatibility.released;
 
-import io.effectivelyonce.compatibility.SharedServers;
-import io.effectivelyonce.compatibility.Servers;
-import org.junit.jupiter.api.extension.ExtendWith;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.effectivelyonce.localstack.LocalStack;
+import io.effectivelyonce.compatibility.Servers;
+import io.effectivelyonce.compatibility.SharedServers;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.apache.kafka.connect.sink.SinkRecord;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -38,7 +34,7 @@ class ColumnsInIndicesIT {
 
     @BeforeAll
     static void connect(Servers servers) {
- search = new SearchServer(servers.elasticsearch());
+        search = new SearchServer(servers.elasticsearch());
     }
 
     /** Where a field takes both forms, it may already have documents of both releases, so either form is right. */

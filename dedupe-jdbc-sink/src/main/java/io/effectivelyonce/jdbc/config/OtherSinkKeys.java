@@ -9,7 +9,7 @@ import java.util.Optional;
 /**
  * The options of Confluent's, Aiven's and Debezium's JDBC sinks that this sink doesn't have. Those that change what is written are refused
  * with an alternative. Those for other databases or the internals of those sinks have no effect here, and are accepted. Source: the
- * definitions of those sinks; {@code docs/guides/from-jdbc-sinks.md} describes each option.
+ * definitions of those sinks.
  */
 final class OtherSinkKeys {
     private static final String RENAME =

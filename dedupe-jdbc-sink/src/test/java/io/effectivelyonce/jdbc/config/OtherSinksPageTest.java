@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
-/** The page for users of other JDBC sinks lists each of their options, and agrees with the code. */
+/** The sink knows each option of other sinks, and the page about switching names only options that exist. */
 class OtherSinksPageTest {
     private static final Pattern KEY = Pattern.compile("`([a-z]+(?:[._][a-z]+)*\\.[a-z_.]+)(?:=[a-z]+)?`");
 
@@ -91,8 +91,9 @@ class OtherSinksPageTest {
             "use.time.zone");
 
     @Test
-    void thePageListsEachOptionOfOtherSinks() throws IOException {
-        assertThat(listedKeys()).containsAll(THEIRS);
+    void eachOptionOfOtherSinksIsSupportedOrKnown() {
+        assertThat(THEIRS)
+                .allMatch(key -> JdbcSinkOptions.INSTANCE.keys().contains(key) || OtherSinkKeys.TABLE.knows(key));
     }
 
     @Test
@@ -112,10 +113,9 @@ class OtherSinksPageTest {
                         || key.startsWith("value.converter."));
     }
 
-    /** The page says whether an option is supported, refused with a remedy, or without effect. */
     @ParameterizedTest
     @FieldSource("THEIRS")
-    void eachOptionOfOtherSinksBehavesAsThePageSays(String key) throws IOException {
+    void validationRefusesWhatIsNeitherSupportedNorWithoutEffect(String key) {
         Map<String, String> config = new HashMap<>(Map.of(
                 "name", "orders",
                 "topics", "orders",
@@ -123,31 +123,14 @@ class OtherSinksPageTest {
                 "connection.validate", "false",
                 "insert.mode", "insert"));
         boolean ours = JdbcSinkOptions.INSTANCE.keys().contains(key);
-        String row = row(key);
         if (!ours) {
             config.put(key, "x");
-            boolean refused = new DedupeJdbcSinkConnector()
-                    .validate(config).configValues().stream()
-                            .anyMatch(value -> value.name().equals(key)
-                                    && !value.errorMessages().isEmpty());
-            assertThat(row.contains("refused")).isEqualTo(refused);
-            assertThat(row.contains("without effect")).isEqualTo(!refused);
-        } else {
-            assertThat(row).doesNotContain("without effect");
         }
-    }
-
-    private static String row(String key) throws IOException {
-        return page().lines()
-                .filter(line -> named(line).contains("`" + key + "`"))
-                .findFirst()
-                .orElseThrow();
-    }
-
-    /** The part of a line that names options: the first cell of a row, or the whole line if it isn't a row or has a synonym. */
-    private static String named(String line) {
-        boolean synonym = line.contains("Aiven's `sql.");
-        return line.startsWith("|") && !synonym ? line.substring(0, line.indexOf('|', 1)) : line;
+        boolean refused = new DedupeJdbcSinkConnector()
+                .validate(config).configValues().stream()
+                        .anyMatch(value -> value.name().equals(key)
+                                && !value.errorMessages().isEmpty());
+        assertThat(refused).isEqualTo(!ours && OtherSinkKeys.TABLE.warning(key).isEmpty());
     }
 
     private static String page() throws IOException {

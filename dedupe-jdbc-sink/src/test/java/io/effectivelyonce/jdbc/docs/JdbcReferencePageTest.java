@@ -27,7 +27,7 @@ class JdbcReferencePageTest {
 
     @Test
     void thePageMatchesTheDefinitions() throws IOException {
-        OptionPage page = new OptionPage("dedupe-jdbc-sink", HEAD, options);
+        OptionPage page = new OptionPage("dedupe-jdbc-sink", HEAD, options, JdbcSinkOptions.INSTANCE.foreign());
         assertThat(page.written()).as(page.remedy()).isEqualTo(page.text());
     }
 

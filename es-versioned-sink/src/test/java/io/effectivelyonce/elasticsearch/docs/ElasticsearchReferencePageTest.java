@@ -20,14 +20,15 @@ class ElasticsearchReferencePageTest {
 
             Connect's own options, such as `topics`, `tasks.max`, the converters and the [dead letter queue](../operating/errors.md#the-dead-letter-queue), work as
             with any sink. [The guide](../guides/elasticsearch-sink.md) has a complete configuration, and
-            [another page](../guides/from-confluent-elasticsearch.md) lists the options of Confluent's sink.
+            [another page](../guides/from-confluent-elasticsearch.md) is about switching from Confluent's sink.
             """.replace("CLASS", VersionedElasticsearchSinkConnector.class.getName());
 
     private final ConfigDef options = ElasticsearchSinkOptions.INSTANCE.definitions(Map.of());
 
     @Test
     void thePageSaysWhatTheDefinitionsSay() throws IOException {
-        OptionPage page = new OptionPage("es-versioned-sink", HEAD, options);
+        OptionPage page =
+                new OptionPage("es-versioned-sink", HEAD, options, ElasticsearchSinkOptions.INSTANCE.foreign());
         assertThat(page.written()).as(page.remedy()).isEqualTo(page.text());
     }
 

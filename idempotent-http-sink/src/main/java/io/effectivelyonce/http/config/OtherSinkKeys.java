@@ -12,7 +12,6 @@ import java.util.regex.Pattern;
 /**
  * Options of Confluent's and Aiven's HTTP sinks that this connector doesn't have. A value is accepted if it doesn't affect requests, or if this
  * connector always works that way. Any other value is refused with a remedy, because Connect would silently ignore it.
- * {@code docs/guides/from-http-sinks.md} lists all of these options.
  */
 final class OtherSinkKeys {
     private static final String AUTHORIZATION_TYPE = "http.authorization.type";

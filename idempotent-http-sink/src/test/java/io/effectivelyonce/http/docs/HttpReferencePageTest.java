@@ -20,14 +20,14 @@ class HttpReferencePageTest {
 
             Connect's own options, such as `topics`, `tasks.max`, the converters and the [dead letter queue](../operating/errors.md#the-dead-letter-queue), work as
             with any sink. [The guide](../guides/effects-outside.md) has a complete configuration, and
-            [another page](../guides/from-http-sinks.md) lists the options of other HTTP sinks.
+            [another page](../guides/from-http-sinks.md) is about switching from other HTTP sinks.
             """.replace("CLASS", IdempotentHttpSinkConnector.class.getName());
 
     private final ConfigDef options = HttpSinkOptions.INSTANCE.definitions(Map.of());
 
     @Test
     void thePageSaysWhatTheDefinitionsSay() throws IOException {
-        OptionPage page = new OptionPage("idempotent-http-sink", HEAD, options);
+        OptionPage page = new OptionPage("idempotent-http-sink", HEAD, options, HttpSinkOptions.INSTANCE.foreign());
         assertThat(page.written()).as(page.remedy()).isEqualTo(page.text());
     }
 

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** The page about moving from other HTTP sinks lists each of their options, as the code treats it. */
+/** The sink knows each option of other sinks, and the page about switching names only options that exist. */
 class OtherSinksPageTest {
     private static final Pattern KEY = Pattern.compile("`([a-z]+[0-9]?(?:\\.[a-z*]+)+)(?:=[^`]*)?`");
 
@@ -151,23 +151,12 @@ class OtherSinksPageTest {
     }
 
     @Test
-    void thePageListsEachOptionOfOtherSinks() throws IOException {
-        Set<String> told = told();
-        assertThat(CONFLUENT).allMatch(key -> told.stream().anyMatch(name -> covers(name, key)));
-        assertThat(AIVEN).allMatch(key -> told.stream().anyMatch(name -> covers(name, key)));
-    }
-
-    @Test
     void thePageNamesOnlyOptionsThatExist() throws IOException {
         assertThat(told())
                 .allMatch(name -> isKnown(name.replace("*", "x"))
                         || name.startsWith("errors.")
                         || name.equals("https.ssl.*")
                         || name.equals("connector.class"));
-    }
-
-    private static boolean covers(String name, String key) {
-        return name.endsWith("*") ? key.startsWith(name.substring(0, name.length() - 1)) : name.equals(key);
     }
 
     private static Set<String> told() throws IOException {

@@ -1,5 +1,6 @@
 package io.effectivelyonce.sink.config;
 
+import io.effectivelyonce.core.config.ForeignOptions;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -19,6 +20,11 @@ public final class OptionPage extends OptionFile {
      */
     public OptionPage(String plugin, String introduction, ConfigDef options) {
         super(plugin, ".md", text(plugin, introduction, options));
+    }
+
+    /** A page that also lists the options of other vendors' sinks. */
+    public OptionPage(String plugin, String introduction, ConfigDef options, ForeignOptions foreign) {
+        super(plugin, ".md", text(plugin, introduction, options) + ForeignOptionsSection.text(foreign));
     }
 
     private static String text(String plugin, String introduction, ConfigDef options) {
