@@ -91,6 +91,19 @@ class CompatibilityIT {
         assertThat(rest(line).validate(sink.get("connector.class"), sink)).containsOnlyKeys("version.from");
     }
 
+    @Order(2)
+    @ParameterizedTest
+    @MethodSource("io.effectivelyonce.compatibility.VersionMatrix#workers")
+    void theSourceNeedsEndlessRetriesOnWorkersThatWouldDropARecord(WorkerVersion line) throws Exception {
+        Map<String, String> source = flow.config("polling/source-outbox");
+        source.putAll(Map.of("name", "polled", "validate.connection", "false", "errors.retry.timeout", "0"));
+
+        Map<String, List<String>> problems = rest(line).validate(source.get("connector.class"), source);
+
+        assertThat(problems.containsKey("errors.retry.timeout"))
+                .isEqualTo(line.version().startsWith("3."));
+    }
+
     @Order(3)
     @ParameterizedTest
     @MethodSource("io.effectivelyonce.compatibility.VersionMatrix#workers")

@@ -50,9 +50,16 @@ final class Batch {
         }
     }
 
-    /** To be called at a stop, when Connect also drops a record whose converter is still retrying. */
-    synchronized void unconfirmDropped() {
-        confirmed.andNot(dropped);
+    /** The keys of the records that are in Kafka, up to the first unconfirmed one. */
+    synchronized List<List<String>> sentKeys() {
+        return IntStream.range(0, confirmed())
+                .filter(i -> !dropped.get(i))
+                .mapToObj(i -> rows.get(i).key())
+                .toList();
+    }
+
+    synchronized boolean hasDropped() {
+        return !dropped.isEmpty();
     }
 
     synchronized void confirmAll() {
@@ -60,7 +67,7 @@ final class Batch {
     }
 
     /** The number of rows before the first unconfirmed one. */
-    synchronized int confirmed() {
+    private synchronized int confirmed() {
         return confirmed.nextClearBit(0);
     }
 

@@ -106,7 +106,7 @@ final class OutboxPoller {
     /** Marks what is confirmed if the database is connected, and disconnects. */
     void stop(Batch last) {
         try {
-            if (session != null && last.confirmed() > 0) {
+            if (session != null && last.size() > 0) {
                 session.finish(last);
             }
         } catch (SQLException e) {

@@ -78,7 +78,10 @@ final class OutboxSession implements AutoCloseable {
     /** Marks a confirmed batch and reads the next, in one transaction. */
     Poll poll(Batch confirmed, int limit) throws SQLException {
         begin();
-        mark(confirmed);
+        if (confirmed.size() > 0) {
+            mark(confirmed.keys());
+            state.remove(connection, confirmed.id());
+        }
         List<Row> rows = reader.read(connection, limit);
         Batch next = new Batch(
                 rows.stream().takeWhile(row -> row.values().isPresent()).toList());
@@ -93,27 +96,26 @@ final class OutboxSession implements AutoCloseable {
                 rows.size() == limit || next.size() < rows.size());
     }
 
-    /** Marks as much of the last batch as is confirmed. */
+    /**
+     * Marks what Kafka has of the last batch. At a stop Connect also drops a record whose converter is still retrying. So dropped rows are
+     * left to the next task, and their batch is removed, because the offset of a later record would include them.
+     */
     void finish(Batch last) throws SQLException {
         begin();
-        mark(last);
+        if (last.isConfirmed() || last.hasDropped()) {
+            state.remove(connection, last.id());
+        }
+        mark(last.sentKeys());
         connection.commit();
     }
 
-    private void mark(Batch batch) throws SQLException {
-        int confirmed = batch.confirmed();
-        if (confirmed == 0) {
-            return;
-        }
-        int marked = marker.mark(connection, batch.keys().subList(0, confirmed));
-        if (confirmed == batch.size()) {
-            state.remove(connection, batch.id());
-        }
-        if (marked < confirmed && otherRelay.isDue("")) {
+    private void mark(List<List<String>> keys) throws SQLException {
+        int marked = marker.mark(connection, keys);
+        if (marked < keys.size() && otherRelay.isDue("")) {
             LOG.warn(
                     "{} published rows of {} were already marked or deleted. If this is repeated, stop the other relay"
                             + " that reads the table, or the trigger that prevents the mark.",
-                    confirmed - marked,
+                    keys.size() - marked,
                     table.name());
         }
     }

@@ -121,7 +121,6 @@ public final class PollingOutboxSourceTask extends SourceTask {
             Thread.currentThread().interrupt();
         }
         warnOfUnconfirmed();
-        batch.unconfirmDropped();
         poller.stop(batch);
     }
 }

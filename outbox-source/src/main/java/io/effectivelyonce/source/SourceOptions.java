@@ -7,12 +7,13 @@ import io.effectivelyonce.core.config.OptionText;
 import io.effectivelyonce.core.connector.ConnectorOptions;
 import io.effectivelyonce.postgres.DatabaseOptions;
 import io.effectivelyonce.postgres.TableName;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
+import org.apache.kafka.connect.source.SourceTaskContext;
 
 /** The options of the source. */
 final class SourceOptions extends ConnectorOptions {
@@ -26,6 +27,7 @@ final class SourceOptions extends ConnectorOptions {
 
     static final SourceOptions INSTANCE = new SourceOptions();
 
+    private static final String CONNECT_RETRIES = "errors.retry.timeout";
     private static final long HUNDRED_YEARS = 36_500L * 86_400_000;
 
     private final ConfigDef definitions = new ConfigDef();
@@ -148,19 +150,26 @@ final class SourceOptions extends ConnectorOptions {
                     "its rows would be marked without becoming events; add io.effectivelyonce.outbox.OutboxEventRouter"
                             + " to transforms");
         }
+        if (workerMayDropRecords() && !OptionText.text(props, CONNECT_RETRIES).equals("-1")) {
+            problems.put(
+                    CONNECT_RETRIES,
+                    "must be -1 on a worker before 4.1, which may otherwise drop an event while a converter fails,"
+                            + " and its row would be marked");
+        }
         return problems;
+    }
+
+    /**
+     * When the retries of a converter or transform have run out, older workers report the record as if a transform had filtered it. The
+     * public API doesn't tell the version, but this method came with 4.1.
+     */
+    private static boolean workerMayDropRecords() {
+        return Stream.of(SourceTaskContext.class.getMethods())
+                .noneMatch(method -> method.getName().equals("pluginMetrics"));
     }
 
     @Override
     protected List<String> warnings(Map<String, String> props) {
-        List<String> warnings = new ArrayList<>();
-        RetryConfig.of(parse(props)).warning().ifPresent(warnings::add);
-        if (props.keySet().stream().anyMatch(key -> key.contains("registry.url"))
-                && !OptionText.text(props, "errors.retry.timeout").equals("-1")) {
-            warnings.add(
-                    "A worker of version 3 may drop an event while the schema registry is away, and its row would be"
-                            + " marked; set errors.retry.timeout=-1");
-        }
-        return warnings;
+        return RetryConfig.of(parse(props)).warning().stream().toList();
     }
 }

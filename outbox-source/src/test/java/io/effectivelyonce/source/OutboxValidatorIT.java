@@ -75,12 +75,6 @@ class OutboxValidatorIT {
         assertThat(tableProblem()).contains("no primary key");
     }
 
-    @Test
-    void aSchemaRegistryWithoutRetriesCausesAWarning() {
-        assertThat(LogCapture.during(() -> problems("value.converter.schema.registry.url", "unused")))
-                .contains("errors.retry.timeout=-1");
-    }
-
     private static List<String> advice(String... options) {
         String log = LogCapture.during(() -> assertThat(problems(options)).isEmpty());
         return Pattern.compile("Run: ([^,\n]+)")

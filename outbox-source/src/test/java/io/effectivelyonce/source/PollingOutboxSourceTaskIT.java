@@ -56,12 +56,19 @@ class PollingOutboxSourceTaskIT {
 
     @Test
     void aDroppedRowIsMarkedUnlessTheTaskIsStopping() throws Exception {
-        insert("filtered", "given up");
-        try (SourceHarness source = start("batch.size", "1")) {
+        insert("filtered");
+        Map<String, Object> offset;
+        try (SourceHarness source = start()) {
             source.task.commitRecord(source.poll().get(0), null);
-            source.task.commitRecord(source.poll().get(0), null);
+            insert("given up", "sent");
+            List<SourceRecord> records = source.poll();
+            source.task.commitRecord(records.get(0), null);
+            source.confirm(records.subList(1, 2));
+            offset = source.offset(BatchOffset.PARTITION);
         }
-        assertThat(unpublished()).containsExactly("given up");
+        try (SourceHarness next = new SourceHarness(SourceHarness.config(postgres), offset)) {
+            assertThat(next.drain()).containsExactly("given up");
+        }
     }
 
     @Test
