@@ -126,7 +126,7 @@ class StatusIT extends AbstractCommandIT {
                 "order.column=created_at",
                 "transforms=outbox",
                 "transforms.outbox.type=io.effectivelyonce.outbox.OutboxEventRouter");
-        run("status " + configFile()).exits(0).prints("idle");
+        run("status " + configFile()).exits(0).prints("idle", "IDENTITY", "CONCURRENTLY");
 
         sql("insert into NAME (id, created_at) values (gen_random_uuid(), now() - interval '1 hour')");
         run("status " + configFile()).exits(1).prints("behind", "1 unpublished row");

@@ -96,7 +96,7 @@ class CompatibilityIT {
     @MethodSource("io.effectivelyonce.compatibility.VersionMatrix#workers")
     void theSourceNeedsEndlessRetriesOnWorkersThatWouldDropARecord(WorkerVersion line) throws Exception {
         Map<String, String> source = flow.config("polling/source-outbox");
-        source.putAll(Map.of("name", "polled", "validate.connection", "false", "errors.retry.timeout", "0"));
+        source.putAll(Map.of("name", "polled", "connection.validate", "false", "errors.retry.timeout", "0"));
 
         Map<String, List<String>> problems = rest(line).validate(source.get("connector.class"), source);
 

@@ -52,7 +52,7 @@ final class OutboxSession implements AutoCloseable {
             state.remove(connection, committed.get().batch());
         }
         state.removeAbandoned(connection);
-        TableAdvice.log(connection, table, config);
+        TableAdvice.of(connection, table, config).forEach(LOG::warn);
         connection.commit();
     }
 

@@ -5,6 +5,7 @@ import io.effectivelyonce.postgres.ConnectionFactory;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -12,8 +13,9 @@ import java.util.Optional;
  * The backlog of an outbox, for operators.
  *
  * @param oldest the age of the oldest unpublished row; empty if there is none, or if no column tells it
+ * @param advice what the table lacks for a certain order and fast polls, with the SQL
  */
-public record OutboxStatus(String table, long unpublished, Optional<Duration> oldest) {
+public record OutboxStatus(String table, long unpublished, Optional<Duration> oldest, List<String> advice) {
     /** Asks the database of a connector's configuration, and changes nothing. */
     public static OutboxStatus read(Map<String, String> props) throws SQLException {
         SourceConfig config = SourceConfig.of(props);
@@ -21,6 +23,7 @@ public record OutboxStatus(String table, long unpublished, Optional<Duration> ol
                 ConnectionFactory.connectThroughPooler(config.connection().within(ServerCheck.LIMIT_SECONDS))) {
             Sql.begin(connection);
             OutboxTable table = OutboxTable.read(connection, config);
+            List<String> advice = TableAdvice.of(connection, table, config);
             return Sql.query(
                             connection,
                             "SELECT count(*), max(" + table.ageMs() + ") FROM "
@@ -29,7 +32,8 @@ public record OutboxStatus(String table, long unpublished, Optional<Duration> ol
                                     table.name().toString(),
                                     row.getLong(1),
                                     Optional.ofNullable(row.getObject(2, Double.class))
-                                            .map(age -> Duration.ofMillis(Math.max(0, age.longValue())))))
+                                            .map(age -> Duration.ofMillis(Math.max(0, age.longValue()))),
+                                    advice))
                     .get(0);
         }
     }

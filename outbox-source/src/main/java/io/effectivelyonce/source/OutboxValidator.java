@@ -1,13 +1,17 @@
 package io.effectivelyonce.source;
 
 import io.effectivelyonce.core.config.OptionText;
+import io.effectivelyonce.core.connector.ServerCheck;
 import io.effectivelyonce.postgres.Catalog;
 import io.effectivelyonce.postgres.DatabaseCheck;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.kafka.common.config.Config;
+import org.apache.kafka.common.config.ConfigValue;
 import org.apache.kafka.connect.data.Schema;
 
 /** Checks a configuration against the database. It runs the task's own statements for no rows, and rolls them back. */
@@ -15,6 +19,7 @@ final class OutboxValidator {
     private final Map<String, String> props;
     private final SourceConfig config;
     private final DatabaseCheck database;
+    private volatile List<String> advice = List.of();
 
     private OutboxValidator(Map<String, String> props) {
         this.props = props;
@@ -22,9 +27,25 @@ final class OutboxValidator {
         this.database = new DatabaseCheck(config.connection());
     }
 
-    static Map<String, String> problems(Map<String, String> props) {
-        OutboxValidator validator = new OutboxValidator(props);
-        return validator.database.problems(validator::check);
+    /**
+     * Connect's answer has no place for a warning, so the advice becomes the recommended values of the option that turns this check on.
+     * That option is then hidden, so that no form offers the advice as a choice.
+     */
+    static Config validate(Map<String, String> configured) {
+        List<String> advice = new ArrayList<>();
+        Config result = SourceOptions.INSTANCE.validate(configured, props -> {
+            OutboxValidator validator = new OutboxValidator(props);
+            Map<String, String> problems = validator.database.problems(validator::check);
+            advice.addAll(validator.advice);
+            return problems;
+        });
+        for (ConfigValue value : result.configValues()) {
+            if (value.name().equals(ServerCheck.ENABLED) && !advice.isEmpty()) {
+                value.recommendedValues(List.copyOf(advice));
+                value.visible(false);
+            }
+        }
+        return result;
     }
 
     private void check(Connection connection) throws SQLException {
@@ -49,7 +70,7 @@ final class OutboxValidator {
         if (config.deletesLater()) {
             OutboxCleaner.delete(connection, table, config, 0);
         }
-        TableAdvice.log(connection, table, config);
+        advice = TableAdvice.of(connection, table, config);
         return new StateTables(table, config.name()).problem(connection).or(() -> transformProblem(table));
     }
 

@@ -27,7 +27,7 @@ public final class PollingOutboxSourceConnector extends SourceConnector {
 
     @Override
     public Config validate(Map<String, String> configured) {
-        return SourceOptions.INSTANCE.validate(configured, OutboxValidator::problems);
+        return OutboxValidator.validate(configured);
     }
 
     @Override

@@ -3,14 +3,13 @@ package io.effectivelyonce.source;
 import io.effectivelyonce.postgres.Catalog;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.Optional;
 
-/** Logs what would make the order certain and the polls fast, with the SQL. The source works without any of it. */
+/** Says what would make the order certain and the polls fast, with the SQL. The source works without any of it. */
 final class TableAdvice {
-    private static final Logger LOG = LoggerFactory.getLogger(TableAdvice.class);
     private static final String SEQUENCE =
             "SELECT seqrelid::regclass::text, seqcache FROM pg_sequence WHERE seqrelid = pg_get_serial_sequence(?, ?)::regclass";
 
@@ -22,55 +21,41 @@ final class TableAdvice {
 
     private TableAdvice() {}
 
-    static void log(Connection connection, OutboxTable table, SourceConfig config) throws SQLException {
-        logOrder(connection, table);
+    static List<String> of(Connection connection, OutboxTable table, SourceConfig config) throws SQLException {
+        List<String> advice = new ArrayList<>();
+        onOrder(connection, table).ifPresent(advice::add);
         String name = table.name().sql();
-        if (!Catalog.isTrue(
-                connection,
-                INDEX,
-                name,
-                table.order().name(),
-                config.publishedColumn().orElse(""))) {
-            LOG.warn(
-                    "Each poll may read all of {}. Run: CREATE INDEX CONCURRENTLY ON {} ({}){}",
-                    table.name(),
-                    name,
-                    table.order().sql(),
-                    table.mark().isPresent() ? " WHERE " + table.unpublished() : "");
+        String create = table.name() + ". Run: CREATE INDEX CONCURRENTLY ON " + name;
+        String condition = config.publishedColumn().orElse("");
+        if (!Catalog.isTrue(connection, INDEX, name, table.order().name(), condition)) {
+            String where = table.mark().isPresent() ? " WHERE " + table.unpublished() : "";
+            advice.add(
+                    "Each poll may read all of " + create + " (" + table.order().sql() + ")" + where);
         }
-        if (config.deletesLater()) {
-            Column mark = table.mark().orElseThrow();
-            if (!Catalog.isTrue(connection, INDEX, name, mark.name(), "")) {
-                LOG.warn(
-                        "Each cleanup reads all of {}. Run: CREATE INDEX CONCURRENTLY ON {} ({}) WHERE {} IS NOT NULL",
-                        table.name(),
-                        name,
-                        mark.sql(),
-                        mark.sql());
-            }
+        if (config.deletesLater() && !Catalog.isTrue(connection, INDEX, name, condition, "")) {
+            String mark = table.mark().orElseThrow().sql();
+            advice.add("Each cleanup reads all of " + create + " (" + mark + ") WHERE " + mark + " IS NOT NULL");
         }
+        return advice;
     }
 
-    private static void logOrder(Connection connection, OutboxTable table) throws SQLException {
+    private static Optional<String> onOrder(Connection connection, OutboxTable table) throws SQLException {
         List<Map.Entry<String, Long>> caches = Sql.query(
                 connection,
                 SEQUENCE,
                 row -> Map.entry(row.getString(1), row.getLong(2)),
                 table.name().sql(),
                 table.order().name());
+        String risk = ", so events of one aggregate may be published out of order. Run: ";
         if (caches.isEmpty()) {
-            LOG.warn(
-                    "Column {} has no sequence, so events of one aggregate may be published out of order. Run: ALTER"
-                            + " TABLE {} ADD seq bigint GENERATED ALWAYS AS IDENTITY, which locks and rewrites the table,"
-                            + " and set order.column=seq",
-                    table.order().name(),
-                    table.name().sql());
-        } else if (caches.get(0).getValue() > 1) {
-            LOG.warn(
-                    "Each session takes its own range of {}, so events of one aggregate may be published out of order."
-                            + " Run: ALTER SEQUENCE {} CACHE 1",
-                    table.order().name(),
-                    caches.get(0).getKey());
+            return Optional.of(
+                    "Column " + table.order().name() + " has no sequence" + risk + "ALTER TABLE "
+                            + table.name().sql()
+                            + " ADD seq bigint GENERATED ALWAYS AS IDENTITY, which locks and rewrites the table, and set order.column=seq");
         }
+        return Optional.of(caches.get(0))
+                .filter(cache -> cache.getValue() > 1)
+                .map(cache -> "Each session takes its own range of "
+                        + table.order().name() + risk + "ALTER SEQUENCE " + cache.getKey() + " CACHE 1");
     }
 }

@@ -3,7 +3,6 @@ package io.effectivelyonce.source;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.localstack.PostgresExtension;
-import io.effectivelyonce.sink.testing.LogCapture;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -35,7 +34,7 @@ class OutboxValidatorIT {
     }
 
     @Test
-    void theRecommendedStatementsRunAndEndTheWarnings() {
+    void theRecommendedStatementsRunAndEndTheAdvice() {
         assertThat(advice()).hasSize(2).first().satisfies(postgres::run);
         postgres.run("alter table outbox_event alter seq set cache 50");
         String[] options = {"order.column", "seq", "published.retention.ms", "1000"};
@@ -76,12 +75,14 @@ class OutboxValidatorIT {
     }
 
     private static List<String> advice(String... options) {
-        String log = LogCapture.during(() -> assertThat(problems(options)).isEmpty());
-        return Pattern.compile("Run: ([^,\n]+)")
-                .matcher(log)
-                .results()
-                .map(found -> found.group(1))
-                .toList();
+        return new PollingOutboxSourceConnector()
+                .validate(SourceHarness.config(postgres, options)).configValues().stream()
+                        .flatMap(value -> value.recommendedValues().stream())
+                        .flatMap(text -> Pattern.compile("Run: (.+?)(, which|$)")
+                                .matcher(text.toString())
+                                .results())
+                        .map(found -> found.group(1))
+                        .toList();
     }
 
     private static String tableProblem(String... options) {

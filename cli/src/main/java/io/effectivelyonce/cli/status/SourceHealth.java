@@ -65,15 +65,16 @@ public final class SourceHealth {
             throw new CommandException(
                     SqlStateClassifier.beforeAnyRecord("reading the outbox", e).getMessage());
         }
+        String advice = String.join(". ", outbox.advice());
         if (outbox.unpublished() == 0) {
-            return Health.of(Health.State.IDLE, "", "").withLag(0);
+            return Health.of(Health.State.IDLE, advice, "").withLag(0);
         }
+        String line = outbox.line() + (advice.isEmpty() ? "" : ". " + advice);
         return outbox.oldest()
                 .filter(age -> age.compareTo(OVERDUE) > 0)
-                .map(age -> Health.of(
-                                Health.State.BEHIND, outbox.line(), "if the lag doesn't fall, see the worker's log")
+                .map(age -> Health.of(Health.State.BEHIND, line, "if the lag doesn't fall, see the worker's log")
                         .beginning(Instant.now().minus(age)))
-                .orElseGet(() -> Health.of(Health.State.RUNNING, outbox.line(), ""))
+                .orElseGet(() -> Health.of(Health.State.RUNNING, line, ""))
                 .withLag(outbox.unpublished());
     }
 
