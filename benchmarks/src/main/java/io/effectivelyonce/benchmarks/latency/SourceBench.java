@@ -62,26 +62,39 @@ public final class SourceBench implements Callable<Integer> {
         Report report = new Report("source", options.quick() ? "quick" : "full", drainRates(sources));
         report.ratio("drain_vs_debezium", "polling", "debezium");
 
-        Map<String, List<Double>> delays = new LinkedHashMap<>();
-        for (MeasuredSource source : sources) {
-            delays.put(source.name(), List.of(source.delay(options.quick() ? 3 : 8)));
-        }
+        Map<String, List<Double>> delays = delays(sources);
         int marked = options.quick() ? 200_000 : 10_000_000;
-        for (int rows : new int[] {0, marked}) {
-            MeasuredSource source = source(stack, "marked_" + rows, HISTORY.formatted(rows));
-            delays.put(source.name(), List.of(source.delay(options.quick() ? 1 : 4)));
-            stack.postgres().database(source.name()).run("drop table outbox");
-        }
+        delays.putAll(delays(List.of(
+                source(stack, "marked_0", HISTORY.formatted(0)),
+                source(stack, "marked_" + marked, HISTORY.formatted(marked)))));
+        stack.postgres().database("marked_" + marked).run("drop table outbox");
         report.table("medianDelayMs", delays);
         report.ratio("delay_vs_debezium", Report.ratio(delays.get("polling"), delays.get("debezium")));
         report.ratio("delay_marked_vs_empty", Report.ratio(delays.get("marked_" + marked), delays.get("marked_0")));
         return report;
     }
 
+    /** The sources take turns, so that a slow phase of the machine meets both. */
+    private Map<String, List<Double>> delays(List<MeasuredSource> sources) throws Exception {
+        Map<String, List<Double>> delays = new LinkedHashMap<>();
+        for (int round = 1; round <= rounds(); round++) {
+            for (MeasuredSource source : sources) {
+                double delay = source.delay(options.quick() ? 2 : 4);
+                System.out.printf("round %d, %s: %.1f ms%n", round, source.name(), delay);
+                delays.computeIfAbsent(source.name(), name -> new ArrayList<>()).add(delay);
+            }
+        }
+        return delays;
+    }
+
+    private int rounds() {
+        return options.number(options.quick() ? 1 : 3);
+    }
+
     /** Round 0 is the warm-up. */
     private Map<String, List<Double>> drainRates(List<MeasuredSource> sources) throws Exception {
         Map<String, List<Double>> rates = new LinkedHashMap<>();
-        for (int round = 0; round <= options.number(options.quick() ? 1 : 3); round++) {
+        for (int round = 0; round <= rounds(); round++) {
             for (MeasuredSource source : sources) {
                 double rate = source.drainRate(options.quick() ? 30_000 : 60_000);
                 System.out.printf("round %d, %s: %,.0f events/s%n", round, source.name(), rate);
