@@ -33,7 +33,7 @@ spec:
     heartbeat.interval.ms: 10000
     heartbeat.action.query: select pg_logical_emit_message(true, 'heartbeat', '')
     message.prefix.exclude.list: heartbeat
-    producer.override.max.block.ms: 50000
+    producer.override.max.block.ms: 25000
     transforms: outbox
     transforms.outbox.type: io.effectivelyonce.outbox.OutboxEventRouter
     transforms.outbox.table.include.list: public.outbox
@@ -78,7 +78,7 @@ spec:
     heartbeat.interval.ms: 10000
     heartbeat.action.query: select pg_logical_emit_message(true, 'heartbeat', '')
     message.prefix.exclude.list: heartbeat
-    producer.override.max.block.ms: 50000
+    producer.override.max.block.ms: 25000
     transforms: outbox
     transforms.outbox.type: io.effectivelyonce.outbox.OutboxEventRouter
     transforms.outbox.table.include.list: public.email_outbox

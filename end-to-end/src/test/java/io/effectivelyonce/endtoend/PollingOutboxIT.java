@@ -30,6 +30,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -177,6 +178,28 @@ class PollingOutboxIT {
     }
 
     @Test
+    void debeziumTakesOverWhatTheApplicationsRelayHasNotMarked() throws Exception {
+        createOutbox("relay_moves");
+        insert("passed over", "Paid");
+        insert("sent", "Paid");
+        insert("waiting", "Paid");
+        shop.run(
+                "update outbox_event set published_at = now() where aggregate_id = 'sent'",
+                blocks("sql").get(1));
+        insert("meanwhile", "Paid");
+        register("after-relay", debezium(polling()));
+        RawTopic topic = topic(shop.name());
+        topic.records(3);
+        // the application's cleanup of sent rows still runs
+        shop.run("delete from outbox_event where published_at is not null");
+        insert("streamed", "Paid");
+
+        assertThat(topic.records(4))
+                .map(record -> text(record.key()))
+                .containsExactly("passed over", "waiting", "meanwhile", "streamed");
+    }
+
+    @Test
     void anEventInTheTeamsOwnTableOfProcessedEventsHasNoSecondEffect() throws Exception {
         createOutbox("polled_claims");
         insert("processed", "Paid");
@@ -256,7 +279,8 @@ class PollingOutboxIT {
     }
 
     @Test
-    void theSampleForDebeziumFailsAndNamesAMissingPartition() throws Exception {
+    @Tag("slow")
+    void theSampleForDebeziumFailsWithinAMinuteAndNamesAMissingPartition() throws Exception {
         createOutbox("missing_partition");
         shop.run(
                 "alter table outbox_event add part int default 11",
@@ -264,12 +288,14 @@ class PollingOutboxIT {
         insert("o", "Paid");
         Map<String, String> config = debezium(polling());
         config.put(TRANSFORM + "table.fields.additional.placement", "part:partition");
-        assertThat(Integer.parseInt(config.put("producer.override.max.block.ms", "5000")))
-                .isLessThan(60_000);
         register("misplaced", config);
 
-        awaitLog("{id=misplaced-0} Task threw");
-        awaitLog("Partition 11 of topic missing_partition");
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(pipeline.rest()
+                                .status("misplaced")
+                                .at("/tasks/0")
+                                .toString())
+                        .contains("FAILED", "Partition 11 of topic missing_partition"));
     }
 
     @Test
