@@ -29,7 +29,7 @@ public final class FailureTable {
 
     /** Whether the configuration is known to be right, so that the remedy lies in the database. */
     private static boolean canBeWaitedOut(FailureCause cause, boolean worked) {
-        return worked || cause == FailureCause.COLUMN_TOO_NARROW;
+        return worked || cause == FailureCause.COLUMN_TOO_NARROW || cause == FailureCause.UNKNOWN_SETTING;
     }
 
     /**

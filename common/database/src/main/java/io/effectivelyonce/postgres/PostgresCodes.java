@@ -80,7 +80,7 @@ final class PostgresCodes {
                     Clue.ANYTHING,
                     FailureCause.INVALID_DATA,
                     "the data breaks a rule"),
-            row("42704", Clue.SETTING, FailureCause.MISCONFIGURED, "a trigger, default or policy reads it"),
+            row("42704", Clue.SETTING, FailureCause.UNKNOWN_SETTING, "a trigger, default or policy reads it"),
             row(
                     "42704",
                     Clue.INSIDE_FUNCTION,

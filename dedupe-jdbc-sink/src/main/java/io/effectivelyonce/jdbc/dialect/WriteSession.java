@@ -10,6 +10,7 @@ import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import io.effectivelyonce.jdbc.statement.Statements;
 import io.effectivelyonce.jdbc.table.TableWriter;
+import io.effectivelyonce.jdbc.table.WaitReason;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.RecordException;
 import java.sql.Connection;
@@ -42,8 +43,13 @@ public abstract class WriteSession implements AutoCloseable {
     }
 
     /** The changes that are known to need the change of another row, each with the reason. Must be called between transactions. */
-    public Map<RowChange, String> blocked(List<RowChange> changes) {
+    public Map<RowChange, WaitReason> blocked(List<RowChange> changes) {
         return Map.of();
+    }
+
+    /** Removes outdated rows of changes that wait for unique values, commits, and returns those changes. Must be called between transactions. */
+    public List<RowChange> removeOutdated(List<RowChange> changes) {
+        return List.of();
     }
 
     /** Whether it is known that an event gives no value to the column or key which refused it. Must be called between transactions. */
@@ -64,7 +70,7 @@ public abstract class WriteSession implements AutoCloseable {
     }
 
     protected interface Lookup<T> {
-        T run() throws SQLException;
+        T run() throws SQLException, DatabaseException;
     }
 
     /** Empty if it fails; the next write then meets the cause and reports it. */
@@ -72,7 +78,7 @@ public abstract class WriteSession implements AutoCloseable {
         try {
             beginLookUp();
             return Optional.of(lookup.run());
-        } catch (SQLException | RecordException e) {
+        } catch (SQLException | DatabaseException | RecordException e) {
             return Optional.empty();
         } finally {
             rollback();

@@ -19,6 +19,7 @@ import io.effectivelyonce.jdbc.sql.SqlFragments;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import io.effectivelyonce.jdbc.statement.Statements;
 import io.effectivelyonce.jdbc.table.TableWriter;
+import io.effectivelyonce.jdbc.table.WaitReason;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -86,8 +87,18 @@ final class PostgresSession extends WriteSession {
     }
 
     @Override
-    public Map<RowChange, String> blocked(List<RowChange> changes) {
+    public Map<RowChange, WaitReason> blocked(List<RowChange> changes) {
         return lookUp(() -> blockedRows().among(changes)).orElse(Map.of());
+    }
+
+    @Override
+    public List<RowChange> removeOutdated(List<RowChange> changes) {
+        return lookUp(() -> {
+                    List<RowChange> removed = blockedRows().removeOutdated(changes);
+                    commit();
+                    return removed;
+                })
+                .orElse(List.of());
     }
 
     private BlockedRows blockedRows() {

@@ -13,6 +13,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 // it takes the longest, so it starts first, and other tests run at the same time
 @Order(1)
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class ChaosIT {
     private static final long SEED = 662_539_545;
     private static final int HARDEST = 9;

@@ -1,15 +1,18 @@
 package io.effectivelyonce.jdbc.postgres.table;
 
 import io.effectivelyonce.database.ConnectionFactory;
+import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.table.TableDefinition;
 import io.effectivelyonce.jdbc.table.TableDefinitions;
+import io.effectivelyonce.jdbc.table.WaitReason;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,20 +67,34 @@ public final class BlockedRows {
     }
 
     /** The blocked changes, each with the reason. */
-    public Map<RowChange, String> among(List<RowChange> changes) throws SQLException {
-        Map<RowChange, String> blocked = new HashMap<>();
-        for (List<RowChange> group : changes.stream()
-                .filter(definitions::isPrepared)
-                .collect(Collectors.groupingBy(change -> List.of(change.table(), RowLookup.keyNames(List.of(change)))))
-                .values()) {
+    public Map<RowChange, WaitReason> among(List<RowChange> changes) throws SQLException {
+        Map<RowChange, WaitReason> blocked = new HashMap<>();
+        for (List<RowChange> group : byTable(changes)) {
             TableDefinition table = definitions.of(group.get(0).table());
             for (Rule rule : rules(table)) {
-                String reason = reason(table, rule);
+                WaitReason reason = new WaitReason(reason(table, rule), rule.kind() == Kind.UNIQUE);
                 lookup.newerThanTheirRows(table, refusedBy(rule, table, group))
                         .forEach(change -> blocked.put(change, reason));
             }
         }
         return blocked;
+    }
+
+    /** Removes the outdated rows of changes that wait for unique values, one for each row, and returns those whose rows it removed. */
+    public List<RowChange> removeOutdated(List<RowChange> changes) throws SQLException, DatabaseException {
+        List<RowChange> removed = new ArrayList<>();
+        for (List<RowChange> group : byTable(changes)) {
+            removed.addAll(new OutdatedRows(connection, config)
+                    .remove(definitions.of(group.get(0).table()), group));
+        }
+        return removed;
+    }
+
+    private Collection<List<RowChange>> byTable(List<RowChange> changes) {
+        return changes.stream()
+                .filter(definitions::isPrepared)
+                .collect(Collectors.groupingBy(change -> List.of(change.table(), RowLookup.keyNames(List.of(change)))))
+                .values();
     }
 
     private List<RowChange> refusedBy(Rule rule, TableDefinition table, List<RowChange> changes) throws SQLException {
