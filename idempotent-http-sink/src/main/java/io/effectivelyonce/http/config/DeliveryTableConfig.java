@@ -1,13 +1,15 @@
 package io.effectivelyonce.http.config;
 
 import io.effectivelyonce.database.ConnectionConfig;
+import io.effectivelyonce.database.Database;
+import io.effectivelyonce.database.TableName;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.config.types.Password;
 
 /**
- * The table in PostgreSQL that records requests and their results.
+ * The table that records requests and their results.
  *
  * @param name with or without a schema, as it was configured
  * @param create whether to create it if it is missing
@@ -27,6 +29,14 @@ public record DeliveryTableConfig(
         String password,
         List<String> responseFields,
         boolean resendsRejected) {
+
+    public Database database() {
+        return Database.of(url);
+    }
+
+    public TableName tableName() {
+        return database().tableName(name);
+    }
 
     /** How to connect to its database. */
     public ConnectionConfig connection(String application) {

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** Claims requests, and finds out why a claim wasn't granted. */
+/** Claims requests in PostgreSQL, and finds out why a claim wasn't granted. */
 final class ClaimStatement {
     /** Since when an earlier attempt may have been processed; null if none was. */
     private static final String IN_DOUBT = """
@@ -51,13 +51,11 @@ final class ClaimStatement {
 
     private final String sql;
     private final String find;
-    private final Duration lease;
     private final boolean resendsRejected;
 
-    ClaimStatement(TableName table, Duration lease, boolean resendsRejected) {
+    ClaimStatement(TableName table, boolean resendsRejected) {
         this.sql = CLAIM.formatted(table.sql(), IN_DOUBT, resendsRejected);
         this.find = FIND.formatted(table.sql());
-        this.lease = lease;
         this.resendsRejected = resendsRejected;
     }
 
@@ -66,7 +64,12 @@ final class ClaimStatement {
     }
 
     /** @param tooOld the events that are too old unless they have a row */
-    void bind(PreparedStatement statement, int before, TableWork work, Map<String, ClaimAnswer.TooOld> tooOld)
+    void bind(
+            PreparedStatement statement,
+            int before,
+            TableWork work,
+            Duration lease,
+            Map<String, ClaimAnswer.TooOld> tooOld)
             throws SQLException {
         statement.setLong(before + 1, lease.toMillis());
         statement.setString(before + 2, work.consumer());

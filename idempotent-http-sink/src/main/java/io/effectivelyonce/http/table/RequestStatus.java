@@ -15,6 +15,10 @@ public enum RequestStatus {
     /** The record is invalid, and the request wasn't processed. */
     REJECTED;
 
+    static RequestStatus of(String word) {
+        return valueOf(word.toUpperCase(Locale.ROOT));
+    }
+
     /** The value in the table. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);

@@ -1,23 +1,17 @@
 package io.effectivelyonce.http.table;
 
-import io.effectivelyonce.core.RepeatedWarning;
 import io.effectivelyonce.database.TableName;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** Records the results of requests. What was or may have been processed is recorded even if its claim is no longer in the table. */
+/** Records the results of requests in PostgreSQL. What was or may have been processed is recorded even if its claim is no longer in the table. */
 final class ResultStatement {
-    private static final Logger LOG = LoggerFactory.getLogger(ResultStatement.class);
-
     /** A row that had to be inserted has attempt 0. */
     private static final String SQL = """
             INSERT INTO %s AS known (consumer, event_id, status, attempt, claim, lease_until, in_doubt_since%s)
@@ -32,7 +26,6 @@ final class ResultStatement {
             RETURNING event_id, CASE WHEN attempt > 0 THEN claim END""";
 
     private final String sql;
-    private final RepeatedWarning warning = new RepeatedWarning(InstantSource.system());
 
     /** @param withResponse whether to write the column response, which tables of the first format lack */
     ResultStatement(TableName table, boolean withResponse) {
@@ -59,23 +52,12 @@ final class ResultStatement {
         return work.results().stream().map(column).toArray(String[]::new);
     }
 
-    /** Returns the events whose results were recorded. */
-    Set<String> read(ResultSet rows, TableWork work) throws SQLException {
-        Map<String, UUID> claims = new HashMap<>();
+    /** Returns the events whose results were recorded, with the claims of their rows. */
+    Map<String, Optional<UUID>> read(ResultSet rows) throws SQLException {
+        Map<String, Optional<UUID>> claims = new HashMap<>();
         while (rows.next()) {
-            claims.put(rows.getString(1), rows.getObject(2, UUID.class));
+            claims.put(rows.getString(1), Optional.ofNullable(rows.getObject(2, UUID.class)));
         }
-        for (TableWork.Result result : work.results()) {
-            Claim claim = result.claim();
-            if (!claim.id().equals(claims.getOrDefault(claim.eventId(), claim.id())) && warning.isDue("")) {
-                LOG.warn(
-                        "The delivery table no longer had the claim of event {}; its request is now recorded as {}. Either another task has"
-                                + " taken the request over, or the database has lost commits. In that case a replay may send other requests of this time"
-                                + " again: use synchronous replication.",
-                        claim.eventId(),
-                        result.status().word());
-            }
-        }
-        return claims.keySet();
+        return claims;
     }
 }

@@ -60,6 +60,9 @@ final class TableSession {
             DatabaseException failure = SqlStateClassifier.ofStatement("writing delivery table " + table, e);
             rollBack(open, failure);
             throw failure;
+        } catch (DatabaseException e) {
+            rollBack(open, e);
+            throw e;
         }
     }
 

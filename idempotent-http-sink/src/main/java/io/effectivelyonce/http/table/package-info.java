@@ -1,2 +1,2 @@
-/** The delivery table in PostgreSQL, which records requests and their results. */
+/** The delivery table, which records requests and their results. */
 package io.effectivelyonce.http.table;

@@ -1,0 +1,127 @@
+package io.effectivelyonce.http.table;
+
+import io.effectivelyonce.database.ConnectionFactory;
+import io.effectivelyonce.database.TableName;
+import io.effectivelyonce.http.config.DeliveryOptions;
+import io.effectivelyonce.http.config.DeliveryTableConfig;
+import io.effectivelyonce.postgres.Catalog;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
+/** The delivery table in PostgreSQL. */
+final class PostgresTable implements TableDialect {
+    private static final String DEFINITION = """
+            CREATE TABLE IF NOT EXISTS %s (
+              consumer text NOT NULL, event_id text NOT NULL,
+              status text NOT NULL CHECK (status IN ('sending', 'sent', 'not_done', 'unknown', 'rejected')),
+              attempt int NOT NULL, claim uuid NOT NULL, lease_until timestamptz NOT NULL,
+              in_doubt_since timestamptz, request bytea, updated_at timestamptz NOT NULL DEFAULT now(), response jsonb,
+              PRIMARY KEY (consumer, event_id)) WITH (fillfactor = 70)""";
+
+    private static final String HAS_RESPONSE =
+            "SELECT true FROM pg_attribute WHERE attrelid = to_regclass(?) AND attname = 'response'";
+    private static final String IS_OWNER =
+            "SELECT pg_has_role(relowner, 'USAGE') FROM pg_class WHERE oid = to_regclass(?)";
+
+    private static final String FORGET = """
+            WITH cutoff (at) AS (SELECT now() - ?::bigint * interval '1 millisecond'),
+            deleted AS (DELETE FROM %1$s WHERE ctid = ANY (ARRAY(SELECT ctid FROM %1$s
+              WHERE consumer = ? AND status IN ('sent', 'rejected') AND updated_at < (SELECT at FROM cutoff) - interval '1 hour'
+              LIMIT 10000)) RETURNING 1)
+            INSERT INTO %1$s AS known (consumer, event_id, status, attempt, claim, lease_until, updated_at)
+            SELECT ?, '', 'sent', 0, gen_random_uuid(), at, at FROM cutoff WHERE EXISTS (SELECT FROM deleted)
+            ON CONFLICT (consumer, event_id) DO UPDATE SET updated_at = greatest(known.updated_at, excluded.updated_at)""";
+
+    private static final String DISMISS = """
+            INSERT INTO %s AS known (consumer, event_id, status, attempt, claim, lease_until)
+            VALUES (?, ?, 'sent', 0, gen_random_uuid(), now())
+            ON CONFLICT (consumer, event_id) DO UPDATE SET status = 'sent', request = NULL, updated_at = now()
+            WHERE known.status <> 'sending' OR known.lease_until < now()""";
+
+    /** Otherwise a crash of the server could lose a claim whose request was sent, and the request would be sent again without notice. */
+    private static final String DURABLE = "SELECT set_config('synchronous_commit', 'on', true)"
+            + " WHERE current_setting('synchronous_commit') = 'off'";
+
+    private final DeliveryTableConfig config;
+    private final TableName name;
+    private final ResultStatement results;
+    private final ClaimStatement claims;
+    private final String transaction;
+
+    PostgresTable(DeliveryTableConfig config) {
+        this.config = config;
+        this.name = config.tableName();
+        this.results = new ResultStatement(name, !config.responseFields().isEmpty());
+        this.claims = new ClaimStatement(name, config.resendsRejected());
+        // the results first, because a claim may depend on one of them
+        this.transaction = String.join("; ", DURABLE, results.sql(), claims.sql(), "COMMIT");
+    }
+
+    @Override
+    public String definition() {
+        return DEFINITION.formatted(name.sql());
+    }
+
+    @Override
+    public Optional<String> problem(Connection connection) throws SQLException {
+        return Catalog.exists(connection, name) ? responseProblem(connection) : Optional.empty();
+    }
+
+    @Override
+    public void upgrade(Connection connection) throws SQLException {
+        if (lacksResponse(connection)) {
+            Catalog.create(connection, name, addResponse());
+        }
+    }
+
+    /** Tables of the first format lack the column, which only one option needs. */
+    private boolean lacksResponse(Connection connection) throws SQLException {
+        return !config.responseFields().isEmpty() && !Catalog.isTrue(connection, HAS_RESPONSE, name.sql());
+    }
+
+    private Optional<String> responseProblem(Connection connection) throws SQLException {
+        return lacksResponse(connection) && !(config.create() && Catalog.isTrue(connection, IS_OWNER, name.sql()))
+                ? Optional.of("delivery table " + name + " has no column for " + DeliveryOptions.RESPONSE_FIELDS
+                        + "; add it with: " + addResponse())
+                : Optional.empty();
+    }
+
+    private String addResponse() {
+        return "ALTER TABLE " + name.sql() + " ADD COLUMN IF NOT EXISTS response jsonb";
+    }
+
+    /** One round trip, including the commit, because on a busy machine a round trip takes longer than the work. */
+    @Override
+    public Written write(Connection connection, TableWork work, Duration lease, Map<String, ClaimAnswer.TooOld> tooOld)
+            throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(transaction)) {
+            statement.setFetchSize(ConnectionFactory.ALL_ROWS);
+            claims.bind(statement, results.bind(statement, work), work, lease, tooOld);
+            statement.execute();
+            statement.getMoreResults();
+            Map<String, Optional<UUID>> settled = results.read(statement.getResultSet());
+            statement.getMoreResults();
+            return new Written(settled, claims.read(statement, work, tooOld));
+        }
+    }
+
+    @Override
+    public boolean forget(Connection connection, Duration retention, String cutoffConsumer) throws SQLException {
+        return Statements.update(
+                        connection,
+                        FORGET.formatted(name.sql()),
+                        List.of(retention.toMillis(), config.consumer(), cutoffConsumer))
+                > 0;
+    }
+
+    @Override
+    public boolean dismiss(Connection connection, String eventId) throws SQLException {
+        return Statements.update(connection, DISMISS.formatted(name.sql()), List.of(config.consumer(), eventId)) > 0;
+    }
+}
