@@ -7,14 +7,31 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Queries the catalog of MySQL and MariaDB. */
 public final class MySqlCatalog {
+    private static final Logger LOG = LoggerFactory.getLogger(MySqlDatabase.class);
+
     private static final String ENGINE = """
             SELECT coalesce(engine, '') FROM information_schema.tables
             WHERE table_schema = coalesce(?, database()) AND table_name = ?""";
 
     private MySqlCatalog() {}
+
+    /** Why the server would refuse every write; empty if it would not. Warns if its commits are not durable. */
+    public static Optional<String> serverProblem(Connection connection) throws SQLException {
+        if (!MySqlSessions.value(connection, "@@innodb_flush_log_at_trx_commit").matches("[13]")) {
+            LOG.warn(
+                    "The database may lose committed transactions in a crash. Set innodb_flush_log_at_trx_commit to 1.");
+        }
+        return MySqlSessions.value(connection, "@@log_bin AND @@binlog_format = 'STATEMENT'")
+                        .equals("1")
+                ? Optional.of(
+                        "the server logs statements, and so refuses writes at READ COMMITTED; set binlog_format to ROW")
+                : Optional.empty();
+    }
 
     /** Why a rollback would not undo writes to the table; empty if it would, and for a view or a missing table. */
     public static Optional<String> engineProblem(Connection connection, TableName table) throws SQLException {

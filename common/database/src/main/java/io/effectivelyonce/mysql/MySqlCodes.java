@@ -208,7 +208,8 @@ final class MySqlCodes {
     static int numberOf(SQLException thrown) {
         int number = thrown.getErrorCode();
         String state = String.valueOf(thrown.getSQLState());
-        if (number <= 0) {
+        // MariaDB's driver reads the highest numbers of SIGNAL as negative ones
+        if (number <= 0 && !state.startsWith("45")) {
             return ofDriver(thrown, state);
         }
         if (number == DUPLICATE

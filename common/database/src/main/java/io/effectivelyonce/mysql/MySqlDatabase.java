@@ -14,13 +14,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** MySQL and MariaDB. Either kind of URL works with either server. */
 public final class MySqlDatabase implements Database {
-    private static final Logger LOG = LoggerFactory.getLogger(MySqlDatabase.class);
-
     @Override
     public List<String> urlPrefixes() {
         return List.of("jdbc:mysql:", "jdbc:mariadb:");
@@ -57,18 +53,8 @@ public final class MySqlDatabase implements Database {
 
     @Override
     public void checkServer(Connection connection, ConnectionConfig config, DatabaseCheck check) throws SQLException {
-        check.run(connection, DatabaseOptions.URL, "looking at the server", () -> {
-            if (!MySqlSessions.value(connection, "@@innodb_flush_log_at_trx_commit")
-                    .matches("[13]")) {
-                LOG.warn(
-                        "The database may lose committed transactions in a crash. Set innodb_flush_log_at_trx_commit to 1.");
-            }
-            return MySqlSessions.value(connection, "@@log_bin AND @@binlog_format = 'STATEMENT'")
-                            .equals("1")
-                    ? Optional.of(
-                            "the server logs statements, and so refuses writes at READ COMMITTED; set binlog_format to ROW")
-                    : Optional.empty();
-        });
+        check.run(
+                connection, DatabaseOptions.URL, "looking at the server", () -> MySqlCatalog.serverProblem(connection));
     }
 
     @Override

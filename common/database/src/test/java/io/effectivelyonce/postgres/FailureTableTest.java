@@ -2,16 +2,13 @@ package io.effectivelyonce.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.effectivelyonce.database.DatabaseException.Kind;
+import io.effectivelyonce.database.CodesPage;
 import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.FailureTable;
 import io.effectivelyonce.database.FailureTable.Followers;
 import io.effectivelyonce.database.FailureTable.Verdict;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,8 +17,6 @@ import org.postgresql.util.ServerErrorMessage;
 
 /** Tests each row of the table, and the page that shows it. {@code -Ddocs.write} rewrites the page. */
 class FailureTableTest {
-    private static final Path PAGE = Path.of(System.getProperty("project.root"), "docs", "reference/sqlstates.md");
-
     /** The fields of the server's error have the protocol's names: R is the routine, n the constraint, q a function's query. */
     @ParameterizedTest
     @CsvSource({
@@ -79,21 +74,13 @@ class FailureTableTest {
 
     @Test
     void thePageShowsTheRows() throws IOException {
-        String page = Files.readString(PAGE);
-        String expected = withTable(page, "| SQLSTATE |", rows());
-        if (System.getProperty("docs.write") != null) {
-            Files.writeString(PAGE, expected);
-        }
-        assertThat(Files.readString(PAGE))
-                .as("rewrite it with mvn -pl common/database -am -Dtest=FailureTableTest"
-                        + " -Dsurefire.failIfNoSpecifiedTests=false -Ddocs.write test")
-                .isEqualTo(expected);
+        CodesPage.assertHasTable("| SQLSTATE |", rows());
     }
 
     private static String rows() {
         return "| SQLSTATE | if | usually | cause |\n| --- | --- | --- | --- |\n"
                 + PostgresCodes.ROWS.stream()
-                        .map(row -> line(
+                        .map(row -> CodesPage.line(
                                 row.states().isEmpty()
                                         ? "any"
                                         : row.states().stream()
@@ -101,26 +88,7 @@ class FailureTableTest {
                                                 .collect(Collectors.joining(", ")),
                                 row.clue().text(),
                                 row.description(),
-                                text(row.cause().kind())))
+                                CodesPage.text(row.cause().kind())))
                         .collect(Collectors.joining());
-    }
-
-    private static String text(Kind kind) {
-        return switch (kind) {
-            case RECORD -> "the record";
-            case ENVIRONMENT, CONFLICT -> "the server";
-            case CONFIGURATION -> "the configuration";
-            case UNDECIDED -> "the record or its table";
-        };
-    }
-
-    private static String line(String... cells) {
-        return Stream.of(cells).collect(Collectors.joining(" | ", "| ", " |\n"));
-    }
-
-    private static String withTable(String page, String head, String table) {
-        int from = page.indexOf("\n" + head) + 1;
-        assertThat(from).as("the table that starts with " + head).isPositive();
-        return page.substring(0, from) + table + page.substring(page.indexOf("\n\n", from) + 1);
     }
 }

@@ -1,0 +1,11 @@
+package io.effectivelyonce.mysql;
+
+import io.effectivelyonce.localstack.MySqlVersion;
+import org.junit.jupiter.api.Tag;
+
+@Tag("slow")
+class OracleDriverDatabaseIT extends AbstractMySqlDatabaseIT {
+    OracleDriverDatabaseIT() {
+        super(MySqlVersion.MYSQL_8_4, "jdbc:mysql:");
+    }
+}

@@ -1,0 +1,11 @@
+package io.effectivelyonce.mysql;
+
+import io.effectivelyonce.localstack.MySqlVersion;
+import org.junit.jupiter.api.Tag;
+
+@Tag("slow")
+class OracleDriverOnMariaDbDatabaseIT extends AbstractMySqlDatabaseIT {
+    OracleDriverOnMariaDbDatabaseIT() {
+        super(MySqlVersion.MARIADB, "jdbc:mysql:");
+    }
+}
