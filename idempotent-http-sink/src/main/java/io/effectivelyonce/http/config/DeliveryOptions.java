@@ -47,7 +47,7 @@ public final class DeliveryOptions {
                         "",
                         null,
                         Importance.HIGH,
-                        "A table in PostgreSQL, with or without a schema name, that records each request before it is sent, and its"
+                        "A table in PostgreSQL, MySQL or MariaDB, with or without a schema name, that records each request before it is sent, and its"
                                 + " result afterwards. Recommended also with idempotency keys, because receivers forget them: what the table"
                                 + " has as sent is never sent again, and after a crash it shows which requests have an unknown outcome. Empty: no table.")
                 .add(
@@ -72,8 +72,8 @@ public final class DeliveryOptions {
                         "",
                         DriverSettingsValidator.URL_SPELLINGS,
                         Importance.HIGH,
-                        "The JDBC URL of the delivery table's database, as in jdbc:postgresql://host:5432/database. Credentials in it are"
-                                + " refused, because the REST API shows it.")
+                        "The JDBC URL of the delivery table's database, as in jdbc:postgresql://host:5432/database or"
+                                + " jdbc:mysql://host:3306/database. Credentials in it are refused, because the REST API shows it.")
                 .add(
                         USER,
                         ConfigDef.Type.STRING,

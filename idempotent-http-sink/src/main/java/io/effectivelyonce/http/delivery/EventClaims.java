@@ -70,7 +70,8 @@ final class EventClaims {
                                     + " is false; to send it again, re-drive it or set its status in the delivery table to not_done"));
         }
         return answer instanceof ClaimAnswer.Unwritable refused
-                ? Optional.of(new RecordException("the delivery table can't store its event id: " + refused.message()))
+                ? Optional.of(new RecordException(
+                        "the delivery table can't store its event id or body: " + refused.message()))
                 : Optional.empty();
     }
 

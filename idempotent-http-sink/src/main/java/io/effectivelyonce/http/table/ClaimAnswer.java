@@ -46,6 +46,6 @@ public sealed interface ClaimAnswer {
         }
     }
 
-    /** The database can't store the event id. The message contains no value. */
+    /** The database can't store the event id or the body. The message contains no value. */
     record Unwritable(String message) implements ClaimAnswer {}
 }

@@ -2,6 +2,7 @@ package io.effectivelyonce.http.table;
 
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.http.config.DeliveryTableConfig;
+import io.effectivelyonce.mysql.MySqlDatabase;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -12,7 +13,7 @@ import java.util.UUID;
 /** The operations on the delivery table that each kind of database does in its own way. */
 interface TableDialect {
     static TableDialect of(DeliveryTableConfig config) {
-        return new PostgresTable(config);
+        return config.database() instanceof MySqlDatabase ? new MySqlTable(config) : new PostgresTable(config);
     }
 
     /** The statement that creates the table. */

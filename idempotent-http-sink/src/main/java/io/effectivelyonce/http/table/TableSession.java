@@ -17,6 +17,7 @@ final class TableSession {
     private static final Logger LOG = LoggerFactory.getLogger(TableSession.class);
 
     private static final Duration BETWEEN_CLEANUPS = Duration.ofHours(1);
+    private static final Duration CHECK_AFTER = Duration.ofSeconds(1);
 
     /** How long writing a result may take. */
     private static final Duration RESULT = Duration.ofSeconds(10);
@@ -30,6 +31,7 @@ final class TableSession {
     /** Whether this task has used the table before. */
     private boolean prepared;
 
+    private long usedAt = System.nanoTime();
     private long nextCleanup = System.nanoTime();
 
     TableSession(HttpSinkConfig sink, RefreshableConnectionConfig config) {
@@ -67,9 +69,10 @@ final class TableSession {
     }
 
     private Connection open() throws DatabaseException {
-        if (connection != null) {
+        if (connection != null && isStillOpen()) {
             return connection;
         }
+        close();
         try {
             connection = ConnectionFactory.connectThroughPooler(config.current());
         } catch (SQLException e) {
@@ -88,6 +91,17 @@ final class TableSession {
         } catch (DatabaseException e) {
             close();
             throw e;
+        }
+    }
+
+    /** Servers close connections that are idle, which is no outage. */
+    private boolean isStillOpen() {
+        long idleNanos = System.nanoTime() - usedAt;
+        usedAt += idleNanos;
+        try {
+            return idleNanos < CHECK_AFTER.toNanos() || connection.isValid((int) RESULT.toSeconds());
+        } catch (SQLException e) {
+            return false;
         }
     }
 
@@ -115,15 +129,21 @@ final class TableSession {
             return;
         }
         try {
-            boolean more = retention.forget(connection);
+            boolean more = retention.forget(open());
             connection.commit();
             nextCleanup = System.nanoTime() + (more ? 0 : BETWEEN_CLEANUPS.toNanos());
         } catch (SQLException e) {
             DatabaseException failure = SqlStateClassifier.ofStatement("deleting old results", e);
-            LOG.warn("Old results can't be deleted from delivery table {}: {}", table, failure.getMessage());
-            nextCleanup = System.nanoTime() + BETWEEN_CLEANUPS.toNanos();
+            postponeCleanup(failure);
             rollBack(connection, failure);
+        } catch (DatabaseException e) {
+            postponeCleanup(e);
         }
+    }
+
+    private void postponeCleanup(DatabaseException failure) {
+        LOG.warn("Old results can't be deleted from delivery table {}: {}", table, failure.getMessage());
+        nextCleanup = System.nanoTime() + BETWEEN_CLEANUPS.toNanos();
     }
 
     void close() {

@@ -11,6 +11,6 @@ class DeliveryTableMemoryIT extends HttpTaskMemoryTest {
 
     @Override
     Map<String, String> options() {
-        return TestConfigs.deliveryTable(postgres, "resend");
+        return new TestTable(postgres).options("resend");
     }
 }

@@ -42,7 +42,7 @@ class SamplesIT {
 
     private SinkTaskHarness start(String sample, Map<String, String> changes) throws IOException {
         Map<String, String> config = Samples.config(sample);
-        Map<String, String> database = TestConfigs.deliveryTable(postgres, "");
+        Map<String, String> database = new TestTable(postgres).options("");
         config.replaceAll((option, value) -> option.startsWith("delivery.connection.") ? database.get(option) : value);
         config.put("http.api.url", receiver.url());
         config.putAll(changes);

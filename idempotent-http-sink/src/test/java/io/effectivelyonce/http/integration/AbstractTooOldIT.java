@@ -3,7 +3,6 @@ package io.effectivelyonce.http.integration;
 import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
@@ -15,18 +14,19 @@ import java.util.UUID;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Records from before what the receiver and the delivery table remember, and other ways in which an operator can pass that memory. */
-class TooOldIT {
-    @RegisterExtension
-    static final PostgresExtension postgres = new PostgresExtension();
+abstract class AbstractTooOldIT {
 
     private final SinkRecords mails = SinkRecords.newTopic();
-    private final DeliveryTableRows table = new DeliveryTableRows(postgres);
     private final Receiver receiver = Receiver.start();
+    private final TestTable table;
+
+    AbstractTooOldIT(TestTable table) {
+        this.table = table;
+    }
 
     @AfterEach
     void stop() {
@@ -39,7 +39,7 @@ class TooOldIT {
     }
 
     private SinkTaskHarness withTable(Map<String, String> changes) {
-        Map<String, String> options = TestConfigs.deliveryTable(postgres, "fail");
+        Map<String, String> options = table.options("fail");
         options.putAll(changes);
         return TestConfigs.start(receiver.url(), options);
     }
@@ -87,7 +87,7 @@ class TooOldIT {
     void aBacklogIsNotTooOldIfTheTableReachesBackToIt() {
         SinkRecord beforeTheTable = mail(20);
         send(Map.of(), mail(10));
-        postgres.run("UPDATE deliveries SET updated_at = now() - interval '10 days'");
+        table.database().run("UPDATE deliveries SET updated_at = now() - interval '10' day");
         send(Map.of("behavior.on.too.old", "skip"), beforeTheTable, mail(5));
 
         assertThat(receiver.done()).containsExactly("10 days", "5 days");
@@ -98,9 +98,10 @@ class TooOldIT {
         SinkRecord old = mail(3);
         Map<String, String> retention = Map.of("delivery.retention.ms", "86400000");
         send(Map.of(), old, mail(3));
-        postgres.run("UPDATE deliveries SET updated_at = now() - interval '3 days'");
-        postgres.run("UPDATE deliveries SET status = 'unknown' WHERE event_id <> '"
-                + old.headers().lastWithName("id").value() + "'");
+        table.database().run("UPDATE deliveries SET updated_at = now() - interval '3' day");
+        table.database()
+                .run("UPDATE deliveries SET status = 'unknown' WHERE event_id <> '"
+                        + old.headers().lastWithName("id").value() + "'");
         send(retention, mail(0));
         await().untilAsserted(() -> assertThat(table.statuses()).containsExactlyInAnyOrder("unknown", "sent"));
 
@@ -153,7 +154,9 @@ class TooOldIT {
         }
 
         // rows of the first format have no timestamp of the record
-        postgres.run("UPDATE deliveries SET claim = gen_random_uuid(), updated_at = now() - interval '1 hour'");
+        table.database()
+                .run(
+                        "UPDATE deliveries SET claim = '3f1c0a52-9d4e-4b7a-8c21-6e5d4f3a2b10', updated_at = now() - interval '1' hour");
         try (SinkTaskHarness task = withTable(options)) {
             assertThat(task.write(second).metric("reused-offsets-total").intValue())
                     .isEqualTo(1);

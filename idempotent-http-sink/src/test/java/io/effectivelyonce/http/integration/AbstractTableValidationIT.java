@@ -4,26 +4,27 @@ import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.http.IdempotentHttpSinkConnector;
-import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.sink.testing.ReservedPort;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * Validation checks with a real database whether requests can be recorded there. Each step has a timeout of three seconds, so it is repeated in
  * case the machine is busy.
  */
-class DeliveryTableValidationIT {
-    @RegisterExtension
-    static final PostgresExtension postgres = new PostgresExtension();
+abstract class AbstractTableValidationIT {
+    private final TestTable table;
 
-    private static Map<String, String> problems(String key, String value) {
+    AbstractTableValidationIT(TestTable table) {
+        this.table = table;
+    }
+
+    private Map<String, String> problems(String key, String value) {
         try (Receiver receiver = Receiver.start()) {
-            Map<String, String> config = new HashMap<>(TestConfigs.deliveryTable(postgres, "fail"));
+            Map<String, String> config = new HashMap<>(table.options("fail"));
             config.put("topics", "mails");
             config.put("http.api.url", receiver.url());
             config.put(key, value);
@@ -54,7 +55,7 @@ class DeliveryTableValidationIT {
     @Test
     void anUnreachableDatabaseIsAProblemOfItsOption() throws IOException {
         try (ReservedPort none = new ReservedPort()) {
-            String url = "jdbc:postgresql://127.0.0.1:" + none.number() + "/none";
+            String url = table.url(none.number());
             await().untilAsserted(() ->
                     assertThat(problems("delivery.connection.url", url)).containsOnlyKeys("delivery.connection.url"));
         }

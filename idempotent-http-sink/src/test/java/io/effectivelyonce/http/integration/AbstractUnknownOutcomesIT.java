@@ -3,7 +3,6 @@ package io.effectivelyonce.http.integration;
 import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
@@ -19,21 +18,21 @@ import javax.crypto.spec.SecretKeySpec;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What may have been processed is recorded as unknown, never as not done. */
-class UnknownOutcomesIT {
+abstract class AbstractUnknownOutcomesIT {
     private static final String KEYS = "idempotency.key.header";
 
-    @RegisterExtension
-    static final PostgresExtension postgres = new PostgresExtension();
-
     private final SinkRecords mails = SinkRecords.newTopic();
-    private final DeliveryTableRows table = new DeliveryTableRows(postgres);
     private final Receiver receiver = Receiver.start();
+    private final TestTable table;
+
+    AbstractUnknownOutcomesIT(TestTable table) {
+        this.table = table;
+    }
 
     @AfterEach
     void stop() {
@@ -41,7 +40,7 @@ class UnknownOutcomesIT {
     }
 
     private SinkTaskHarness start(String onUnknown, Map<String, String> changes) {
-        Map<String, String> options = TestConfigs.deliveryTable(postgres, onUnknown);
+        Map<String, String> options = table.options(onUnknown);
         options.putAll(changes);
         return TestConfigs.start(receiver.url(), options);
     }
@@ -103,12 +102,12 @@ class UnknownOutcomesIT {
             value = {
                 "DELETE FROM deliveries | 200 | sent",
                 "DELETE FROM deliveries | 500 | unknown",
-                "UPDATE deliveries SET status = 'not_done', claim = gen_random_uuid() | 200 | sent",
-                "UPDATE deliveries SET status = 'not_done', claim = gen_random_uuid() | 500 | unknown"
+                "UPDATE deliveries SET status = 'not_done', claim = '3f1c0a52-9d4e-4b7a-8c21-6e5d4f3a2b10' | 200 | sent",
+                "UPDATE deliveries SET status = 'not_done', claim = '3f1c0a52-9d4e-4b7a-8c21-6e5d4f3a2b10' | 500 | unknown"
             })
     void aResultIsRecordedEvenIfTheDatabaseHasLostItsClaim(String loss, int status, String recorded) {
         receiver.treating(mail -> {
-            postgres.run(loss);
+            table.database().run(loss);
             return Reply.done(status);
         });
         try (LogCapture log = new LogCapture();
@@ -186,10 +185,9 @@ class UnknownOutcomesIT {
             awaitRetries(task.put(mails.mails(1)), "reconcile");
             assertThat(receiver.arrivals()).hasSize(2);
 
-            String notDone =
-                    DeliveryTableRows.runbook(2, receiver.arrivals().get(1).body());
+            String notDone = table.runbook(2, receiver.arrivals().get(1).body());
             await().until(() -> {
-                postgres.run(notDone);
+                table.database().run(notDone);
                 return receiver.done().size() == 2;
             });
         }

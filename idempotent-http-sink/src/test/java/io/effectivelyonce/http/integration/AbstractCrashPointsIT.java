@@ -4,7 +4,6 @@ import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.localstack.CrashPointProxy;
-import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
@@ -23,7 +22,6 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -31,16 +29,17 @@ import org.junit.jupiter.params.provider.CsvSource;
  * The sink dies between any two steps of a request: recording it, sending it, processing by the receiver, the response, recording the result, and
  * committing the offset. The tests check the state after that, and how behavior.on.unknown handles it. The receiver doesn't support idempotency keys.
  */
-class CrashPointsIT {
+abstract class AbstractCrashPointsIT {
     private static final int NEVER = Integer.MAX_VALUE;
-
-    @RegisterExtension
-    static final PostgresExtension postgres = new PostgresExtension();
 
     private static ExecutorService clearing;
 
     private final SinkRecords mails = SinkRecords.newTopic();
-    private final DeliveryTableRows table = new DeliveryTableRows(postgres);
+    private final TestTable table;
+
+    AbstractCrashPointsIT(TestTable table) {
+        this.table = table;
+    }
 
     /** When the sink dies, from the view of the receiver and the database. */
     enum Death {
@@ -63,7 +62,7 @@ class CrashPointsIT {
 
     /** Makes a sink die at its first request. The database connection breaks while the request is in flight, so nothing more can be recorded. */
     private void die(Receiver receiver, Death death, List<SinkRecord> records) {
-        CrashPointProxy wire = new CrashPointProxy(postgres.server().port(), "INSERT INTO", NEVER);
+        CrashPointProxy wire = new CrashPointProxy(table.database().server().port(), "INSERT INTO", NEVER);
         receiver.treating(mail -> {
             wire.close();
             return switch (death) {
@@ -72,8 +71,7 @@ class CrashPointsIT {
                 case ANSWERED_AND_NOT_RECORDED -> Reply.ok();
             };
         });
-        SinkTaskHarness task =
-                TestConfigs.start(receiver.url(), TestConfigs.deliveryTable(postgres, wire.port(), "resend"));
+        SinkTaskHarness task = TestConfigs.start(receiver.url(), table.options(wire.port(), "resend"));
         task.put(records);
         await().until(() -> receiver.arrivals().size() == 1);
         task.staysPending(Duration.ofMillis(200));
@@ -82,7 +80,7 @@ class CrashPointsIT {
     }
 
     private SinkTaskHarness successor(Receiver receiver, String choice) {
-        Map<String, String> options = TestConfigs.deliveryTable(postgres, choice);
+        Map<String, String> options = table.options(choice);
         if (choice.equals("reconcile")) {
             options.put("reconcile.url", receiver.url() + "?text=${value}");
             options.put("reconcile.settle.ms", "0");
@@ -138,13 +136,13 @@ class CrashPointsIT {
                 assertThat(table.statuses()).containsExactly("unknown");
             }
 
-            String id = postgres.rows("SELECT event_id FROM deliveries").get(0);
-            assertThat(postgres.rows(DeliveryTableRows.runbook(0, id)))
+            String id = table.database().rows("SELECT event_id FROM deliveries").get(0);
+            assertThat(table.database().rows(table.runbook(0, id)))
                     .singleElement()
                     .asString()
                     .startsWith(id)
                     .endsWith("mail");
-            postgres.run(DeliveryTableRows.runbook(statement, id));
+            table.database().run(table.runbook(statement, id));
             try (SinkTaskHarness successor = successor(receiver, "fail")) {
                 successor.put(records).awaitOutcomes();
             }
@@ -162,8 +160,12 @@ class CrashPointsIT {
             die(receiver, Death.DONE_AND_NOT_ANSWERED, records);
             table.endLeases();
 
-            postgres.run(DeliveryTableRows.runbook(
-                    1, postgres.rows("SELECT event_id FROM deliveries").get(0)));
+            table.database()
+                    .run(table.runbook(
+                            1,
+                            table.database()
+                                    .rows("SELECT event_id FROM deliveries")
+                                    .get(0)));
             try (SinkTaskHarness successor = successor(receiver, "fail")) {
                 successor.put(records).awaitOutcomes();
             }
@@ -207,7 +209,7 @@ class CrashPointsIT {
     void nothingIsRecordedWhileThereIsNoToken() throws IOException {
         try (Receiver receiver = Receiver.start();
                 ServerSocket tokens = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            Map<String, String> options = TestConfigs.deliveryTable(postgres, "fail");
+            Map<String, String> options = table.options("fail");
             options.putAll(Map.of(
                     "auth.type", "OAUTH2",
                     "oauth2.token.url", "http://127.0.0.1:" + tokens.getLocalPort(),
@@ -216,8 +218,7 @@ class CrashPointsIT {
             try (SinkTaskHarness task = TestConfigs.start(receiver.url(), options)) {
                 task.put(mails.mails(3)).staysPending(Duration.ofMillis(500));
 
-                assertThat(postgres.rows("SELECT to_regclass('deliveries') IS NULL"))
-                        .containsExactly("t");
+                assertThat(table.exists()).isFalse();
             }
         }
     }
@@ -264,7 +265,7 @@ class CrashPointsIT {
         }
     }
 
-    /** The connection is lost at each message to or from PostgreSQL. */
+    /** The connection is lost at each message to or from the database. */
     @Test
     void aLostDatabaseConnectionNeverRepeatsOrLosesARequestThatTheReceiverKnows() {
         int points = run(NEVER);
@@ -275,15 +276,16 @@ class CrashPointsIT {
     }
 
     private int run(int death) {
-        postgres.newDatabase();
+        table.database().newDatabase();
         int points;
         try (Receiver receiver = Receiver.start()) {
             List<SinkRecord> records =
                     List.of(mails.mail("a", "1"), mails.mail("a", "2"), mails.mail("b", "3"), mails.mail("c", "4"));
-            try (CrashPointProxy wire = new CrashPointProxy(postgres.server().port(), "ON CONFLICT", death)) {
+            try (CrashPointProxy wire =
+                    new CrashPointProxy(table.database().server().port(), "INSERT INTO", death)) {
                 // a sink that has lost its connection counts as dead, and its requests are aborted
                 receiver.treating(mail -> mail.path().endsWith("?first") && wire.crashed() ? Reply.cut() : Reply.ok());
-                Map<String, String> options = TestConfigs.deliveryTable(postgres, wire.port(), "fail");
+                Map<String, String> options = table.options(wire.port(), "fail");
                 options.put("max.in.flight.requests", "2");
                 SinkTaskHarness task = TestConfigs.start(receiver.url() + "?first", options);
                 task.put(records);

@@ -1,0 +1,182 @@
+package io.effectivelyonce.http.table;
+
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.TableName;
+import io.effectivelyonce.http.config.DeliveryTableConfig;
+import io.effectivelyonce.mysql.MySqlCatalog;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/** The delivery table in MySQL or MariaDB. Their upsert doesn't tell what it did, so rows are locked, and {@link DeliveryRow} decides. */
+final class MySqlTable implements TableDialect {
+    /** The key is binary, because collations treat different ids as equal. Times are in UTC. */
+    private static final String DEFINITION = """
+            CREATE TABLE IF NOT EXISTS %s (
+              consumer varbinary(1024) NOT NULL, event_id varbinary(1024) NOT NULL,
+              status enum('sending', 'sent', 'not_done', 'unknown', 'rejected') NOT NULL,
+              attempt int NOT NULL, claim char(36) NOT NULL, lease_until datetime(6) NOT NULL,
+              in_doubt_since datetime(6), request longblob, updated_at datetime(6) NOT NULL, response json,
+              PRIMARY KEY (consumer, event_id)) ENGINE=InnoDB ROW_FORMAT=DYNAMIC DEFAULT CHARSET=utf8mb4""";
+
+    private static final Set<String> KEY = Set.of("PRIMARY consumer", "PRIMARY event_id");
+    private static final Set<String> EXACT_COLUMNS =
+            Set.of("consumer varbinary", "event_id varbinary", "request longblob");
+
+    private static final String EXPIRED =
+            "status IN ('sent', 'rejected') AND updated_at < now(6) - INTERVAL %s SECOND - INTERVAL 1 HOUR";
+    private static final String MOVE_CUTOFF = """
+            INSERT INTO %s (consumer, event_id, status, attempt, claim, lease_until, updated_at)
+            VALUES (?, '', 'sent', 0, uuid(), now(6), now(6) - INTERVAL ? SECOND)
+            ON DUPLICATE KEY UPDATE updated_at = greatest(updated_at, VALUES(updated_at))""";
+
+    private final DeliveryTableConfig config;
+    private final TableName name;
+
+    MySqlTable(DeliveryTableConfig config) {
+        this.config = config;
+        this.name = config.tableName();
+    }
+
+    @Override
+    public String definition() {
+        return DEFINITION.formatted(name.sql());
+    }
+
+    @Override
+    public Optional<String> problem(Connection connection) throws SQLException {
+        Optional<String> ofServer = MySqlCatalog.serverProblem(connection);
+        if (ofServer.isPresent() || !config.database().exists(connection, name)) {
+            return ofServer;
+        }
+        return keepsRequestsApart(connection)
+                ? MySqlCatalog.engineProblem(connection, name)
+                : Optional.of("delivery table " + name
+                        + " could mix up or change requests: consumer and event_id must be varbinary"
+                        + " and, in full length, its only unique key, and request must be longblob; alter it to match: "
+                        + definition());
+    }
+
+    private boolean keepsRequestsApart(Connection connection) throws SQLException {
+        List<String> columns = Statements.query(
+                connection,
+                "SHOW COLUMNS FROM " + name.sql(),
+                List.of(),
+                row -> row.getString("Field") + " " + row.getString("Type").replaceFirst("\\(.*", ""));
+        List<String> unique = Statements.query(
+                connection,
+                "SHOW INDEX FROM " + name.sql() + " WHERE Non_unique = 0",
+                List.of(),
+                row -> row.getString("Key_name") + " " + row.getString("Column_name")
+                        + Objects.toString(row.getString("Sub_part"), ""));
+        return columns.containsAll(EXACT_COLUMNS) && Set.copyOf(unique).equals(KEY);
+    }
+
+    @Override
+    public Written write(Connection connection, TableWork work, Duration lease, Map<String, ClaimAnswer.TooOld> tooOld)
+            throws SQLException, DatabaseException {
+        Stream<Claim> claims = Stream.concat(
+                work.results().stream().map(TableWork.Result::claim),
+                work.requests().stream().map(TableWork.Request::claim));
+        MySqlRows rows = new MySqlRows(connection, name, work.consumer(), claims.map(Claim::eventId));
+        Map<String, Optional<UUID>> results = settle(rows, work.results());
+        Map<String, ClaimAnswer> answers = new HashMap<>();
+        for (TableWork.Request request : work.requests()) {
+            String event = request.claim().eventId();
+            answers.put(event, claim(rows, request.claim(), lease, Optional.ofNullable(tooOld.get(event))));
+        }
+        rows.commit();
+        return new Written(results, answers);
+    }
+
+    private static Map<String, Optional<UUID>> settle(MySqlRows rows, List<TableWork.Result> results) {
+        Map<String, Optional<UUID>> recorded = new HashMap<>();
+        for (TableWork.Result result : results) {
+            Claim claim = result.claim();
+            DeliveryRow row = rows.get(claim.eventId()).orElseGet(() -> DeliveryRow.lost(claim.id(), rows.now()));
+            if (row.accepts(claim.id(), result.status())) {
+                rows.put(new MySqlRows.Change(
+                        claim.eventId(),
+                        row.settled(result.status(), rows.now()),
+                        Optional.empty(),
+                        result.response()));
+                recorded.put(claim.eventId(), row.attempt() > 0 ? Optional.of(row.claim()) : Optional.empty());
+            }
+        }
+        return recorded;
+    }
+
+    /** A record that is too old gets no new row, by which it would pass as known the next time. */
+    private ClaimAnswer claim(MySqlRows rows, Claim claim, Duration lease, Optional<ClaimAnswer.TooOld> tooOld)
+            throws SQLException {
+        Optional<DeliveryRow> known = rows.get(claim.eventId());
+        if (known.isEmpty()
+                && tooOld.filter(ClaimAnswer.TooOld::preventsSending).isPresent()) {
+            return tooOld.get();
+        }
+        DeliveryRow before = known.orElseGet(() -> DeliveryRow.absent(rows.now()));
+        Optional<ClaimAnswer> refusal = before.refusal(claim.id(), config.resendsRejected(), rows.now());
+        if (refusal.isPresent()) {
+            return refusal.get();
+        }
+        DeliveryRow row = before.claimed(claim.id(), lease, rows.now());
+        rows.put(new MySqlRows.Change(
+                claim.eventId(), row, Optional.ofNullable(claim.request().body()), Optional.empty()));
+        return new ClaimAnswer.Given(
+                row.attempt(),
+                doubt(rows, claim, row),
+                tooOld.filter(found -> row.attempt() == 1 && !found.preventsSending()),
+                before.status() == RequestStatus.REJECTED);
+    }
+
+    private static Optional<ClaimAnswer.Doubt> doubt(MySqlRows rows, Claim claim, DeliveryRow row) throws SQLException {
+        return row.inDoubtSince().isEmpty()
+                ? Optional.empty()
+                : Optional.of(new ClaimAnswer.Doubt(
+                        Duration.between(row.inDoubtSince().get(), rows.now()),
+                        rows.storedRequest(claim.eventId()),
+                        rows.sentEvent()));
+    }
+
+    /** Finds the rows without locks and deletes them by key, because a DELETE that searches waits for every open claim. */
+    @Override
+    public boolean forget(Connection connection, Duration retention, String cutoffConsumer) throws SQLException {
+        String expired = " FROM " + name.sql() + " WHERE " + EXPIRED.formatted(retention.toSeconds()) + " AND ";
+        List<String> ids = Statements.query(
+                connection,
+                "SELECT event_id" + expired + "consumer = ? LIMIT 10000",
+                List.of(config.consumer()),
+                row -> Statements.text(row, 1));
+        if (ids.isEmpty()) {
+            return false;
+        }
+        Statements.update(
+                connection, MOVE_CUTOFF.formatted(name.sql()), List.of(cutoffConsumer, retention.toSeconds()));
+        for (Statements.Keys keys : Statements.keys(config.consumer(), ids.stream())) {
+            Statements.update(connection, "DELETE" + expired + keys.condition(), keys.arguments());
+        }
+        return true;
+    }
+
+    @Override
+    public boolean dismiss(Connection connection, String eventId) throws SQLException, DatabaseException {
+        connection.setAutoCommit(false);
+        MySqlRows rows = new MySqlRows(connection, name, config.consumer(), Stream.of(eventId));
+        DeliveryRow row = rows.get(eventId).orElseGet(() -> DeliveryRow.absent(rows.now()));
+        boolean free = !row.isLeased(rows.now());
+        if (free) {
+            rows.put(new MySqlRows.Change(
+                    eventId, row.settled(RequestStatus.SENT, rows.now()), Optional.empty(), Optional.empty()));
+        }
+        rows.commit();
+        return free;
+    }
+}

@@ -1,0 +1,155 @@
+package io.effectivelyonce.http.integration;
+
+import static io.effectivelyonce.sink.testing.Waiting.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.effectivelyonce.localstack.DatabaseExtension;
+import io.effectivelyonce.localstack.LostCommitProxy;
+import io.effectivelyonce.localstack.MySqlExtension;
+import io.effectivelyonce.localstack.MySqlVersion;
+import io.effectivelyonce.sink.Outcome;
+import io.effectivelyonce.sink.testing.SinkRecords;
+import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Adds what can go wrong only on MySQL and MariaDB. */
+abstract class AbstractMySqlDeliveryTableIT extends AbstractDeliveryTableIT {
+    private final SinkRecords mails = SinkRecords.newTopic();
+    private final DatabaseExtension database = table.database();
+
+    /** Without TLS, because the proxies read the statements. */
+    AbstractMySqlDeliveryTableIT(MySqlVersion version, String scheme) {
+        super(new TestTable(
+                new MySqlExtension(version, settings -> settings.set("max_allowed_packet", "1M")),
+                scheme + "//127.0.0.1:%s/%s?useSSL=false&allowPublicKeyRetrieval=true"));
+    }
+
+    @Nested
+    @Tag("slow")
+    class CrashPoints extends AbstractCrashPointsIT {
+        CrashPoints() {
+            super(table);
+        }
+    }
+
+    @Nested
+    @Tag("slow")
+    class TooOld extends AbstractTooOldIT {
+        TooOld() {
+            super(table);
+        }
+    }
+
+    @Nested
+    @Tag("slow")
+    class UnknownOutcomes extends AbstractUnknownOutcomesIT {
+        UnknownOutcomes() {
+            super(table);
+        }
+    }
+
+    @Test
+    void aLostAnswerToACommitLeavesNothingUnknownOrDoubled() {
+        AtomicInteger commits = new AtomicInteger();
+        try (Receiver receiver = Receiver.start();
+                LostCommitProxy wire =
+                        new LostCommitProxy(database.server().port(), () -> commits.getAndIncrement() % 2 == 0);
+                SinkTaskHarness task = TestConfigs.start(receiver.url(), table.options(wire.port(), "fail"))) {
+            task.write(mails.mails(20));
+
+            assertThat(wire.lost()).isGreaterThan(1);
+            assertThat(receiver.done()).hasSize(20).doesNotHaveDuplicates();
+            assertThat(database.rows("SELECT DISTINCT status, attempt FROM deliveries"))
+                    .containsExactly("sent 1");
+        }
+    }
+
+    @Test
+    void aClaimThatAnotherTaskInsertsAtTheSameMomentIsNotOverwritten() throws SQLException {
+        UUID id = UUID.randomUUID();
+        try (Receiver receiver = Receiver.start();
+                SinkTaskHarness task = TestConfigs.start(receiver.url(), table.options("fail"));
+                Connection gate = database.connection();
+                Statement other = gate.createStatement()) {
+            task.write(mails.mails(1));
+            // the lock on the gap lets the task see that there is no row, and holds back its INSERT
+            gate.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+            gate.setAutoCommit(false);
+            other.execute("SELECT * FROM deliveries FOR UPDATE");
+            task.put(mails.id(id).value("contested"));
+            database.awaitBlockedBackend();
+            other.execute("INSERT INTO deliveries (consumer, event_id, status, attempt, claim, lease_until, updated_at)"
+                    + " VALUES ('mailer', '" + id + "', 'sent', 1, uuid(), now(), now())");
+            gate.commit();
+
+            assertThat(task.awaitOutcomes().count(Outcome.DUPLICATE)).isEqualTo(1);
+            assertThat(receiver.done()).hasSize(1);
+        }
+    }
+
+    @Test
+    void onlyABodyAboveThePacketLimitIsRejectedAndResponsesAreKept() {
+        Map<String, String> options = table.options("fail");
+        options.put("delivery.response.fields", "id");
+        try (Receiver receiver = Receiver.start().treating(mail -> Reply.ok().saying("{\"id\": \"it's 😀\"}"));
+                SinkTaskHarness task = TestConfigs.start(receiver.url(), options)) {
+            task.write(mails.mail("a", "a".repeat(700_000)), mails.mail("b", "b".repeat(700_000)));
+            task.write(mails.mail("c", "'".repeat(700_000)));
+
+            assertThat(receiver.done().size()).isEqualTo(2);
+            assertThat(task.deadLetters().size()).isEqualTo(1);
+            assertThat(database.rows("SELECT json_value(response, '$.id') FROM deliveries"))
+                    .containsExactly("it's 😀", "it's 😀");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        MODIFY event_id varchar(100) | must be varbinary
+        DROP PRIMARY KEY, ADD PRIMARY KEY (consumer, event_id(8)) | in full length
+        ADD UNIQUE (claim) | only unique key
+        MODIFY consumer varbinary(99), MODIFY event_id varbinary(99), ENGINE=MyISAM | uses the engine MyISAM
+        """)
+    void aTableThatCantKeepTheGuaranteesIsRefused(String change, String reason) {
+        try (Receiver receiver = Receiver.start()) {
+            try (SinkTaskHarness task = TestConfigs.start(receiver.url(), table.options("fail"))) {
+                task.write(mails.mails(1));
+            }
+            database.run("ALTER TABLE deliveries " + change);
+
+            try (SinkTaskHarness task = TestConfigs.start(receiver.url(), table.options("fail"))) {
+                assertThat(task.put(mails.mails(1)).awaitFailure()).hasMessageContaining(reason);
+            }
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void aUserWithFewPrivilegesWhoseIdleConnectionWasClosedSeesNoOutage() {
+        Map<String, String> options = table.options("fail");
+        database.run(
+                "CREATE USER mailer IDENTIFIED BY 'secret'; GRANT CREATE, SELECT, INSERT, UPDATE ON deliveries TO mailer");
+        options.putAll(Map.of("delivery.connection.user", "mailer", "delivery.connection.password", "secret"));
+        options.putAll(Map.of("retry.backoff.ms", "3600000", "retry.backoff.max.ms", "3600000"));
+        String idle = "SELECT id FROM information_schema.processlist WHERE user = 'mailer' AND time >= 2";
+        try (Receiver receiver = Receiver.start();
+                SinkTaskHarness task = TestConfigs.start(receiver.url(), options)) {
+            task.write(mails.mails(1));
+            await().until(() -> !database.rows(idle).isEmpty());
+            database.run("KILL " + database.rows(idle).get(0));
+            task.write(mails.mails(1));
+
+            assertThat(receiver.done()).hasSize(2);
+        }
+    }
+}

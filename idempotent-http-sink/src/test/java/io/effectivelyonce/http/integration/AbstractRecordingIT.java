@@ -1,0 +1,256 @@
+package io.effectivelyonce.http.integration;
+
+import static io.effectivelyonce.sink.testing.Waiting.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.effectivelyonce.http.config.HttpSinkConfig;
+import io.effectivelyonce.http.table.StoredRequests;
+import io.effectivelyonce.sink.Outcome;
+import io.effectivelyonce.sink.inspect.RequestsInDoubt;
+import io.effectivelyonce.sink.testing.SinkRecords;
+import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.junit.jupiter.api.Test;
+
+/** The delivery table, with a receiver that doesn't support idempotency keys. */
+abstract class AbstractRecordingIT {
+    private static final UUID SAME = UUID.randomUUID();
+
+    private final SinkRecords mails = SinkRecords.newTopic();
+    private final TestTable table;
+
+    AbstractRecordingIT(TestTable table) {
+        this.table = table;
+    }
+
+    @Test
+    void aReplayedRecordIsNotSentAgain() {
+        try (Receiver receiver = Receiver.start()) {
+            List<SinkRecord> records = mails.mails(200);
+            try (SinkTaskHarness task = TestConfigs.start(receiver.url(), table.options("fail"))) {
+                task.put(records).awaitOutcomes();
+            }
+            try (SinkTaskHarness successor = TestConfigs.start(receiver.url(), table.options("fail"))) {
+                successor.put(records).awaitOutcomes();
+
+                assertThat(successor.count(Outcome.DUPLICATE)).isEqualTo(200);
+            }
+            assertThat(receiver.done()).hasSize(200).doesNotHaveDuplicates();
+            assertThat(table.statuses()).hasSize(200).containsOnly("sent");
+            assertThat(table.database().rows("SELECT 1 FROM deliveries WHERE request IS NOT NULL"))
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void idsThatACollationWouldMergeAreDifferentEvents() {
+        List<SinkRecord> records = Stream.of(
+                        "a", "A", "á", "😀", "😁", "\\'?", "x".repeat(1023) + "1", "x".repeat(1023) + "2")
+                .map(id -> mails.id(UUID.randomUUID()).header("text", id).value("mail"))
+                .toList();
+        Map<String, String> options = table.options("fail");
+        options.putAll(Map.of("event.id.from", "header.text", "event.id.type", "text"));
+        try (Receiver receiver = Receiver.start()) {
+            for (int run = 0; run < 2; run++) {
+                try (SinkTaskHarness task = TestConfigs.start(receiver.url(), options)) {
+                    task.write(records);
+                }
+            }
+            assertThat(receiver.done()).hasSameSizeAs(records);
+        }
+    }
+
+    @Test
+    void aReplayLeavesARejectedRequestAloneIfSoConfigured() {
+        List<SinkRecord> records = mails.mails(1);
+        Map<String, String> options = table.options("fail");
+        options.putAll(Map.of("response.rules", "reject:422", "delivery.resend.rejected", "false"));
+        try (Receiver receiver = Receiver.start().treating(mail -> Reply.refused(422))) {
+            for (int run = 0; run < 2; run++) {
+                try (SinkTaskHarness task = TestConfigs.start(receiver.url(), options)) {
+                    assertThat(task.write(records).deadLetters()).hasSize(1);
+                }
+            }
+            assertThat(receiver.arrivals()).hasSize(1);
+        }
+    }
+
+    @Test
+    void anOperatorFindsDecidesAndDismissesRequests() {
+        Map<String, String> options = table.options("skip");
+        try (Receiver receiver = Receiver.start().treating(mail -> Reply.done(500));
+                SinkTaskHarness task = TestConfigs.start(receiver.url(), options);
+                StoredRequests stored = storedRequests(TestConfigs.config(receiver.url(), options))) {
+            task.write(mails.mail("a", "Grüße"));
+            RequestsInDoubt.Request request = stored.list().get(0);
+            String id = request.eventId();
+            assertThat(request.body()).isEqualTo("Grüße");
+            assertThat(request.since()).isBetween(Instant.now().minusSeconds(600), Instant.now());
+            assertThat(stored.find(List.of(id, "other"))).containsOnlyKeys(id);
+
+            assertThat(stored.decide(request, false)).isTrue();
+            assertThat(stored.decide(request, true)).isFalse();
+            assertThat(table.statuses()).containsExactly("not_done");
+
+            SinkRecord dismissed = mails.id(SAME).value("dismissed");
+            table.database().run("UPDATE deliveries SET status = 'sending', lease_until = now() + interval '1' hour");
+            assertThatThrownBy(() -> stored.dismiss(id, dismissed)).hasMessageContaining("a task is sending");
+            table.endLeases();
+            stored.dismiss(id, dismissed);
+            stored.dismiss(SAME.toString(), dismissed);
+            assertThat(task.write(dismissed).count(Outcome.DUPLICATE)).isEqualTo(1);
+            assertThat(table.statuses()).containsExactly("sent", "sent");
+        }
+    }
+
+    private static StoredRequests storedRequests(Map<String, String> options) {
+        HttpSinkConfig config = new HttpSinkConfig(options);
+        return new StoredRequests(config.deliveryTable().orElseThrow(), config.ageLimits(), "test");
+    }
+
+    @Test
+    void aTableDroppedWhileTheTaskRunsIsNotReplacedByAnEmptyOne() {
+        try (Receiver receiver = Receiver.start();
+                SinkTaskHarness task = TestConfigs.start(receiver.url(), table.options("fail"))) {
+            List<SinkRecord> records = mails.mails(2);
+            task.put(records.get(0)).awaitOutcomes();
+            table.database().run("ALTER TABLE deliveries RENAME TO kept");
+
+            task.put(records.get(1)).staysPending(Duration.ofMillis(500));
+            assertThat(table.exists()).isFalse();
+            assertThat(receiver.done()).hasSize(1);
+
+            table.database().run("ALTER TABLE kept RENAME TO deliveries");
+            task.awaitOutcomes();
+            assertThat(receiver.done()).hasSize(2);
+        }
+    }
+
+    @Test
+    void theRateLimitDoesNotApplyToDuplicates() {
+        try (Receiver receiver = Receiver.start()) {
+            List<SinkRecord> records = mails.mails(100);
+            Map<String, String> options = table.options("fail");
+            try (SinkTaskHarness task = TestConfigs.start(receiver.url(), options)) {
+                task.put(records).awaitOutcomes();
+            }
+            options.put("max.requests.per.second", "1");
+            try (SinkTaskHarness successor = TestConfigs.start(receiver.url(), options)) {
+                successor.put(records).awaitOutcomes(); // which doesn't wait for a hundred seconds
+
+                assertThat(successor.count(Outcome.DUPLICATE)).isEqualTo(100);
+            }
+        }
+    }
+
+    @Test
+    void theSameEventTwiceInOneBatchIsSentOnce() {
+        try (Receiver receiver = Receiver.start();
+                SinkTaskHarness task = TestConfigs.start(receiver.url(), table.options("fail"))) {
+            task.put(List.of(
+                            mails.id(SAME).key("a").value("1"),
+                            mails.id(SAME).key("b").value("1"),
+                            mails.id(SAME).key("c").value("1")))
+                    .awaitOutcomes();
+
+            assertThat(receiver.done()).hasSize(1);
+            assertThat(task.count(Outcome.DUPLICATE)).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void twoTasksWithTheSameRecordsSendEachOnce() {
+        try (Receiver receiver = Receiver.start().treating(mail -> Reply.ok().after(Duration.ofMillis(2)));
+                SinkTaskHarness one = TestConfigs.start(receiver.url(), table.options("fail"));
+                SinkTaskHarness other = TestConfigs.start(receiver.url(), table.options("fail"))) {
+            List<SinkRecord> records = mails.mails(300);
+            one.put(records);
+            other.put(records);
+            one.awaitOutcomes();
+            other.awaitOutcomes();
+
+            assertThat(receiver.done()).hasSize(300).doesNotHaveDuplicates();
+            assertThat(one.count(Outcome.APPLIED) + other.count(Outcome.APPLIED))
+                    .isEqualTo(300);
+        }
+    }
+
+    /** As with a payment API that takes several seconds: a stop waits for two. */
+    @Test
+    void aRequestThatTakesLongerThanTheStopOfItsTaskIsSentOnce() {
+        CountDownLatch held = new CountDownLatch(1);
+        try (Receiver receiver = Receiver.start().treating(mail -> Reply.ok().heldBy(held))) {
+            List<SinkRecord> records = mails.mails(1);
+            SinkTaskHarness stopped = TestConfigs.start(receiver.url(), table.options("fail"));
+            stopped.put(records);
+            await().until(() -> receiver.arrivals().size() == 1);
+            stopped.close();
+            try (SinkTaskHarness successor = TestConfigs.start(receiver.url(), table.options("fail"))) {
+                successor.put(records).staysPending(Duration.ofMillis(200));
+                held.countDown();
+                successor.awaitOutcomes();
+
+                assertThat(successor.count(Outcome.DUPLICATE)).isEqualTo(1);
+            }
+            assertThat(receiver.arrivals()).hasSize(1);
+        }
+    }
+
+    @Test
+    void aRefusedRequestIsSentAgainAndIsNeverUnknown() {
+        AtomicInteger arrivals = new AtomicInteger();
+        try (Receiver receiver = Receiver.start()
+                        .treating(mail -> arrivals.incrementAndGet() <= 20
+                                ? Reply.refused(503).with("Retry-After", "0")
+                                : Reply.ok());
+                SinkTaskHarness task = TestConfigs.start(receiver.url(), table.options("fail"))) {
+            task.put(mails.mails(50)).awaitOutcomes();
+
+            assertThat(receiver.done()).hasSize(50).doesNotHaveDuplicates();
+        }
+    }
+
+    @Test
+    void aRejectedRecordCanBeRepairedAndSentUnderItsId() {
+        Map<String, String> options = table.options("fail");
+        options.put("response.rules", "reject:422");
+        try (Receiver receiver =
+                        Receiver.start().treating(mail -> mail.body().equals("bad") ? Reply.refused(422) : Reply.ok());
+                SinkTaskHarness task = TestConfigs.start(receiver.url(), options)) {
+            task.put(List.of(mails.id(SAME).key("a").value("bad"))).awaitOutcomes();
+            assertThat(task.deadLetters()).hasSize(1);
+            assertThat(table.statuses()).containsExactly("rejected");
+
+            task.put(List.of(mails.id(SAME).key("a").value("good"))).awaitOutcomes();
+
+            assertThat(receiver.done()).containsExactly("good");
+            assertThat(table.statuses()).containsExactly("sent");
+        }
+    }
+
+    @Test
+    void nothingIsSentWhileTheDatabaseIsDownAndNothingIsLost() {
+        try (Receiver receiver = Receiver.start();
+                SinkTaskHarness task = TestConfigs.start(receiver.url(), table.options("fail"))) {
+            task.put(mails.mails(5)).awaitOutcomes();
+            table.database().server().stop();
+            task.put(mails.mails(20)).awaitWaiting().staysPending(Duration.ofSeconds(1));
+            assertThat(receiver.done()).hasSize(5);
+
+            table.database().server().start();
+            task.awaitOutcomes();
+
+            assertThat(receiver.done()).hasSize(25);
+            assertThat(task.deadLetters()).isEmpty();
+        }
+    }
+}

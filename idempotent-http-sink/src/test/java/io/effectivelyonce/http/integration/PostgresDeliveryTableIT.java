@@ -1,0 +1,87 @@
+package io.effectivelyonce.http.integration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.effectivelyonce.localstack.DatabaseExtension;
+import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.sink.testing.SinkRecords;
+import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import java.util.Map;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+
+class PostgresDeliveryTableIT extends AbstractDeliveryTableIT {
+    private final SinkRecords mails = SinkRecords.newTopic();
+    private final DatabaseExtension postgres = table.database();
+
+    PostgresDeliveryTableIT() {
+        super(new TestTable(new PostgresExtension()));
+    }
+
+    @Nested
+    class CrashPoints extends AbstractCrashPointsIT {
+        CrashPoints() {
+            super(table);
+        }
+    }
+
+    @Nested
+    class TooOld extends AbstractTooOldIT {
+        TooOld() {
+            super(table);
+        }
+    }
+
+    @Nested
+    class UnknownOutcomes extends AbstractUnknownOutcomesIT {
+        UnknownOutcomes() {
+            super(table);
+        }
+    }
+
+    @Test
+    void chosenFieldsOfAResponseAreKeptAlsoInATableThatHadNoColumnForThem() {
+        Map<String, String> options = table.options("fail");
+        String body = "{\"to\": {\"id\": 1}, \"id\": \"pi'\\u00001\", \"parts\": [{\"n\": 1.50}]}";
+        try (Receiver receiver = Receiver.start()
+                .treating(mail -> Reply.ok().with("X-Message-Id", "m-1").saying(body))) {
+            try (SinkTaskHarness task = TestConfigs.start(receiver.url(), options)) {
+                task.write(mails.mails(1));
+                postgres.run("ALTER TABLE deliveries DROP COLUMN response");
+                task.write(mails.mails(1));
+            }
+            options.putAll(Map.of(
+                    "delivery.response.fields",
+                    "id,parts.0.n,header.X-Message-Id,none",
+                    "delivery.table.create",
+                    "false"));
+            try (SinkTaskHarness task = TestConfigs.start(receiver.url(), options)) {
+                assertThat(task.put(mails.mails(1)).awaitFailure()).hasMessageContaining("add it with: ALTER TABLE");
+            }
+            options.remove("delivery.table.create");
+            try (SinkTaskHarness task = TestConfigs.start(receiver.url(), options)) {
+                task.write(mails.mails(1));
+            }
+        }
+        assertThat(postgres.rows("SELECT response FROM deliveries WHERE response IS NOT NULL"))
+                .containsExactly(
+                        "{\"id\": \"pi' 1\", \"none\": null, \"parts.0.n\": \"1.50\", \"header.X-Message-Id\": \"m-1\"}");
+    }
+
+    /** Otherwise a crash of the server could lose a claim whose request was sent. */
+    @Test
+    void synchronousCommitIsTurnedOnForClaims() {
+        postgres.run("ALTER DATABASE " + postgres.name() + " SET synchronous_commit = off");
+        try (Receiver receiver = Receiver.start();
+                SinkTaskHarness task = TestConfigs.start(receiver.url(), table.options("fail"))) {
+            task.write(mails.mail("a", "1"));
+            postgres.run("""
+                    CREATE TABLE modes (mode text);
+                    CREATE FUNCTION note_mode() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+                      INSERT INTO modes VALUES (current_setting('synchronous_commit')); RETURN NEW; END $$;
+                    CREATE TRIGGER mode BEFORE INSERT OR UPDATE ON deliveries FOR EACH ROW EXECUTE FUNCTION note_mode()""");
+            task.write(mails.mail("a", "2"));
+        }
+        assertThat(postgres.rows("SELECT mode FROM modes")).isNotEmpty().containsOnly("on");
+    }
+}
