@@ -139,16 +139,15 @@ class TcpProxyTest {
     }
 
     @Test
-    void theAnswerToTheCommitOfAStatementIsLostOnceAndEverythingIsRemembered() throws Exception {
+    void theAnswerToACommitIsLostAfterTheServerHasReceivedIt() throws Exception {
         try (RecordingProxy proxy = new RecordingProxy(server.port());
-                Socket client = connect(proxy.port())) {
-            proxy.loseTheAnswerToTheCommitOf("claims");
-            assertThat(ask(client, "insert into orders COMMIT\0")).isNotEmpty();
+                LostCommitProxy losing = new LostCommitProxy(proxy.port(), () -> true);
+                Socket client = connect(losing.port())) {
             assertThat(ask(client, "insert into claims")).isNotEmpty();
             client.getOutputStream().write("COMMIT\0".getBytes(StandardCharsets.UTF_8));
             assertThat(endsWithoutAnswer(client)).isTrue();
-            assertThat(proxy.awaitLoss()).isTrue();
-            assertThat(proxy.sent()).containsExactly("insert into orders COMMIT\0", "insert into claims", "COMMIT\0");
+            assertThat(losing.lost()).isEqualTo(1);
+            assertThat(proxy.sent()).containsExactly("insert into claims", "COMMIT\0");
         }
     }
 

@@ -7,13 +7,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.postgres.UuidArray;
-import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
@@ -32,34 +30,6 @@ class ClaimsIT {
         return postgres.rows("SELECT balance FROM accounts WHERE id = 1").get(0);
     }
 
-    @Test
-    void aDuplicateIdInOneBatchIsAppliedOnce() {
-        try (SinkTaskHarness task = JdbcSinkProperties.payments(postgres).start()) {
-            task.write(payment(0, id(1), 5), payment(1, id(1), 5), payment(2, id(2), 2), payment(3, id(1), 5));
-            assertThat(balance()).isEqualTo("7");
-            assertThat(task.count(Outcome.APPLIED)).isEqualTo(2);
-            assertThat(task.count(Outcome.DUPLICATE)).isEqualTo(2);
-            assertThat(postgres.count("processed_events")).isEqualTo(2);
-        }
-    }
-
-    /** After a first transaction without duplicates, the next ones use the optimistic claim. */
-    @Test
-    void aDuplicateIdInAnOptimisticClaimIsAppliedOnce() {
-        // so that no key of the business tables prevents a duplicate
-        try (SinkTaskHarness task = JdbcSinkProperties.payments(postgres)
-                .set("statements", "balance")
-                .without("statements.payment.sql")
-                .without("statements.payment.when.in")
-                .start()) {
-            task.write(payment(0, id(0), 1));
-            task.write(payment(1, id(1), 5), payment(2, id(1), 5), payment(3, id(2), 2));
-            assertThat(balance()).isEqualTo("8");
-            assertThat(task.count(Outcome.DUPLICATE)).isEqualTo(1);
-            assertThat(postgres.count("processed_events")).isEqualTo(3);
-        }
-    }
-
     /** Ids are then sent as text. */
     @Test
     void eventsAreClaimedWithoutBinaryTransferToo() {
@@ -72,51 +42,6 @@ class ClaimsIT {
         assertThat(balance()).isEqualTo("7");
         assertThat(postgres.rows("SELECT event_id FROM processed_events ORDER BY 1"))
                 .containsExactlyInAnyOrder(id(1).toString(), id(2).toString());
-    }
-
-    @Test
-    void aDuplicateIdInALaterBatchIsAppliedOnce() {
-        try (SinkTaskHarness task = JdbcSinkProperties.payments(postgres).start()) {
-            task.write(payment(0, id(1), 5), payment(1, id(2), 2));
-            task.write(payment(2, id(2), 2), payment(3, id(3), 1));
-            assertThat(balance()).isEqualTo("8");
-            assertThat(task.committable()).isEqualTo(4);
-        }
-    }
-
-    @Test
-    void aReplayFromOffsetZeroByAnotherTaskChangesNothing() {
-        List<SinkRecord> log =
-                IntStream.range(0, 300).mapToObj(n -> payment(n, id(n), 1)).toList();
-        try (SinkTaskHarness task = JdbcSinkProperties.payments(postgres).start()) {
-            task.write(log);
-        }
-        try (SinkTaskHarness task = JdbcSinkProperties.payments(postgres).start()) {
-            task.write(log);
-            assertThat(task.count(Outcome.DUPLICATE)).isEqualTo(300);
-        }
-        assertThat(balance()).isEqualTo("300");
-    }
-
-    @Test
-    void anotherConsumerAppliesTheEventsToo() {
-        try (SinkTaskHarness task = JdbcSinkProperties.payments(postgres)
-                        .set("statements", "balance")
-                        .without("statements.payment.sql")
-                        .without("statements.payment.when.in")
-                        .start();
-                SinkTaskHarness other = JdbcSinkProperties.payments(postgres)
-                        .set("dedupe.consumer", "audit")
-                        .set("statements", "balance")
-                        .without("statements.payment.sql")
-                        .without("statements.payment.when.in")
-                        .start()) {
-            task.write(payment(0, id(1), 5));
-            other.write(payment(0, id(1), 5));
-        }
-        assertThat(balance()).isEqualTo("10");
-        assertThat(postgres.rows("SELECT consumer FROM processed_events ORDER BY 1"))
-                .containsExactly("audit", "payments");
     }
 
     @Test
@@ -157,27 +82,6 @@ class ClaimsIT {
     }
 
     @Test
-    void threeTasksThatStartAtOnceCreateOneTable() throws InterruptedException {
-        List<Throwable> problems = Collections.synchronizedList(new ArrayList<>());
-        List<Thread> threads = IntStream.range(0, 3)
-                .mapToObj(t -> new Thread(() -> {
-                    try (SinkTaskHarness task =
-                            JdbcSinkProperties.payments(postgres).start()) {
-                        task.write(payment(0, id(t), 1));
-                    } catch (Throwable e) {
-                        problems.add(e);
-                    }
-                }))
-                .toList();
-        threads.forEach(Thread::start);
-        for (Thread thread : threads) {
-            thread.join();
-        }
-        assertThat(problems).isEmpty();
-        assertThat(postgres.count("processed_events")).isEqualTo(3);
-    }
-
-    @Test
     void aDatabaseThatDefaultsToSerializableIsWrittenInReadCommittedAndKeepsItsDefault() {
         postgres.run("ALTER DATABASE " + postgres.name() + " SET default_transaction_isolation = 'serializable'");
         postgres.run("CREATE TABLE seen (isolation text)");
@@ -191,57 +95,6 @@ class ClaimsIT {
                         "SELECT unnest(setconfig) FROM pg_db_role_setting JOIN pg_database d ON d.oid = setdatabase"
                                 + " WHERE datname = current_database()"))
                 .containsExactly("default_transaction_isolation=serializable");
-    }
-
-    @Test
-    void aCopyOfARejectedEventIsTriedOnItsOwn() {
-        try (SinkTaskHarness task = JdbcSinkProperties.payments(postgres).start()) {
-            task.write(payment(0, id(1), 5_000), payment(1, id(2), 2), payment(2, id(1), 5), payment(3, id(1), 5));
-            assertThat(task.deadLetters()).hasSize(1);
-            assertThat(task.deadLetters().get(0).record().originalKafkaOffset()).isZero();
-            assertThat(task.count(Outcome.APPLIED)).isEqualTo(2);
-            assertThat(task.count(Outcome.DUPLICATE)).isEqualTo(1);
-        }
-        assertThat(balance()).isEqualTo("7");
-    }
-
-    @Test
-    void withoutClaimsEveryDeliveryIsApplied() {
-        try (SinkTaskHarness task = JdbcSinkProperties.payments(postgres)
-                .set("dedupe.mode", "none")
-                .set("statements", "balance")
-                .without("statements.payment.sql")
-                .without("statements.payment.when.in")
-                .start()) {
-            task.write(payment(0, id(1), 5), payment(1, id(1), 5));
-        }
-        assertThat(balance()).isEqualTo("10");
-        assertThat(postgres.rows("SELECT to_regclass('processed_events') IS NULL"))
-                .containsExactly("t");
-    }
-
-    @Test
-    void textIdsAreStoredUnchanged() {
-        postgres.run("CREATE TABLE notes (id text)");
-        try (SinkTaskHarness task = JdbcSinkProperties.payments(postgres)
-                .set("event.id.type", "text")
-                .set("event.id.from", "topic,value.no")
-                .set("dedupe.table.name", "app_claims")
-                .set("statements", "note")
-                .set("statements.note.sql", "INSERT INTO notes VALUES (:event.id)")
-                .without("statements.payment.sql")
-                .without("statements.payment.when.in")
-                .without("statements.balance.sql")
-                .without("statements.balance.when.in")
-                .start()) {
-            task.write(
-                    SinkRecords.event(0, null, "Note", Map.of("no", "a|b\"{,}'\\")),
-                    SinkRecords.event(1, null, "Note", Map.of("no", "A|b\"{,}'\\")),
-                    SinkRecords.event(2, null, "Note", Map.of("no", "a|b\"{,}'\\")));
-            assertThat(task.count(Outcome.DUPLICATE)).isEqualTo(1);
-        }
-        assertThat(postgres.rows("SELECT event_id FROM app_claims ORDER BY event_id COLLATE \"C\""))
-                .containsExactly("orders|A\\|b\"{,}'\\\\", "orders|a\\|b\"{,}'\\\\");
     }
 
     @ParameterizedTest

@@ -2,7 +2,7 @@ package io.effectivelyonce.jdbc.integration;
 
 import io.effectivelyonce.jdbc.DedupeJdbcSinkConnector;
 import io.effectivelyonce.jdbc.DedupeJdbcSinkTask;
-import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.localstack.DatabaseExtension;
 import io.effectivelyonce.sink.testing.FakeCluster;
 import io.effectivelyonce.sink.testing.FakeSinkTaskContext;
 import io.effectivelyonce.sink.testing.SinkRecords;
@@ -30,12 +30,12 @@ public final class JdbcSinkProperties {
     private JdbcSinkProperties() {}
 
     /** The payments sink with rejects to a dead letter queue. */
-    public static JdbcSinkProperties payments(PostgresExtension postgres) {
+    public static JdbcSinkProperties payments(DatabaseExtension database) {
         return new JdbcSinkProperties()
                 .set("name", "payments")
-                .set("connection.url", postgres.url())
-                .set("connection.user", postgres.server().user())
-                .set("connection.password", postgres.server().password())
+                .set("connection.url", database.url())
+                .set("connection.user", database.server().user())
+                .set("connection.password", database.server().password())
                 .set("errors.tolerance", "all")
                 .set("errors.deadletterqueue.topic.name", "dead")
                 .set("retry.backoff.ms", "20")
@@ -51,15 +51,15 @@ public final class JdbcSinkProperties {
     }
 
     /** Has a single statement for every record instead of the payments' statements. Its {@code statements.one.sql} is not yet set. */
-    public static JdbcSinkProperties oneStatement(PostgresExtension postgres) {
-        JdbcSinkProperties setup = payments(postgres);
+    public static JdbcSinkProperties oneStatement(DatabaseExtension database) {
+        JdbcSinkProperties setup = payments(database);
         setup.config.keySet().removeIf(key -> key.startsWith("statements"));
         return setup.set("statements", "one");
     }
 
     /** Table mode with rejects to a dead letter queue: the topic's name is the table's. */
-    public static JdbcSinkProperties rows(PostgresExtension postgres) {
-        JdbcSinkProperties setup = payments(postgres).set("topics", SinkRecords.PARTITION.topic());
+    public static JdbcSinkProperties rows(DatabaseExtension database) {
+        JdbcSinkProperties setup = payments(database).set("topics", SinkRecords.PARTITION.topic());
         setup.config.keySet().removeIf(key -> key.startsWith("statements"));
         return setup;
     }

@@ -3,35 +3,21 @@ package io.effectivelyonce.jdbc.integration;
 import static io.effectivelyonce.sink.testing.SinkRecords.event;
 import static io.effectivelyonce.sink.testing.SinkRecords.id;
 import static io.effectivelyonce.sink.testing.SinkRecords.payment;
-import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.effectivelyonce.jdbc.DedupeJdbcSinkConnector;
 import io.effectivelyonce.localstack.PostgresExtension;
-import io.effectivelyonce.localstack.TcpProxy;
-import io.effectivelyonce.sink.Outcome;
-import io.effectivelyonce.sink.testing.FakeCluster;
-import io.effectivelyonce.sink.testing.LogCapture;
-import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** The offsets table: it is written with the events, and if its offsets are lower than before, events are written again. */
+/** The transactions in which PostgreSQL gets the offsets. */
 class OffsetsIT {
     @RegisterExtension
     static final PostgresExtension postgres = new PostgresExtension(JdbcSinkProperties.TABLES);
@@ -43,26 +29,6 @@ class OffsetsIT {
     private static List<String> kept() {
         return postgres.rows(
                 "SELECT consumer, topic, partition, next_offset FROM processed_offsets WHERE topic NOT LIKE '% (writer %' ORDER BY 1, 2, 3");
-    }
-
-    private static void eachAppliedOnce(int events) {
-        assertThat(postgres.rows("SELECT balance FROM accounts WHERE id = 1")).containsExactly("" + events);
-        assertThat(postgres.count("payments")).isEqualTo(events);
-        assertThat(postgres.count("processed_events")).isEqualTo(events);
-    }
-
-    /** Sets the stored offset back, as if later commits were lost. */
-    private static void lose(int from, int to) {
-        StringBuilder sql = new StringBuilder("BEGIN;");
-        for (int n = from; n < to; n++) {
-            sql.append("DELETE FROM payments WHERE event_id = '").append(id(n)).append("';");
-            sql.append("DELETE FROM processed_events WHERE event_id = '")
-                    .append(id(n))
-                    .append("';");
-        }
-        sql.append("UPDATE accounts SET balance = ").append(from).append(" WHERE id = 1;");
-        sql.append("UPDATE processed_offsets SET next_offset = ").append(from).append("; COMMIT");
-        postgres.run(sql.toString());
     }
 
     @Test
@@ -95,230 +61,5 @@ class OffsetsIT {
             task.write(payment(5, id(5), 1), event(6, id(6), "Other", Map.of()));
             assertThat(kept()).containsExactly("payments orders 0 7");
         }
-    }
-
-    @Test
-    void aRejectedRecordIsPassedOnlyWithItsDeadLetter() {
-        List<SinkRecord> records = new ArrayList<>(payments(0, 5));
-        records.set(2, payment(2, id(2), 5_000));
-        records.set(3, event(3, null, "Paid", Map.of("account", 1, "amount", 1)));
-        try (SinkTaskHarness task = JdbcSinkProperties.payments(postgres).start()) {
-            task.write(records);
-            assertThat(task.deadLetters()).hasSize(2);
-            assertThat(kept()).containsExactly("payments orders 0 5");
-        }
-    }
-
-    @Test
-    void aTaskThatStopsAtARecordKeepsTheOffsetOfThatRecord() {
-        List<SinkRecord> records = new ArrayList<>(payments(0, 5));
-        records.set(2, payment(2, id(2), 5_000));
-        try (SinkTaskHarness task = JdbcSinkProperties.payments(postgres)
-                .set("errors.tolerance", "none")
-                .without("errors.deadletterqueue.topic.name")
-                .start()) {
-            assertThatThrownBy(() -> task.write(records)).hasMessageContaining("offset 2");
-            assertThat(task.committable()).isEqualTo(2);
-            assertThat(kept()).containsExactly("payments orders 0 2");
-        }
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"1", "2", "3"})
-    void commitsThatAreLostWhileATaskRunsAreWrittenAgainWithOneWarning(String writers) {
-        FakeCluster cluster = new FakeCluster().append(payments(0, 10));
-        try (SinkTaskHarness worker =
-                JdbcSinkProperties.payments(postgres).set("writers", writers).start(cluster, 0)) {
-            worker.awaitOutcomes();
-            String said = LogCapture.during(() -> {
-                lose(4, 10);
-                cluster.append(payments(10, 12));
-                worker.awaitOutcomes();
-            });
-            assertThat(said.split("has lost commits", -1)).hasSize(2);
-            assertThat(said).contains("orders-0").contains("had confirmed offset 10 and now has 4");
-            assertThat(worker.rewinds()).isEqualTo(1);
-        }
-        eachAppliedOnce(12);
-        assertThat(kept()).containsExactly("payments orders 0 12");
-    }
-
-    @Test
-    void aTaskThatStartsAfterLostCommitsGoesBackWithoutNewRecords() {
-        FakeCluster cluster = new FakeCluster().append(payments(0, 10));
-        try (SinkTaskHarness worker = JdbcSinkProperties.payments(postgres).start(cluster, 0)) {
-            worker.awaitOutcomes();
-        }
-        lose(6, 10);
-        try (SinkTaskHarness worker = JdbcSinkProperties.payments(postgres).start(cluster, 10)) {
-            String said = LogCapture.during(() -> await().until(() -> {
-                worker.poll();
-                return worker.rewinds() == 1 && postgres.count("payments") == 10;
-            }));
-            worker.awaitOutcomes();
-            assertThat(said.split("has lost commits", -1)).hasSize(2);
-        }
-        eachAppliedOnce(10);
-    }
-
-    @Test
-    void aGapInTheLogIsReadOnceAndIsNotALoss() {
-        try (SinkTaskHarness worker =
-                JdbcSinkProperties.payments(postgres).start(new FakeCluster().append(payments(0, 5)), 0)) {
-            worker.awaitOutcomes();
-        }
-        try (SinkTaskHarness worker =
-                JdbcSinkProperties.payments(postgres).start(new FakeCluster().append(payments(7, 9)), 5)) {
-            worker.context().takeCommitRequest(); // the first records arrive before the task knows its position
-            assertThat(LogCapture.during(worker::awaitOutcomes)).doesNotContain("WARN");
-            assertThat(worker.rewinds()).isEqualTo(1);
-        }
-        assertThat(postgres.count("payments")).isEqualTo(7);
-        assertThat(kept()).containsExactly("payments orders 0 9");
-    }
-
-    @Test
-    void ifTheLogNoLongerContainsTheLostRecordsNothingElseIsSkipped() {
-        try (SinkTaskHarness worker =
-                JdbcSinkProperties.payments(postgres).start(new FakeCluster().append(payments(0, 5)), 0)) {
-            worker.awaitOutcomes();
-        }
-        FakeCluster cluster = new FakeCluster().append(payments(20, 25));
-        cluster.expire(SinkRecords.PARTITION, 20);
-        try (SinkTaskHarness worker = JdbcSinkProperties.payments(postgres).start(cluster, 20)) {
-            await().until(() -> {
-                worker.poll();
-                return worker.rewinds() == 1;
-            });
-            cluster.append(payments(25, 27));
-            worker.awaitOutcomes();
-            assertThat(worker.rewinds()).isEqualTo(2);
-        }
-        assertThat(postgres.count("payments")).isEqualTo(12);
-    }
-
-    @Test
-    void aMissingRowSendsTheTaskBackToWhereItBegan() {
-        FakeCluster cluster = new FakeCluster().append(payments(0, 10));
-        try (SinkTaskHarness worker = JdbcSinkProperties.payments(postgres).start(cluster, 3)) {
-            worker.awaitOutcomes();
-            postgres.run("DELETE FROM processed_offsets");
-            cluster.append(payments(10, 11));
-            worker.awaitOutcomes();
-            assertThat(worker.rewinds()).isEqualTo(1);
-            assertThat(worker.count(Outcome.DUPLICATE)).isEqualTo(7);
-        }
-        assertThat(kept()).containsExactly("payments orders 0 11", "payments orders (claims begin) 0 3");
-    }
-
-    @Test
-    void aStoredOffsetNeverSkipsRecordsAndNeverDecreases() {
-        try (SinkTaskHarness task = JdbcSinkProperties.payments(postgres).start()) {
-            task.write(payments(0, 10));
-        }
-        postgres.run("TRUNCATE payments, processed_events; UPDATE accounts SET balance = 0");
-        try (SinkTaskHarness worker =
-                JdbcSinkProperties.payments(postgres).start(new FakeCluster().append(payments(0, 6)), 0)) {
-            worker.awaitOutcomes();
-            assertThat(worker.rewinds()).isZero();
-        }
-        eachAppliedOnce(6);
-        assertThat(kept()).contains("payments orders 0 10");
-    }
-
-    @Test
-    void tasksThatStartTogetherCreateOneTable() {
-        List<SinkTaskHarness> tasks = new ArrayList<>();
-        try {
-            for (int n = 0; n < 4; n++) {
-                tasks.add(JdbcSinkProperties.payments(postgres).start());
-                tasks.get(n).put(payments(0, 10));
-            }
-            tasks.forEach(SinkTaskHarness::awaitOutcomes);
-        } finally {
-            tasks.forEach(SinkTaskHarness::close);
-        }
-        eachAppliedOnce(10);
-    }
-
-    @Test
-    void withoutOffsetsThereIsNoTable() {
-        try (SinkTaskHarness task = JdbcSinkProperties.payments(postgres)
-                .set("offsets.mode", "none")
-                .start()) {
-            task.write(payments(0, 10));
-            assertThat(task.committable()).isEqualTo(10);
-        }
-        assertThat(postgres.rows("SELECT to_regclass('processed_offsets') IS NULL"))
-                .containsExactly("t");
-    }
-
-    @Test
-    void theOffsetIsStoredWithoutClaimsToo() {
-        try (SinkTaskHarness task =
-                JdbcSinkProperties.payments(postgres).set("dedupe.mode", "none").start()) {
-            task.write(payments(0, 10));
-        }
-        assertThat(kept()).containsExactly("payments orders 0 10");
-    }
-
-    @Test
-    void offsetsThatAnOperatorRaisesLowersOrResetsAreUsed() {
-        try (SinkTaskHarness task = JdbcSinkProperties.payments(postgres).start()) {
-            task.write(payments(0, 10));
-        }
-        DedupeJdbcSinkConnector connector = new DedupeJdbcSinkConnector();
-        JdbcSinkProperties setup = JdbcSinkProperties.payments(postgres);
-        Map<String, String> config = setup.config();
-        Map<TopicPartition, Long> offsets = new HashMap<>();
-        offsets.put(SinkRecords.PARTITION, 2L);
-        assertThat(connector.alterOffsets(config, offsets)).isTrue();
-        assertThat(kept()).containsExactly("payments orders 0 2");
-        offsets.put(SinkRecords.PARTITION, 50L);
-        offsets.put(new TopicPartition("orders", 1), 7L);
-        connector.alterOffsets(config, offsets);
-        assertThat(kept())
-                .containsExactly("payments orders 0 50", "payments orders 1 7", "payments orders (claims begin) 1 7");
-        try (SinkTaskHarness worker = setup.start(new FakeCluster().append(payments(0, 52)), 50)) {
-            worker.awaitOutcomes();
-            assertThat(worker.rewinds())
-                    .as("the operator has skipped records on purpose")
-                    .isZero();
-        }
-        offsets.put(SinkRecords.PARTITION, null);
-        connector.alterOffsets(config, offsets);
-        assertThat(kept())
-                .containsExactly(
-                        "payments orders 1 7",
-                        "payments orders (claims begin) 0 0",
-                        "payments orders (claims begin) 1 7");
-    }
-
-    @Test
-    void offsetsAreNotAlteredWhileTheDatabaseIsUnreachable() {
-        TcpProxy.Filter broken = new TcpProxy.Filter() {
-            @Override
-            public boolean passesRequest(byte[] bytes, int length) {
-                return false;
-            }
-        };
-        try (TcpProxy network = new TcpProxy(postgres.server().port(), client -> broken)) {
-            Map<String, String> config = JdbcSinkProperties.payments(postgres)
-                    .set("connection.url", "jdbc:postgresql://127.0.0.1:" + network.port() + "/" + postgres.name())
-                    .config();
-            assertThatThrownBy(
-                            () -> new DedupeJdbcSinkConnector().alterOffsets(config, Map.of(SinkRecords.PARTITION, 0L)))
-                    .isInstanceOf(ConnectException.class)
-                    .hasMessageContaining("Kafka's offsets were not changed either")
-                    .hasMessageContaining("offsets.mode=none")
-                    .hasNoCause();
-        }
-        assertThat(new DedupeJdbcSinkConnector()
-                        .alterOffsets(
-                                JdbcSinkProperties.payments(postgres)
-                                        .set("offsets.mode", "none")
-                                        .config(),
-                                Map.of(SinkRecords.PARTITION, 0L)))
-                .isTrue();
     }
 }

@@ -4,7 +4,6 @@ import static io.effectivelyonce.sink.testing.SinkRecords.event;
 import static io.effectivelyonce.sink.testing.SinkRecords.id;
 import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.sink.Outcome;
@@ -24,14 +23,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Pattern;
-import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class RetentionIT {
     private static final LocalTime SHORTLY_BEFORE_MIDNIGHT = LocalTime.of(23, 56);
@@ -129,129 +124,6 @@ class RetentionIT {
     private static List<String> partitions() {
         return postgres.rows("SELECT inhrelid::regclass::text FROM pg_inherits"
                 + " WHERE inhparent = 'processed_events'::regclass ORDER BY 1");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"plain", "daily"})
-    void eventsOfDifferentDaysAreClaimedAndFoundAgain(String layout) {
-        List<SinkRecord> events = new ArrayList<>();
-        for (int n = 0; n < 9; n++) {
-            events.add(paid(n, n, n));
-        }
-        try (SinkTaskHarness task = keeping(layout).start()) {
-            task.write(events);
-        }
-        try (SinkTaskHarness task = keeping(layout).start()) {
-            task.write(events);
-            assertThat(task.count(Outcome.DUPLICATE)).isEqualTo(9);
-        }
-        assertThat(postgres.count("payments")).isEqualTo(9);
-        assertThat(postgres.count("processed_events WHERE event_day = current_date - 3"))
-                .isEqualTo(1);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"plain", "daily"})
-    void anEventFromBeforeTheCutoffStopsTheTaskByDefaultAfterEarlierOnesAreWritten(String layout) {
-        try (SinkTaskHarness task = keeping(layout).start()) {
-            assertThatThrownBy(() -> task.write(paid(0, 1, 1), paid(1, 2, 2), paid(2, 3, 40), paid(3, 4, 1)))
-                    .isInstanceOf(ConnectException.class)
-                    .hasMessageContaining("offset 2")
-                    .hasMessageContaining(id(3).toString())
-                    .hasMessageContaining("behavior.on.too.old=apply");
-            assertThat(task.committable()).isEqualTo(2);
-        }
-        assertThat(amounts()).containsExactly("1", "2");
-        assertThat(postgres.count("processed_events")).isEqualTo(2);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"plain", "daily"})
-    void anEventFromBeforeTheCutoffCanBeRejectedUnclaimedWhileTheOthersAreApplied(String layout) {
-        try (SinkTaskHarness task =
-                keeping(layout).set("behavior.on.too.old", "reject").start()) {
-            task.write(paid(0, 1, 1), paid(1, 2, 40), paid(2, 2, 40), paid(3, 4, 1));
-            assertThat(task.deadLetters()).hasSize(2);
-            assertThat(task.deadLetters().get(0).error())
-                    .hasMessageContaining("offset 1")
-                    .hasMessageContaining(id(2).toString())
-                    .hasMessageContaining("dedupe.retention.ms");
-        }
-        assertThat(amounts()).containsExactly("1", "4");
-        assertThat(postgres.count("processed_events")).isEqualTo(2);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"plain,40,1", "plain,1,40", "daily,40,1", "daily,1,40"})
-    void anIdWithTwoTimesIsAppliedOnceAlthoughOneIsFromBeforeTheCutoff(String layout, int first, int second) {
-        try (SinkTaskHarness task = keeping(layout).start()) {
-            task.write(paid(0, 1, first), paid(1, 1, second));
-            assertThat(task.count(Outcome.DUPLICATE)).isEqualTo(1);
-        }
-        assertThat(amounts()).containsExactly("1");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"plain", "daily"})
-    void anAppliedEventFromBeforeTheCutoffIsADuplicateIfItIsRedeliveredSoon(String layout) {
-        JdbcSinkProperties applying = keeping(layout).set("behavior.on.too.old", "apply");
-        for (int round = 0; round < 3; round++) {
-            try (SinkTaskHarness task = applying.start()) {
-                task.write(paid(0, 1, 40), paid(1, 1, 40), paid(2, 2, 1));
-            }
-        }
-        assertThat(balance()).isEqualTo("3");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"plain", "daily"})
-    void anEventFromBeforeTheCutoffThatIsStillClaimedIsADuplicate(String layout) {
-        try (SinkTaskHarness task = keeping(layout).start()) {
-            task.write(paid(0, 1, 5), paid(1, 2, 1));
-            postgres.run("UPDATE processed_events_horizon SET forgotten_before = current_date - 2");
-            task.write(paid(2, 1, 5), paid(3, 3, 1));
-            assertThat(task.count(Outcome.DUPLICATE)).isEqualTo(1);
-        }
-        assertThat(amounts()).containsExactly("1", "2", "3");
-    }
-
-    /** Another task, or a configuration with a shorter retention, may delete claims while this task runs. */
-    @ParameterizedTest
-    @CsvSource({"plain,careful", "plain,trusting", "daily,careful", "daily,trusting"})
-    void aClaimThatSucceedsOnlyBecauseAnOlderOneWasDeletedIsRolledBack(String layout, String form) {
-        postgres.run(
-                "ALTER TABLE payments DROP CONSTRAINT payments_pkey"); // so that only the claim recognises the event
-        try (SinkTaskHarness task =
-                keeping(layout).set("behavior.on.too.old", "reject").start()) {
-            task.write(paid(0, 1, 5));
-            if (form.equals("trusting")) {
-                task.write(paid(1, 2, 1));
-            }
-            postgres.run("UPDATE processed_events_horizon SET forgotten_before = current_date - 2");
-            postgres.run(
-                    layout.equals("plain")
-                            ? "DELETE FROM processed_events WHERE event_day < current_date - 2"
-                            : "DROP TABLE " + partition(today.minusDays(5)));
-            task.write(paid(2, 1, 5), paid(3, 3, 1));
-            assertThat(task.deadLetters()).hasSize(1);
-            assertThat(task.deadLetters().get(0).error()).hasMessageContaining("no longer kept");
-        }
-        assertThat(postgres.count("payments WHERE amount = 1")).isEqualTo(1);
-        assertThat(postgres.count("payments WHERE amount = 3")).isEqualTo(1);
-    }
-
-    @Test
-    void aLongerRetentionDoesNotRestoreDeletedClaims() {
-        try (SinkTaskHarness task = keeping("plain").start()) {
-            task.write(paid(0, 1, 1));
-        }
-        String horizon = postgres.rows("SELECT forgotten_before FROM processed_events_horizon")
-                .get(0);
-        try (SinkTaskHarness task = keeping("plain")
-                .set("dedupe.retention.ms", Long.toString(Duration.ofDays(100).toMillis()))
-                .start()) {
-            assertThatThrownBy(() -> task.write(paid(1, 2, 20))).hasMessageContaining("before " + horizon);
-        }
     }
 
     @Test

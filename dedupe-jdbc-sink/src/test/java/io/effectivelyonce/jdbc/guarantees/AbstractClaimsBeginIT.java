@@ -1,4 +1,4 @@
-package io.effectivelyonce.jdbc.integration;
+package io.effectivelyonce.jdbc.guarantees;
 
 import static io.effectivelyonce.sink.testing.SinkRecords.id;
 import static io.effectivelyonce.sink.testing.SinkRecords.payment;
@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.effectivelyonce.jdbc.DedupeJdbcSinkConnector;
-import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.testing.FakeCluster;
 import io.effectivelyonce.sink.testing.LogCapture;
@@ -14,29 +14,24 @@ import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.util.Collections;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A consumer that has taken over the offsets of another sink, which applied offsets 0 and 1 without claims. */
-class ClaimsBeginIT {
-    @RegisterExtension
-    static final PostgresExtension postgres = new PostgresExtension(JdbcSinkProperties.TABLES);
-
+abstract class AbstractClaimsBeginIT extends SuitePart {
     private JdbcSinkProperties setup;
+
+    AbstractClaimsBeginIT(ServerUnderTest server) {
+        super(server);
+    }
 
     @BeforeEach
     void configure() {
-        setup = JdbcSinkProperties.payments(postgres);
-    }
-
-    private static List<SinkRecord> payments(int from, int to) {
-        return IntStream.range(from, to).mapToObj(n -> payment(n, id(n), 1)).toList();
+        setup = server.payments();
     }
 
     private void takeOverAndReset(int end) {
@@ -52,12 +47,12 @@ class ClaimsBeginIT {
     }
 
     private void assertStopsAt(List<SinkRecord> records) {
-        long before = postgres.count("payments");
+        long before = db.count("payments");
         try (SinkTaskHarness task = setup.start()) {
             assertThatThrownBy(() -> task.write(records))
                     .hasMessageContainingAll("begin at offset 2", "behavior.on.too.old=apply", "skip", "reject");
         }
-        assertThat(postgres.count("payments")).isEqualTo(before);
+        assertThat(db.count("payments")).isEqualTo(before);
     }
 
     @ParameterizedTest
@@ -78,8 +73,8 @@ class ClaimsBeginIT {
             assertThat(task.count(Outcome.DUPLICATE)).isEqualTo(2);
             assertThat(task.metric("too-old-total")).isEqualTo(2L);
         }
-        assertThat(postgres.count("processed_events")).isEqualTo(claims);
-        assertThat(postgres.count("payments")).isEqualTo(claims);
+        assertThat(db.count("processed_events")).isEqualTo(claims);
+        assertThat(db.count("payments")).isEqualTo(claims);
     }
 
     @Test
@@ -93,8 +88,7 @@ class ClaimsBeginIT {
 
     @Test
     void anOffsetThatIsSetBeforeTheFirstRunIsWhereTheClaimsBegin() {
-        try (SinkTaskHarness other =
-                JdbcSinkProperties.payments(postgres).set("name", "other").start()) {
+        try (SinkTaskHarness other = server.payments().set("name", "other").start()) {
             other.write(payment(0, id(9), 1));
         }
         setOffset(2L);
@@ -117,7 +111,7 @@ class ClaimsBeginIT {
     @Test
     void eventsOfATopicThatWasRecreatedLaterAreNotTooOld() {
         takeOverAndReset(4);
-        postgres.run("UPDATE processed_offsets SET updated_at = now() - interval '1 hour'");
+        db.run("UPDATE processed_offsets SET updated_at = now() - interval '1' hour");
         try (SinkTaskHarness task = setup.start()) {
             task.write(SinkRecords.timestamped(System.currentTimeMillis(), payment(0, id(7), 1)));
             assertThat(task.count(Outcome.APPLIED)).isEqualTo(1);
@@ -127,7 +121,7 @@ class ClaimsBeginIT {
     @Test
     void aConsumerWhoseOffsetsAnEarlierVersionStoredReplaysEverything() {
         takeOverAndReset(4);
-        postgres.run("TRUNCATE processed_offsets; INSERT INTO processed_offsets VALUES ('payments', 'orders', 0, 4)");
+        db.run("TRUNCATE processed_offsets; INSERT INTO processed_offsets VALUES ('payments', 'orders', 0, 4, now())");
         try (SinkTaskHarness task = setup.start()) {
             task.write(payments(4, 5));
         }

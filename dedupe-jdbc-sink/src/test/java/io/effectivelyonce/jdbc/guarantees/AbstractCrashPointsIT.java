@@ -1,10 +1,10 @@
-package io.effectivelyonce.jdbc.integration;
+package io.effectivelyonce.jdbc.guarantees;
 
 import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.localstack.CrashPointProxy;
-import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.sink.testing.DeadLetter;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
@@ -25,8 +25,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  *
  * <p>Each run has its own partition, ids and rows, so that all of them share a database and several run in parallel.
  */
-class CrashPointsIT {
+abstract class AbstractCrashPointsIT extends SuitePart {
     /** After the last message. */
     private static final int NEVER = Integer.MAX_VALUE;
 
@@ -47,33 +47,38 @@ class CrashPointsIT {
     private static final String TABLES = """
             CREATE TABLE payments (run int NOT NULL, amount int NOT NULL CHECK (amount < 1000));
             CREATE TABLE accounts (run int PRIMARY KEY, balance bigint NOT NULL, trail text NOT NULL);
-            CREATE TABLE stock (run int, sku text, pieces bigint NOT NULL, PRIMARY KEY (run, sku));
+            CREATE TABLE stock (run int, sku varchar(9), pieces bigint NOT NULL, PRIMARY KEY (run, sku));
             CREATE TABLE orders (id int PRIMARY KEY, amount int CHECK (amount < 1000), version bigint, deleted boolean DEFAULT false);
-            INSERT INTO accounts SELECT run, 0, '' FROM generate_series(0, %d) run""".formatted(MOST_RUNS);
+            INSERT INTO accounts VALUES""";
 
-    /** The beginning of each transaction. Messages before the first one write nothing. */
-    private static final String FIRST_BATCH = "SET TRANSACTION";
-
-    private static PostgresExtension postgres;
-    private static ExecutorService threads;
-    private static ExecutorService clearing;
     private static final AtomicInteger RUNS = new AtomicInteger();
 
-    @BeforeAll
-    static void start() {
-        postgres = new PostgresExtension().start();
-        threads = Executors.newFixedThreadPool(THREADS);
-        clearing = Executors.newCachedThreadPool();
-        postgres.newDatabase();
-        postgres.run(TABLES);
+    private final ExecutorService threads = Executors.newFixedThreadPool(THREADS);
+    private final ExecutorService clearing = Executors.newCachedThreadPool();
+
+    AbstractCrashPointsIT(ServerUnderTest server) {
+        super(server);
     }
 
-    @AfterAll
-    static void stop() throws InterruptedException {
+    @BeforeEach
+    void tables() {
+        RUNS.set(0);
+        db.run("DROP TABLE payments, accounts; " + TABLES
+                + IntStream.range(0, MOST_RUNS)
+                        .mapToObj(run -> "(" + run + ", 0, '')")
+                        .collect(Collectors.joining(",")));
+    }
+
+    @AfterEach
+    void stop() throws InterruptedException {
         threads.shutdownNow();
         clearing.shutdown();
         assertThat(clearing.awaitTermination(1, TimeUnit.MINUTES)).isTrue();
-        postgres.close();
+    }
+
+    /** The beginning of each transaction. Messages before the first one write nothing. */
+    private String firstBatch() {
+        return server.pick("SET TRANSACTION", "(topic, `partition`) IN");
     }
 
     /**
@@ -81,16 +86,17 @@ class CrashPointsIT {
      * and the fifth is a duplicate of the second.
      */
     private interface Kind {
-        JdbcSinkProperties setup();
+        JdbcSinkProperties setup(ServerUnderTest server);
 
         SinkRecord event(int run, int n);
 
         /** The queries for the result of a run. They return the same for equal runs. */
         List<String> questions(int run);
 
-        default SinkTaskHarness start(int port) {
-            return setup().set("connection.url", "jdbc:postgresql://127.0.0.1:" + port + "/" + postgres.name())
-                    .set("connection.socketTimeout", "5")
+        default SinkTaskHarness start(ServerUnderTest server, int port) {
+            return setup(server)
+                    .set("connection.url", server.url(port))
+                    .set("connection.socketTimeout", server.pick("5", "15000"))
                     .set("batch.size", "3")
                     .start();
         }
@@ -99,8 +105,8 @@ class CrashPointsIT {
     /** Several statements, with their order and the number of writers. */
     private record Statements(String statements, String order, int writers) implements Kind {
         @Override
-        public JdbcSinkProperties setup() {
-            JdbcSinkProperties setup = JdbcSinkProperties.payments(postgres)
+        public JdbcSinkProperties setup(ServerUnderTest server) {
+            JdbcSinkProperties setup = server.payments()
                     .set("batch.order", order)
                     .set("writers", Integer.toString(writers))
                     .set("statements", statements)
@@ -110,7 +116,7 @@ class CrashPointsIT {
                 setup.set("statements.balance.when.in", "Paid")
                         .set(
                                 "statements.balance.sql",
-                                "UPDATE accounts SET balance = balance + :amount, trail = trail || :amount::text || ' '"
+                                "UPDATE accounts SET balance = balance + :amount, trail = concat(trail, :amount + 0, ' ')"
                                         + " WHERE run = :run");
             }
             if (statements.contains("stock")) {
@@ -118,8 +124,10 @@ class CrashPointsIT {
                         .set("statements.stock.for.each", "value.lines")
                         .set(
                                 "statements.stock.sql",
-                                "INSERT INTO stock VALUES (:run, :item.sku, :item.pieces) ON CONFLICT (run, sku)"
-                                        + " DO UPDATE SET pieces = stock.pieces + excluded.pieces");
+                                "INSERT INTO stock VALUES (:run, :item.sku, :item.pieces) "
+                                        + server.pick(
+                                                "ON CONFLICT (run, sku) DO UPDATE SET pieces = stock.pieces + excluded.pieces",
+                                                "ON DUPLICATE KEY UPDATE pieces = pieces + VALUES(pieces)"));
             }
             return setup;
         }
@@ -152,8 +160,8 @@ class CrashPointsIT {
     /** Table mode with versions: one row is written and deleted, the other is written again. */
     private record Rows(String deleteMode) implements Kind {
         @Override
-        public JdbcSinkProperties setup() {
-            return JdbcSinkProperties.rows(postgres)
+        public JdbcSinkProperties setup(ServerUnderTest server) {
+            return server.rows()
                     // the sink creates the guard table only for a consumer that has never written
                     .set("dedupe.consumer", "rows")
                     .set("insert.mode", "upsert")
@@ -179,8 +187,8 @@ class CrashPointsIT {
 
         @Override
         public List<String> questions(int run) {
-            String rows =
-                    "SELECT id %% 3, amount, version, deleted FROM orders WHERE id / 3 = %d ORDER BY id".formatted(run);
+            String rows = "SELECT id %% 3, amount, version, deleted FROM orders WHERE floor(id / 3) = %d ORDER BY id"
+                    .formatted(run);
             return deleteMode.equals("soft")
                     ? List.of(rows)
                     : List.of(rows, "SELECT version FROM deleted_rows WHERE row_key = '[%d]'".formatted(3 * run));
@@ -191,7 +199,7 @@ class CrashPointsIT {
         return SinkRecords.id(run * 10 + (n == 4 ? 1 : n));
     }
 
-    private static Stream<Kind> kinds() {
+    static Stream<Kind> kinds() {
         return Stream.of(
                 new Statements("payment,stock", "statement", 1),
                 new Statements("payment,stock", "statement", 2),
@@ -216,16 +224,17 @@ class CrashPointsIT {
                     .toList();
         }
 
-        List<String> state() {
+        List<String> state(ServerUnderTest server) {
             String ids = IntStream.range(0, 6)
-                    .mapToObj(n -> "'" + idOf(number, n) + "'")
+                    .mapToObj(n -> server.literal(idOf(number, n)))
                     .collect(Collectors.joining(","));
             List<String> questions = new ArrayList<>(kind.questions(number));
-            questions.add("SELECT count(*) || ' claims' FROM processed_events WHERE event_id IN (" + ids + ")");
+            questions.add("SELECT count(*), 'claims' FROM processed_events WHERE event_id IN (" + ids + ")");
             questions.add(
-                    "SELECT next_offset FROM processed_offsets WHERE topic NOT LIKE '% (%' AND partition = " + number);
+                    "SELECT next_offset FROM processed_offsets WHERE topic NOT LIKE '% (%' AND processed_offsets.partition = "
+                            + number);
             return questions.stream()
-                    .map(question -> String.join(", ", postgres.rows(question)))
+                    .map(question -> String.join(", ", server.db().rows(question)))
                     .toList();
         }
     }
@@ -238,7 +247,7 @@ class CrashPointsIT {
         try (SinkTaskHarness successor = successor(kind)) {
             points = points(honest, successor);
         }
-        List<String> expected = honest.state();
+        List<String> expected = honest.state(server);
         assertThat(points).isGreaterThan(12);
         assertThat(expected).contains("4 claims", "6");
 
@@ -251,12 +260,12 @@ class CrashPointsIT {
     }
 
     /** Runs the crash points of one thread, one after the other. */
-    private static void crash(Kind kind, int thread, int points, List<String> expected) {
+    private void crash(Kind kind, int thread, int points, List<String> expected) {
         try (SinkTaskHarness successor = successor(kind)) {
             for (int point = thread; point < points; point += THREADS) {
                 Run run = Run.of(kind);
                 Set<Long> rejected = crash(run, point, successor);
-                assertThat(run.state())
+                assertThat(run.state(server))
                         .as("%s after a crash at point %d", kind, point)
                         .isEqualTo(expected);
                 assertThat(rejected)
@@ -266,14 +275,14 @@ class CrashPointsIT {
         }
     }
 
-    private static SinkTaskHarness successor(Kind kind) {
-        return kind.start(postgres.server().port());
+    private SinkTaskHarness successor(Kind kind) {
+        return kind.start(server, db.server().port());
     }
 
     /** Returns how many points there are in a run without a crash. */
-    private static int points(Run run, SinkTaskHarness successor) {
-        try (CrashPointProxy wire = new CrashPointProxy(postgres.server().port(), FIRST_BATCH, NEVER);
-                SinkTaskHarness task = run.kind().start(wire.port())) {
+    private int points(Run run, SinkTaskHarness successor) {
+        try (CrashPointProxy wire = new CrashPointProxy(db.server().port(), firstBatch(), NEVER);
+                SinkTaskHarness task = run.kind().start(server, wire.port())) {
             deliverUntilTheEnd(run, task, wire);
             int points = wire.points();
             goOn(run, 0, successor);
@@ -282,10 +291,10 @@ class CrashPointsIT {
     }
 
     /** Returns the offsets of rejected records. */
-    private static Set<Long> crash(Run run, int point, SinkTaskHarness successor) {
+    private Set<Long> crash(Run run, int point, SinkTaskHarness successor) {
         Set<Long> rejected = new TreeSet<>();
-        try (CrashPointProxy wire = new CrashPointProxy(postgres.server().port(), FIRST_BATCH, point)) {
-            SinkTaskHarness task = run.kind().start(wire.port());
+        try (CrashPointProxy wire = new CrashPointProxy(db.server().port(), firstBatch(), point)) {
+            SinkTaskHarness task = run.kind().start(server, wire.port());
             int committed = deliverUntilTheEnd(run, task, wire);
             collect(run, task, rejected);
             // the process is dead; its remaining objects are closed while its successor works
@@ -296,7 +305,7 @@ class CrashPointsIT {
         return rejected;
     }
 
-    private static void goOn(Run run, int committed, SinkTaskHarness successor) {
+    private void goOn(Run run, int committed, SinkTaskHarness successor) {
         if (committed < run.log().size()) {
             successor.write(run.log().subList(committed, run.log().size()));
             successor.revokeAll();
@@ -306,7 +315,7 @@ class CrashPointsIT {
     }
 
     /** Polls and commits like a worker. Returns the committed offset when the sink died or had written everything. */
-    private static int deliverUntilTheEnd(Run run, SinkTaskHarness task, CrashPointProxy wire) {
+    private int deliverUntilTheEnd(Run run, SinkTaskHarness task, CrashPointProxy wire) {
         int all = run.log().size();
         long[] committed = new long[1];
         task.put(run.log());
@@ -319,7 +328,7 @@ class CrashPointsIT {
         return (int) committed[0];
     }
 
-    private static void collect(Run run, SinkTaskHarness task, Set<Long> rejected) {
+    private void collect(Run run, SinkTaskHarness task, Set<Long> rejected) {
         synchronized (task.deadLetters()) {
             task.deadLetters().stream()
                     .map(DeadLetter::record)

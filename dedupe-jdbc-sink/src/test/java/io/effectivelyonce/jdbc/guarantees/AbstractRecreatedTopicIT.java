@@ -1,4 +1,4 @@
-package io.effectivelyonce.jdbc.integration;
+package io.effectivelyonce.jdbc.guarantees;
 
 import static io.effectivelyonce.sink.testing.SinkRecords.id;
 import static io.effectivelyonce.sink.testing.SinkRecords.payment;
@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.effectivelyonce.jdbc.DedupeJdbcSinkConnector;
-import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
@@ -16,25 +16,33 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.apache.kafka.connect.sink.SinkRecord;
-import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A topic whose offsets begin at 0 again, while ids or versions consist of offsets. */
-class RecreatedTopicIT {
-    @RegisterExtension
-    static final PostgresExtension postgres = new PostgresExtension(JdbcSinkProperties.TABLES
-            + "; CREATE TABLE orders (account int PRIMARY KEY, amount int, kafka_offset bigint)");
-
+abstract class AbstractRecreatedTopicIT extends SuitePart {
     private static final long EARLIER =
             Instant.parse("2024-01-01T00:00:00.123Z").toEpochMilli();
 
-    private static JdbcSinkProperties offsetsAs(String use) {
+    AbstractRecreatedTopicIT(ServerUnderTest server) {
+        super(server);
+    }
+
+    @BeforeEach
+    void table() {
+        db.run("CREATE TABLE orders (account int PRIMARY KEY, amount int, kafka_offset bigint)");
+    }
+
+    private JdbcSinkProperties offsetsAs(String use) {
         return use.equals("ids")
-                ? JdbcSinkProperties.payments(postgres)
+                ? server.payments()
                         .set("event.id.from", "topic,partition,offset")
-                        .set("statements.payment.sql", "INSERT INTO payments VALUES (gen_random_uuid(), :amount)")
-                : JdbcSinkProperties.rows(postgres)
+                        .set(
+                                "statements.payment.sql",
+                                "INSERT INTO payments VALUES (" + server.pick("gen_random_uuid()", "uuid()")
+                                        + ", :amount)")
+                : server.rows()
                         .set("dedupe.mode", "none")
                         .set("insert.mode", "upsert")
                         .set("pk.mode", "record_value")
@@ -43,13 +51,13 @@ class RecreatedTopicIT {
                         .set("version.column", "kafka_offset");
     }
 
-    private static List<SinkRecord> madeAt(long timestamp, int from, int to) {
+    private List<SinkRecord> madeAt(long timestamp, int from, int to) {
         return IntStream.range(from, to)
                 .mapToObj(n -> SinkRecords.timestamped(timestamp, payment(n, id(n), 1)))
                 .toList();
     }
 
-    private static void write(JdbcSinkProperties setup, List<SinkRecord> records, long applied, long suspected) {
+    private void write(JdbcSinkProperties setup, List<SinkRecord> records, long applied, long suspected) {
         try (SinkTaskHarness task = setup.start()) {
             task.write(records);
             assertThat(task.count(Outcome.APPLIED)).isEqualTo(applied);
@@ -73,7 +81,7 @@ class RecreatedTopicIT {
             assertThat(task.committable()).isZero();
         }
 
-        postgres.run("UPDATE orders SET kafka_offset = NULL");
+        db.run("UPDATE orders SET kafka_offset = NULL");
         write(setup.set("dedupe.consumer", "second"), recreated, 3, 0);
     }
 
@@ -81,7 +89,7 @@ class RecreatedTopicIT {
     @CsvSource({"ids,set another dedupe.consumer", "versions,set the column kafka_offset to null"})
     void withoutProofRecordsThatAreNewerThanTheirOffsetsAreCountedAndLogged(String use, String remedy) {
         write(offsetsAs(use), madeAt(EARLIER, 0, 5), 5, 0);
-        postgres.run("UPDATE processed_offsets SET updated_at = now() - interval '10 s' WHERE topic = 'orders'");
+        db.run("UPDATE processed_offsets SET updated_at = now() - interval '10' second WHERE topic = 'orders'");
 
         assertThat(LogCapture.during(() -> write(offsetsAs(use), madeAt(System.currentTimeMillis(), 1, 3), 0, 2)))
                 .contains("partition 0, offset 1", "probably been recreated", remedy);

@@ -1,11 +1,11 @@
-package io.effectivelyonce.jdbc.integration;
+package io.effectivelyonce.jdbc.guarantees;
 
 import static io.effectivelyonce.sink.testing.SinkRecords.event;
 import static io.effectivelyonce.sink.testing.SinkRecords.id;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,25 +14,25 @@ import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code statements.NAME.rows}: a run that affects the wrong number of rows makes its record invalid. */
-class ExpectedRowsIT {
-    @RegisterExtension
-    static final PostgresExtension postgres = new PostgresExtension();
+abstract class AbstractExpectedRowsIT extends SuitePart {
+    AbstractExpectedRowsIT(ServerUnderTest server) {
+        super(server);
+    }
 
     @BeforeEach
     void tables() {
-        postgres.run("""
-                CREATE TABLE stock (sku text, place int, quantity int, PRIMARY KEY (sku, place));
+        db.run("""
+                CREATE TABLE stock (sku varchar(9), place int, quantity int, PRIMARY KEY (sku, place));
                 INSERT INTO stock VALUES ('bolt', 1, 100), ('nut', 1, 100), ('nut', 2, 100);
-                CREATE TABLE bookings (event_id uuid, sku text)""");
+                CREATE TABLE bookings (event_id char(36), sku text)""");
     }
 
-    private static JdbcSinkProperties stock(String rows) {
-        return JdbcSinkProperties.payments(postgres)
+    private JdbcSinkProperties stock(String rows) {
+        return server.payments()
                 .set("statements", "take,booking")
                 .without("statements.payment.sql")
                 .without("statements.payment.when.in")
@@ -45,12 +45,12 @@ class ExpectedRowsIT {
                 .set("statements.take.rows", rows);
     }
 
-    private static SinkRecord take(int n, String sku, int quantity) {
+    private SinkRecord take(int n, String sku, int quantity) {
         return event(n, id(n), "Taken", Map.of("sku", sku, "quantity", quantity));
     }
 
-    private static List<String> left() {
-        return postgres.rows("SELECT sku, place, quantity FROM stock ORDER BY sku, place");
+    private List<String> left() {
+        return db.rows("SELECT sku, place, quantity FROM stock ORDER BY sku, place");
     }
 
     @Test
@@ -69,14 +69,14 @@ class ExpectedRowsIT {
                     .hasMessageContaining("statements.take.rows is one")
                     .hasMessageContaining(id(77).toString())
                     .hasMessageNotContaining("screw");
-            assertThat(postgres.count("processed_events")).isEqualTo(198);
-            assertThat(postgres.count("bookings")).isEqualTo(198);
+            assertThat(db.count("processed_events")).isEqualTo(198);
+            assertThat(db.count("bookings")).isEqualTo(198);
 
-            postgres.run("INSERT INTO stock VALUES ('screw', 1, 5)");
+            db.run("INSERT INTO stock VALUES ('screw', 1, 5)");
             task.write(event(200, id(77), "Taken", Map.of("sku", "screw", "quantity", 2)));
         }
         assertThat(left()).contains("screw 1 3");
-        assertThat(postgres.count("processed_events")).isEqualTo(199);
+        assertThat(db.count("processed_events")).isEqualTo(199);
     }
 
     @Test
@@ -112,22 +112,20 @@ class ExpectedRowsIT {
             task.write(take(0, "screw", 1), take(1, "bolt", 1), take(2, "nut", 1));
             assertThat(task.deadLetters()).hasSize(rejected);
         }
-        assertThat(postgres.count("processed_events")).isEqualTo(3 - rejected);
+        assertThat(db.count("processed_events")).isEqualTo(3 - rejected);
     }
 
     @Test
     void ifAStatementReturnsRowsTheseAreCounted() {
-        postgres.run("""
-                CREATE FUNCTION take(what text, many int) RETURNS SETOF int LANGUAGE sql AS
-                'UPDATE stock SET quantity = quantity - many WHERE sku = what RETURNING quantity'""");
+
         try (SinkTaskHarness task = stock("one")
-                .set("statements.take.sql", "SELECT take(:sku, :quantity)")
+                .set("statements.take.sql", "SELECT place FROM stock WHERE sku = :sku")
                 .start()) {
             task.write(take(0, "screw", 1), take(1, "bolt", 1), take(2, "nut", 1));
             assertThat(task.deadLetters())
                     .extracting(letter -> letter.record().originalKafkaOffset())
                     .containsExactly(0L, 2L);
         }
-        assertThat(left()).containsExactly("bolt 1 99", "nut 1 100", "nut 2 100");
+        assertThat(db.rows("SELECT sku FROM bookings")).containsExactly("bolt");
     }
 }

@@ -1,0 +1,78 @@
+package io.effectivelyonce.jdbc.guarantees;
+
+import org.junit.jupiter.api.Nested;
+
+/** The guarantees, which hold on every server. A subclass names the server. */
+abstract class AbstractGuaranteesIT {
+    abstract ServerUnderTest server();
+
+    @Nested
+    class Claims extends AbstractClaimsIT {
+        Claims() {
+            super(server());
+        }
+    }
+
+    @Nested
+    class ClaimsBegin extends AbstractClaimsBeginIT {
+        ClaimsBegin() {
+            super(server());
+        }
+    }
+
+    @Nested
+    class Offsets extends AbstractOffsetsIT {
+        Offsets() {
+            super(server());
+        }
+    }
+
+    @Nested
+    class RecreatedTopic extends AbstractRecreatedTopicIT {
+        RecreatedTopic() {
+            super(server());
+        }
+    }
+
+    @Nested
+    class SinkTables extends AbstractSinkTablesIT {
+        SinkTables() {
+            super(server());
+        }
+    }
+
+    @Nested
+    class Poison extends AbstractPoisonIT {
+        Poison() {
+            super(server());
+        }
+    }
+
+    @Nested
+    class ExpectedRows extends AbstractExpectedRowsIT {
+        ExpectedRows() {
+            super(server());
+        }
+    }
+
+    @Nested
+    class Outage extends AbstractOutageIT {
+        Outage() {
+            super(server());
+        }
+    }
+
+    @Nested
+    class RandomEvents extends AbstractRandomEventsIT {
+        RandomEvents() {
+            super(server());
+        }
+    }
+
+    @Nested
+    class Retention extends AbstractRetentionIT {
+        Retention() {
+            super(server(), "plain");
+        }
+    }
+}

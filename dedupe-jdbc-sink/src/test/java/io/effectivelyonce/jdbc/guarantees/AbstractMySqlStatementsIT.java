@@ -1,0 +1,170 @@
+package io.effectivelyonce.jdbc.guarantees;
+
+import static io.effectivelyonce.sink.testing.SinkRecords.event;
+import static io.effectivelyonce.sink.testing.SinkRecords.id;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
+import io.effectivelyonce.sink.testing.SinkRecords;
+import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** How statements are read, bound and combined. */
+abstract class AbstractMySqlStatementsIT extends SuitePart {
+    AbstractMySqlStatementsIT(ServerUnderTest server) {
+        super(server);
+    }
+
+    private static List<SinkRecord> values(Object... values) {
+        return IntStream.range(0, values.length)
+                .mapToObj(n -> event(n, id(n), "Paid", SinkRecords.fields("n", n, "v", values[n])))
+                .toList();
+    }
+
+    /** Returns the offsets of the rejected values. */
+    private List<Long> write(JdbcSinkProperties setup, Object... values) {
+        try (SinkTaskHarness task = setup.start()) {
+            return task.write(values(values)).deadLetters().stream()
+                    .map(letter -> letter.record().originalKafkaOffset())
+                    .toList();
+        }
+    }
+
+    @Test
+    void colonsInQuotesAndCommentsAreNoParametersAndValuesStayText() {
+        db.run("CREATE TABLE `T:a` (`b?``:c` binary(16), d text, e text, v text)");
+        write(
+                server.statement(
+                        "INSERT INTO `T:a` (`b?``:c`, d, e, v) # it's :no?\n VALUES (:event.id, 'x\\':y?', /* /* :z */ \":q\", :v); -- :end"),
+                "\\'); --",
+                "😀?");
+
+        assertThat(db.rows("SELECT d, e, v FROM `T:a`")).containsExactly("x':y? :q \\'); --", "x':y? :q 😀?");
+        assertThat(db.count("`T:a` JOIN processed_events ON event_id = `b?``:c`"))
+                .isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            INSERT INTO t VALUES (:v, :n)                                                                   | 2 | 1 0,2 2
+            REPLACE INTO t VALUES (:v, :n)                                                                  | 1 | 1 1,2 2
+            INSERT INTO t VALUES (:v, :n + 1) ON DUPLICATE KEY UPDATE n = if(VALUES(n) > 0, n + VALUES(n), 0) | 1 | 1 3,2 3
+            INSERT INTO t VALUES (:v, 1) ON DUPLICATE KEY UPDATE n = n + :n                                 | 3 | 1 2,2 1
+            """)
+    void insertsAreCombinedIfThatHasTheResultOfSingleOnes(String sql, int statements, String rows) {
+        db.run("CREATE TABLE t (id int PRIMARY KEY, n int); CREATE TABLE seen (began datetime(6));"
+                + " CREATE TRIGGER sees BEFORE INSERT ON t FOR EACH ROW INSERT INTO seen VALUES (now(6))");
+        write(server.statement(sql), 1, 1, 2);
+
+        assertThat(db.rows("SELECT * FROM t ORDER BY id")).containsExactly(rows.split(","));
+        assertThat(db.rows("SELECT DISTINCT began FROM seen")).hasSize(statements);
+    }
+
+    @Test
+    void linesGetTheNumberOfTheirOwnOrder() {
+        db.run("CREATE TABLE orders (id serial, n int); CREATE TABLE items (order_id int, v int)");
+        write(
+                server.statement("INSERT INTO orders (n) VALUES (:n)")
+                        .set("statements", "one,item")
+                        .set("statements.item.for.each", "value.v")
+                        .set("statements.item.sql", "INSERT INTO items VALUES (last_insert_id(), :item)"),
+                List.of(),
+                List.of(),
+                List.of(7, 8));
+
+        assertThat(db.rows("SELECT n, v FROM orders JOIN items ON order_id = id ORDER BY v"))
+                .containsExactly("2 7", "2 8");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"sku = :v", ":v = t.SKU", "n < 0 OR (`sku` <=> :v)", "sku IN ('none', :v)"})
+    void aNumberThatIsComparedWithATextMatchesOnlyItsOwnDigits(String condition) {
+        db.run("CREATE TABLE t (sku varchar(9), n int); INSERT INTO t VALUES ('7', 0), ('007', 0), ('7.0', 0)");
+        write(server.statement("DELETE FROM t WHERE " + condition), 7);
+
+        assertThat(db.rows("SELECT sku FROM t")).containsExactly("007", "7.0");
+    }
+
+    @Test
+    void anAmountThatComesAsTextIsAddedExactly() {
+        db.run("CREATE TABLE t (total decimal(20, 2)); INSERT INTO t VALUES (12345678901234567.89)");
+        write(server.statement("UPDATE t SET total = total + :v"), "0.01", 0.01);
+
+        assertThat(db.rows("SELECT total FROM t")).containsExactly("12345678901234567.91");
+    }
+
+    @Test
+    void aTextThatOnlyBeginsWithANumberDeletesNothing() {
+        assertThat(write(server.statement("DELETE FROM accounts WHERE id = trim(:v)"), "1x", "2"))
+                .containsExactly(0L);
+        assertThat(db.rows("SELECT id FROM accounts")).containsExactly("1");
+    }
+
+    @Test
+    void aLaxServerChangesNoValue() {
+        db.run("SET GLOBAL sql_mode = ''; CREATE TABLE t (id serial, v varchar(3) NOT NULL)");
+        try {
+            assertThat(write(server.statement("INSERT INTO t VALUES (:n, trim(:v))"), "abc", "abcdef", null))
+                    .containsExactly(1L, 2L);
+        } finally {
+            db.run("SET GLOBAL sql_mode = DEFAULT");
+        }
+        assertThat(db.rows("SELECT * FROM t")).containsExactly("0 abc");
+    }
+
+    @Test
+    void aBatchIsSplitToFitThePacketsAndOnlyARecordThatNeverFitsIsRejected() {
+        db.run("SET GLOBAL max_allowed_packet = 1048576; CREATE TABLE t (v longblob)");
+        byte[] large = new byte[300_000];
+        try (SinkTaskHarness task =
+                server.statement("INSERT INTO t VALUES (:v)").start()) {
+            List<SinkRecord> records = values(large, large, large, large, new byte[1_100_000]);
+
+            assertThat(task.write(records.subList(0, 4)).metric("batches-total"))
+                    .isEqualTo(1L);
+            assertThat(task.write(records.get(4)).deadLetters().get(0).error())
+                    .hasMessageContaining("max_allowed_packet");
+        } finally {
+            db.run("SET GLOBAL max_allowed_packet = DEFAULT");
+        }
+        assertThat(db.count("t")).isEqualTo(4);
+    }
+
+    @Test
+    void valuesAreBoundForTheTypeThatAColumnHasNow() {
+        db.run("CREATE TABLE t (v int)");
+        List<SinkRecord> records = values(1, 1.5, 2.5, 3.5, 4);
+        try (SinkTaskHarness task =
+                server.statement("INSERT INTO t VALUES (:v)").start()) {
+            task.write(records.get(0));
+            db.run("ALTER TABLE t MODIFY v decimal(5, 1)");
+            assertThat(task.write(records.subList(1, 3)).deadLetters()).isEmpty();
+
+            db.run("TRUNCATE t; ALTER TABLE t MODIFY v int");
+            assertThat(task.write(records.subList(3, 5)).deadLetters()).hasSize(1);
+        }
+        assertThat(db.rows("SELECT v FROM t")).containsExactly("4");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"INSERT INTO t VALUES (127, 0)", "ALTER TABLE t ADD required int NOT NULL"})
+    void aTableThatRefusesEveryRecordIsWaitedFor(String change) {
+        db.run("CREATE TABLE t (id tinyint AUTO_INCREMENT PRIMARY KEY, v int)");
+        try (SinkTaskHarness task =
+                server.statement("INSERT INTO t (v) VALUES (:amount)").start()) {
+            task.write(payments(0, 1));
+            db.run(change);
+            task.put(payments(1, 4)).awaitWaiting();
+            db.run("DROP TABLE t; CREATE TABLE t (v int)");
+
+            assertThat(task.awaitOutcomes().deadLetters()).isEmpty();
+        }
+        assertThat(db.count("t")).isEqualTo(3);
+    }
+}

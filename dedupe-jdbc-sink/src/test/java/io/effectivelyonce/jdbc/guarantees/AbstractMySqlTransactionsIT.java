@@ -1,0 +1,136 @@
+package io.effectivelyonce.jdbc.guarantees;
+
+import static io.effectivelyonce.sink.testing.SinkRecords.event;
+import static io.effectivelyonce.sink.testing.SinkRecords.id;
+import static io.effectivelyonce.sink.testing.SinkRecords.payment;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Collections;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Errors and statements that undo or commit only a part of a transaction. */
+abstract class AbstractMySqlTransactionsIT extends SuitePart {
+    AbstractMySqlTransactionsIT(ServerUnderTest server) {
+        super(server);
+    }
+
+    /** The first limit is that of a lock, which the trigger lowers; the second is that of the statement. */
+    @ParameterizedTest
+    @CsvSource({"1,90000", "50,3000"})
+    void aStatementThatTimesOutLeavesNoClaimWithoutItsEffect(int lockSeconds, String socketTimeout)
+            throws SQLException {
+        db.run("CREATE TRIGGER limits BEFORE INSERT ON payments FOR EACH ROW SET SESSION innodb_lock_wait_timeout = "
+                + lockSeconds);
+        try (SinkTaskHarness task = server.payments()
+                        .set("connection.socketTimeout", socketTimeout)
+                        .start();
+                Connection holder = holdAccount()) {
+            task.put(payments(0, 5));
+            String session = db.awaitBlockedBackend();
+            task.awaitWaiting();
+
+            assertThat(db.count("processed_events")).isZero();
+            holder.rollback();
+            task.awaitOutcomes();
+            assertThat(server.otherSessions())
+                    .as("the server has ended the statement, not the connection")
+                    .contains(session);
+        }
+        eachAppliedOnceInOrder(5);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UPDATE accounts SET balance = balance + 1 WHERE id = :account", "CALL pay(:account)"})
+    void nothingRunsOnAfterADeadlockHasUndoneTheClaims(String sql) throws SQLException {
+        db.run("CREATE PROCEDURE pay(account int) UPDATE accounts SET balance = balance + 1 WHERE id = account");
+        try (SinkTaskHarness task = server.statement(sql).start();
+                Connection holder = holdAccount();
+                Statement other = holder.createStatement()) {
+            // the server rolls back the smaller transaction
+            other.execute("INSERT INTO payments VALUES " + String.join(",", Collections.nCopies(100, "(uuid(), 1)")));
+            task.put(IntStream.range(0, 5)
+                    .mapToObj(n -> event(n, id(n), "Paid", Map.of("account", n == 1 ? 1 : 2)))
+                    .toList());
+            db.awaitBlockedBackend();
+
+            other.execute("SELECT 1 FROM accounts WHERE id = 2 FOR UPDATE");
+            holder.rollback();
+
+            assertThat(task.awaitOutcomes().metric("deadlocks-total")).isEqualTo(1L);
+        }
+        assertThat(db.rows("SELECT balance FROM accounts ORDER BY id")).containsExactly("1", "4");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "COMMIT",
+                "ROLLBACK",
+                "START TRANSACTION",
+                "TRUNCATE payments",
+                "CREATE TABLE IF NOT EXISTS payments (n int)"
+            })
+    void aProcedureCannotSeparateClaimsFromEffects(String ending) {
+        db.run("CREATE PROCEDURE pay() BEGIN UPDATE accounts SET balance = balance + 1; " + ending + "; END");
+        try (SinkTaskHarness task = server.statement("CALL pay()").start()) {
+            assertThatThrownBy(() -> task.write(payments(0, 3))).hasMessageContaining("1399");
+        }
+
+        assertThat(balance()).isEqualTo("0");
+        assertThat(db.count("processed_events")).isZero();
+    }
+
+    @Test
+    void aProcedureIsCalledOnceForEachEventAndMayRejectItAfterReturningRows() {
+        db.run("CREATE PROCEDURE pay(amount int) BEGIN UPDATE accounts SET balance = balance + amount; SELECT 1;"
+                + " IF amount > 9 THEN SIGNAL SQLSTATE '45000'; END IF; END");
+        try (SinkTaskHarness task = server.statement("CALL pay(:amount)").start()) {
+            task.write(payments(0, 2)).write(payment(2, id(1), 1), payment(3, id(3), 10), payment(4, id(4), 5));
+
+            assertThat(task.deadLetters()).hasSize(1);
+        }
+        assertThat(balance()).isEqualTo("7");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"INSERT INTO payments VALUES (:event.id, :amount)", "CALL pay(:amount)"})
+    void aRollbackThatLeavesRowsBehindStopsTheTaskBeforeItRepeatsThem(String sql) {
+        db.run(
+                "CREATE TABLE audit (n int) ENGINE=MyISAM; CREATE TRIGGER audits AFTER INSERT ON payments FOR EACH ROW INSERT INTO audit VALUES (1)");
+        db.run("CREATE PROCEDURE pay(amount int) INSERT INTO payments VALUES (uuid(), amount)");
+        try (SinkTaskHarness task = server.statement(sql).start()) {
+            assertThatThrownBy(() -> task.write(payment(0, id(0), 1), payment(1, id(1), 5_000)))
+                    .hasMessageContainingAll("1196", "InnoDB");
+        }
+        assertThat(db.count("audit")).isEqualTo(1);
+    }
+
+    @Test
+    void aCutoffThatMovesWhileTheClaimWaitsIsSeen() throws SQLException {
+        try (SinkTaskHarness task = keepingTenDays().start();
+                Connection cleaner = db.connection();
+                Statement clean = cleaner.createStatement()) {
+            task.write(paidDaysAgo(0, 0, 5));
+            cleaner.setAutoCommit(false);
+            clean.execute("DELETE FROM processed_events");
+            task.put(paidDaysAgo(1, 0, 5));
+            db.awaitBlockedBackend();
+
+            db.run("UPDATE processed_events_horizon SET forgotten_before = current_date");
+            cleaner.commit();
+
+            assertThat(task.awaitFailure()).hasMessageContaining("no longer kept");
+        }
+        assertThat(balance()).isEqualTo("1");
+    }
+}

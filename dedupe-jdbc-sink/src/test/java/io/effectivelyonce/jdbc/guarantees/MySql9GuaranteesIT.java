@@ -1,0 +1,17 @@
+package io.effectivelyonce.jdbc.guarantees;
+
+import io.effectivelyonce.localstack.MySqlExtension;
+import io.effectivelyonce.localstack.MySqlVersion;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+@Tag("slow")
+class MySql9GuaranteesIT extends AbstractMySqlGuaranteesIT {
+    @RegisterExtension
+    static final MySqlExtension DATABASE = new MySqlExtension(MySqlVersion.MYSQL_9);
+
+    @Override
+    ServerUnderTest server() {
+        return new ServerUnderTest(DATABASE, "mariadb");
+    }
+}

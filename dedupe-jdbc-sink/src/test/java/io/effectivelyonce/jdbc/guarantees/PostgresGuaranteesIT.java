@@ -1,0 +1,29 @@
+package io.effectivelyonce.jdbc.guarantees;
+
+import io.effectivelyonce.localstack.PostgresExtension;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+class PostgresGuaranteesIT extends AbstractGuaranteesIT {
+    @RegisterExtension
+    static final PostgresExtension DATABASE = new PostgresExtension();
+
+    @Override
+    ServerUnderTest server() {
+        return new ServerUnderTest(DATABASE, "postgresql");
+    }
+
+    @Nested
+    class DailyRetention extends AbstractRetentionIT {
+        DailyRetention() {
+            super(server(), "daily");
+        }
+    }
+
+    @Nested
+    class CrashPoints extends AbstractCrashPointsIT {
+        CrashPoints() {
+            super(server());
+        }
+    }
+}
