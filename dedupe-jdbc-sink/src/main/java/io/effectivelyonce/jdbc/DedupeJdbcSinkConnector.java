@@ -8,7 +8,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /**
- * Writes events to PostgreSQL so that each is applied exactly once: the event id is claimed in the same transaction that
+ * Writes events to a database so that each is applied exactly once: the event id is claimed in the same transaction that
  * runs the event's statements. If an event is redelivered, its claim already exists, and it is counted as a duplicate.
  */
 public final class DedupeJdbcSinkConnector extends AbstractSinkConnector {

@@ -36,6 +36,29 @@ class PackageDependenciesTest {
     }
 
     @Test
+    void theSharedCodeOfTheJdbcSinkKnowsNoDatabase() {
+        noClasses()
+                .that()
+                .resideInAPackage("io.effectivelyonce.jdbc..")
+                .and()
+                .resideOutsideOfPackages("..postgres..", "..mysql..")
+                .and()
+                .doNotHaveSimpleName("Dialects")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("..postgres..", "..postgresql..", "..mysql..", "..mariadb..")
+                .check(SHIPPED);
+    }
+
+    @Test
+    void dialectsDoNotKnowEachOther() {
+        slices().matching("io.effectivelyonce..(postgres|mysql)..")
+                .should()
+                .notDependOnEachOther()
+                .check(SHIPPED);
+    }
+
+    @Test
     void noPluginSetsPropertiesOfTheWholeWorker() {
         noClasses()
                 .should()

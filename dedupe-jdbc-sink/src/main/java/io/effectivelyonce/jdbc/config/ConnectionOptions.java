@@ -30,7 +30,7 @@ public final class ConnectionOptions {
                 Importance.LOW,
                 "Time zone of the database session. It applies to strings without an offset that are written to a"
                         + " timestamptz, and to functions such as current_date. It doesn't affect times of Connect's own"
-                        + " types.");
+                        + " types. With MySQL and MariaDB it must be UTC.");
     }
 
     /** An offset such as GMT+2 has the opposite meaning in PostgreSQL. Names of regions have the same meaning. */

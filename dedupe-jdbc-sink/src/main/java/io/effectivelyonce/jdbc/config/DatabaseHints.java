@@ -6,13 +6,23 @@ import java.util.Map;
 
 /** What an operator of this sink can do about a failure of the database. */
 public final class DatabaseHints {
+    private static final String ORDER = "give the statements that change shared rows an order.by, and see batch.order";
+    private static final String SLOW = "find out what makes the statement so slow (locks, a missing index), lower "
+            + BatchOptions.BATCH_SIZE + ", or raise connection.socketTimeout, of which a statement may take two thirds";
+
     public static final SqlStateHints BY_SQLSTATE = new SqlStateHints(
             DatabaseOptions.NAMES,
             Map.of(
                     "23502",
                     "give the column a default, or name it in the statement",
                     "40P01",
-                    "give the statements that change shared rows an order.by, and see batch.order",
+                    ORDER,
+                    "1213",
+                    ORDER,
+                    "1969",
+                    SLOW,
+                    "1317",
+                    SLOW,
                     "53200",
                     "give the server more memory, or lower " + BatchOptions.BATCH_SIZE,
                     "57014",

@@ -61,7 +61,7 @@ public final class DedupeOptions {
                 "processed_events",
                 TableName.VALIDATOR,
                 Importance.MEDIUM,
-                "Claims table, with or without a schema. Unquoted names are converted to lower case, as in SQL.");
+                "Claims table, with or without a schema. With PostgreSQL, unquoted names are converted to lower case.");
         group.add(
                 CREATE,
                 ConfigDef.Type.BOOLEAN,

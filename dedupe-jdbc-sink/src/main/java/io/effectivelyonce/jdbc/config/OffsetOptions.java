@@ -31,7 +31,7 @@ public final class OffsetOptions {
                 "processed_offsets",
                 TableName.VALIDATOR,
                 Importance.MEDIUM,
-                "Offsets table, with or without a schema. Unquoted names are converted to lower case, as in SQL. The role needs"
+                "Offsets table, with or without a schema. With PostgreSQL, unquoted names are converted to lower case. The role needs"
                         + " INSERT, SELECT and UPDATE on it, and DELETE for resetting offsets.");
         group.add(
                 CREATE,

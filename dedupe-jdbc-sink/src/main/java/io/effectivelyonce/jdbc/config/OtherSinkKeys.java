@@ -21,7 +21,7 @@ final class OtherSinkKeys {
 
     static final ForeignOptions TABLE = new ForeignOptions(JdbcSinkOptions.INSTANCE.keys())
             .checked("connection.username", sameAs(DatabaseOptions.USER, ""))
-            .refused("connection.provider", "the sink always uses the PostgreSQL driver")
+            .refused("connection.provider", "connection.url chooses the driver")
             .checked("primary.key.mode", sameAs(TableModeOptions.PK_MODE, ""))
             .checked("primary.key.fields", sameAs(TableModeOptions.PK_FIELDS, ""))
             .checked("collection.name.format", sameAs(TableModeOptions.TABLE_NAME_FORMAT, ""))
@@ -79,7 +79,7 @@ final class OtherSinkKeys {
                     "connection.ds.pool.size",
                     "connection.pool.*")
             .ignored(
-                    "the sink writes to any table of PostgreSQL",
+                    "connection.url chooses the dialect, and the sink finds the kind of each table",
                     "dialect.*",
                     "mssql.use.merge.holdlock",
                     "table.types")

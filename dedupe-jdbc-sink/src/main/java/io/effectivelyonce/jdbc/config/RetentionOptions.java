@@ -29,7 +29,7 @@ public final class RetentionOptions {
                 Importance.MEDIUM,
                 "Layout of the claims table. plain: one table, from which old claims are deleted in batches; suitable for"
                         + " some ten million claims. daily: a partition for each UTC day of event.time.from, created in"
-                        + " advance and dropped as a whole; the role must own the table.");
+                        + " advance and dropped as a whole; only with PostgreSQL, where the role must own the table.");
         group.add(
                 TIME_FROM,
                 ConfigDef.Type.STRING,

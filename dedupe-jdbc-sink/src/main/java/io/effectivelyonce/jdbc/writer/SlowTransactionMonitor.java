@@ -63,7 +63,7 @@ final class SlowTransactionMonitor {
                         + now.first()
                                 .map(record -> Coordinates.of(record.record()))
                                 .orElse("offsets alone")
-                        + ". pg_stat_activity shows what it waits for; the task continues on its own when the statement"
+                        + ". pg_stat_activity or SHOW PROCESSLIST shows what it waits for; the task continues on its own when the statement"
                         + " ends or times out")
                 : Optional.empty();
     }

@@ -20,7 +20,7 @@ class JdbcReferencePageTest {
 
             Connect's own options, such as `topics`, `tasks.max`, the converters and the [dead letter queue](../operating/errors.md#the-dead-letter-queue), work as
             with any sink. [Writing statements](../guides/jdbc-statements.md) and [table mode](../guides/jdbc-table-mode.md) have complete
-            configurations. `connection.NAME` hands any other option of the PostgreSQL driver to it as its property NAME.
+            configurations. `connection.NAME` hands any other option of the driver to it as its property NAME.
             """.replace("CLASS", DedupeJdbcSinkConnector.class.getName());
 
     private final ConfigDef options = JdbcSinkOptions.INSTANCE.definitions(Map.of("statements", "NAME"));

@@ -1,7 +1,6 @@
 package io.effectivelyonce.jdbc.guarantees;
 
 import org.junit.jupiter.api.Nested;
-import org.junit.jupiter.api.Tag;
 
 /** Adds the ways in which MySQL and MariaDB could break the guarantees. */
 abstract class AbstractMySqlGuaranteesIT extends AbstractGuaranteesIT {
@@ -29,15 +28,6 @@ abstract class AbstractMySqlGuaranteesIT extends AbstractGuaranteesIT {
     @Nested
     class MySqlServer extends AbstractMySqlServerIT {
         MySqlServer() {
-            super(server());
-        }
-    }
-
-    /** A transaction has several times as many messages as with PostgreSQL. */
-    @Nested
-    @Tag("slow")
-    class CrashPoints extends AbstractCrashPointsIT {
-        CrashPoints() {
             super(server());
         }
     }

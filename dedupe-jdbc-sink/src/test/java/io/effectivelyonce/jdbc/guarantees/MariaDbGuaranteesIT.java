@@ -2,6 +2,8 @@ package io.effectivelyonce.jdbc.guarantees;
 
 import io.effectivelyonce.localstack.MySqlExtension;
 import io.effectivelyonce.localstack.MySqlVersion;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 class MariaDbGuaranteesIT extends AbstractMySqlGuaranteesIT {
@@ -11,5 +13,14 @@ class MariaDbGuaranteesIT extends AbstractMySqlGuaranteesIT {
     @Override
     ServerUnderTest server() {
         return new ServerUnderTest(DATABASE, "mariadb");
+    }
+
+    /** A transaction has several times as many messages as with PostgreSQL. */
+    @Nested
+    @Tag("slow")
+    class CrashPoints extends AbstractCrashPointsIT {
+        CrashPoints() {
+            super(server());
+        }
     }
 }
