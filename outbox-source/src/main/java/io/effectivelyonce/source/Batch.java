@@ -1,7 +1,7 @@
 package io.effectivelyonce.source;
 
 import io.effectivelyonce.core.TimedWait;
-import io.effectivelyonce.source.OutboxReader.Row;
+import io.effectivelyonce.source.table.Row;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.Comparator;

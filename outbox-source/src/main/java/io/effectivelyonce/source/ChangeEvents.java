@@ -1,5 +1,7 @@
 package io.effectivelyonce.source;
 
+import io.effectivelyonce.source.table.Outbox;
+import io.effectivelyonce.source.table.OutboxTable;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
@@ -12,7 +14,7 @@ final class ChangeEvents {
             .field("connector", Schema.STRING_SCHEMA)
             .field("name", Schema.STRING_SCHEMA)
             .field("db", Schema.STRING_SCHEMA)
-            .field("schema", Schema.STRING_SCHEMA)
+            .field("schema", Schema.OPTIONAL_STRING_SCHEMA)
             .field("table", Schema.STRING_SCHEMA)
             .build();
 
@@ -20,7 +22,8 @@ final class ChangeEvents {
     private final Schema envelope;
     private final Struct source;
 
-    ChangeEvents(String connector, String database, OutboxTable table) {
+    ChangeEvents(String connector, Outbox outbox) {
+        OutboxTable<?> table = outbox.table();
         topic = table.name().toString().replaceAll("[^\\w.]", "_");
         SchemaBuilder row = SchemaBuilder.struct().name(topic + ".Value").optional();
         table.columns().forEach(column -> row.field(column.name(), column.schema()));
@@ -32,11 +35,11 @@ final class ChangeEvents {
                 .field("ts_ms", Schema.OPTIONAL_INT64_SCHEMA)
                 .build();
         source = new Struct(SOURCE)
-                .put("connector", "postgresql")
+                .put("connector", outbox.origin().connector())
                 .put("name", connector)
-                .put("db", database)
-                .put("schema", table.schema())
-                .put("table", table.name().parts().get(1));
+                .put("db", outbox.origin().database())
+                .put("schema", outbox.origin().schema().orElse(null))
+                .put("table", table.simpleName());
     }
 
     Schema rowSchema() {

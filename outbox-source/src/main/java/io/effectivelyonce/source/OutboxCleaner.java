@@ -3,6 +3,10 @@ package io.effectivelyonce.source;
 import io.effectivelyonce.core.TaskThread;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.SqlStateClassifier;
+import io.effectivelyonce.source.config.OptionException;
+import io.effectivelyonce.source.config.SourceConfig;
+import io.effectivelyonce.source.table.Dialect;
+import io.effectivelyonce.source.table.Outbox;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.TimeUnit;
@@ -13,8 +17,6 @@ import org.slf4j.LoggerFactory;
 final class OutboxCleaner {
     private static final Logger LOG = LoggerFactory.getLogger(OutboxCleaner.class);
     private static final int PORTION = 5000;
-    private static final String DELETE = "DELETE FROM %1$s WHERE (%2$s) IN"
-            + " (SELECT %2$s FROM %1$s WHERE %3$s < now() - ? * interval '1 millisecond' LIMIT ? FOR UPDATE SKIP LOCKED)";
 
     private final SourceConfig config;
     private final ConnectionFactory connections;
@@ -54,24 +56,14 @@ final class OutboxCleaner {
     }
 
     private void clean(Connection connection) throws SQLException {
-        OutboxTable table = OutboxTable.read(connection, config);
+        Dialect dialect = Dialects.of(config);
+        Outbox outbox = dialect.describe(connection, config);
         int deleted;
         do {
-            Sql.begin(connection);
-            deleted = delete(connection, table, config, PORTION);
+            dialect.begin(connection);
+            deleted = outbox.deleteExpired(connection, PORTION);
             connection.commit();
         } while (deleted >= PORTION && !Thread.currentThread().isInterrupted());
-    }
-
-    static int delete(Connection connection, OutboxTable table, SourceConfig config, int limit) throws SQLException {
-        return Sql.execute(
-                connection,
-                DELETE.formatted(
-                        table.name().sql(),
-                        table.keySql(),
-                        table.mark().orElseThrow().sql()),
-                config.retentionMs(),
-                limit);
     }
 
     void stop() {

@@ -7,9 +7,11 @@ import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.database.SqlStateHints;
+import io.effectivelyonce.source.config.SourceConfig;
+import io.effectivelyonce.source.config.SourceOptions;
+import io.effectivelyonce.source.table.Row;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -19,13 +21,12 @@ import org.slf4j.LoggerFactory;
 /** Polls the outbox on the task's thread: when a poll is due, how many rows it asks for, and what happens after a failure. */
 final class OutboxPoller {
     private static final Logger LOG = LoggerFactory.getLogger(OutboxPoller.class);
-    private static final SqlStateHints HINTS = new SqlStateHints(
-            DatabaseOptions.NAMES, Map.of("57014", "create the index that the log has named at the task's start"));
     private static final int SMALLEST_LIMIT = 128;
 
     private final SourceConfig config;
     private final ConnectionFactory connections;
     private final Optional<BatchOffset> committed;
+    private final SqlStateHints hints;
     private final Outage outage;
     private final SourceMetrics metrics;
     private OutboxSession session;
@@ -37,6 +38,8 @@ final class OutboxPoller {
         this.config = config;
         this.connections = connections;
         this.committed = committed;
+        this.hints =
+                new SqlStateHints(DatabaseOptions.NAMES, Dialects.of(config).hints());
         this.outage = new Outage("Polling table " + config.table(), config.retry());
         this.metrics = new SourceMetrics(shown, outage);
     }
@@ -80,7 +83,7 @@ final class OutboxPoller {
         return session;
     }
 
-    private void checkSize(OutboxReader.Row first) {
+    private void checkSize(Row first) {
         if (first.values().isEmpty()) {
             throw new ConnectException("The row with key " + first.key() + " in table " + config.table() + " has "
                     + first.bytes() + " bytes, more than " + SourceOptions.BATCH_BYTES
@@ -96,7 +99,7 @@ final class OutboxPoller {
                 ? SqlStateClassifier.beforeAnyRecord("connecting", thrown)
                 : SqlStateClassifier.ofStatement("polling table " + config.table(), thrown);
         disconnect();
-        String reason = failure.getMessage() + "; " + HINTS.of(failure);
+        String reason = failure.getMessage() + "; " + hints.of(failure);
         if (!recovered && failure.kind() == DatabaseException.Kind.CONFIGURATION) {
             throw new ConnectException(reason);
         }

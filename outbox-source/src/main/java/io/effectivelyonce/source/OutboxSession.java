@@ -1,7 +1,11 @@
 package io.effectivelyonce.source;
 
 import io.effectivelyonce.core.RepeatedWarning;
-import io.effectivelyonce.source.OutboxReader.Row;
+import io.effectivelyonce.source.config.SourceConfig;
+import io.effectivelyonce.source.table.Dialect;
+import io.effectivelyonce.source.table.Outbox;
+import io.effectivelyonce.source.table.Row;
+import io.effectivelyonce.source.table.StateTables;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -28,49 +32,54 @@ final class OutboxSession implements AutoCloseable {
     private final Connection connection;
     private final SourceConfig config;
     private final RepeatedWarning otherRelay = new RepeatedWarning(InstantSource.system());
-    private OutboxTable table;
+    private final Dialect dialect;
+    private Outbox outbox;
     private StateTables state;
     private ChangeEvents events;
-    private OutboxReader reader;
-    private OutboxMarker marker;
     private long describedAt;
 
     OutboxSession(Connection connection, SourceConfig config) {
         this.connection = connection;
         this.config = config;
+        this.dialect = Dialects.of(config);
     }
 
     /** Takes the outbox, and marks the rows that an earlier task has published but not marked. */
     void recover(Optional<BatchOffset> committed) throws SQLException {
         describe();
         state.create(connection);
-        Sql.begin(connection);
+        dialect.begin(connection);
         state.own(connection);
         // also without rows, so that a role that can't mark fails before it publishes
-        marker.mark(connection, committed.isPresent() ? state.keys(connection, committed.get()) : List.of());
+        outbox.mark(
+                connection,
+                committed.isPresent()
+                        ? state.keys(
+                                connection,
+                                committed.get().batch(),
+                                committed.get().rows())
+                        : List.of());
         if (committed.isPresent()) {
             state.remove(connection, committed.get().batch());
         }
         state.removeAbandoned(connection);
-        TableAdvice.of(connection, table, config).forEach(LOG::warn);
+        outbox.advice(connection).forEach(LOG::warn);
         connection.commit();
     }
 
     private void describe() throws SQLException {
-        OutboxTable current = OutboxTable.read(connection, config);
-        if (!current.equals(table)) {
-            table = current;
-            state = new StateTables(table, config.name());
-            events = new ChangeEvents(config.name(), connection.getCatalog(), table);
-            reader = new OutboxReader(table, events.rowSchema(), config.batchBytes());
-            marker = new OutboxMarker(table, config.deletesAtOnce());
+        Outbox current = dialect.describe(connection, config);
+        if (outbox == null || !current.table().equals(outbox.table())) {
+            events = new ChangeEvents(config.name(), current);
         }
+        outbox = current;
+        state = current.state();
         describedAt = System.nanoTime();
     }
 
     private void begin() throws SQLException {
-        Sql.begin(connection);
-        if (table == null || System.nanoTime() - describedAt > DEFINITION_AGE.toNanos()) {
+        dialect.begin(connection);
+        if (outbox == null || System.nanoTime() - describedAt > DEFINITION_AGE.toNanos()) {
             describe();
         }
     }
@@ -82,11 +91,11 @@ final class OutboxSession implements AutoCloseable {
             mark(confirmed.keys());
             state.remove(connection, confirmed.id());
         }
-        List<Row> rows = reader.read(connection, limit);
+        List<Row> rows = outbox.read(connection, events.rowSchema(), limit);
         Batch next = new Batch(
                 rows.stream().takeWhile(row -> row.values().isPresent()).toList());
         if (next.size() > 0) {
-            state.add(connection, next);
+            state.add(connection, next.id(), next.keys());
         }
         connection.commit();
         return new Poll(
@@ -110,13 +119,13 @@ final class OutboxSession implements AutoCloseable {
     }
 
     private void mark(List<List<String>> keys) throws SQLException {
-        int marked = marker.mark(connection, keys);
+        int marked = outbox.mark(connection, keys);
         if (marked < keys.size() && otherRelay.isDue("")) {
             LOG.warn(
                     "{} published rows of {} were already marked or deleted. If this is repeated, stop the other relay"
                             + " that reads the table, or the trigger that prevents the mark.",
                     keys.size() - marked,
-                    table.name());
+                    outbox.table().name());
         }
     }
 

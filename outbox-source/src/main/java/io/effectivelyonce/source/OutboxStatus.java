@@ -2,6 +2,9 @@ package io.effectivelyonce.source;
 
 import io.effectivelyonce.core.connector.ServerCheck;
 import io.effectivelyonce.database.ConnectionFactory;
+import io.effectivelyonce.source.config.SourceConfig;
+import io.effectivelyonce.source.table.Dialect;
+import io.effectivelyonce.source.table.Outbox;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -21,20 +24,15 @@ public record OutboxStatus(String table, long unpublished, Optional<Duration> ol
         SourceConfig config = SourceConfig.of(props);
         try (Connection connection =
                 ConnectionFactory.connectThroughPooler(config.connection().within(ServerCheck.LIMIT_SECONDS))) {
-            Sql.begin(connection);
-            OutboxTable table = OutboxTable.read(connection, config);
-            List<String> advice = TableAdvice.of(connection, table, config);
-            return Sql.query(
-                            connection,
-                            "SELECT count(*), max(" + table.ageMs() + ") FROM "
-                                    + table.name().sql() + " WHERE " + table.unpublished(),
-                            row -> new OutboxStatus(
-                                    table.name().toString(),
-                                    row.getLong(1),
-                                    Optional.ofNullable(row.getObject(2, Double.class))
-                                            .map(age -> Duration.ofMillis(Math.max(0, age.longValue()))),
-                                    advice))
-                    .get(0);
+            Dialect dialect = Dialects.of(config);
+            dialect.begin(connection);
+            Outbox outbox = dialect.describe(connection, config);
+            Outbox.Backlog backlog = outbox.backlog(connection);
+            return new OutboxStatus(
+                    outbox.table().name().toString(),
+                    backlog.rows(),
+                    backlog.oldestMs().stream().mapToObj(Duration::ofMillis).findFirst(),
+                    outbox.advice(connection));
         }
     }
 

@@ -3,7 +3,12 @@ package io.effectivelyonce.source;
 import io.effectivelyonce.core.config.OptionText;
 import io.effectivelyonce.core.connector.ServerCheck;
 import io.effectivelyonce.database.DatabaseCheck;
-import io.effectivelyonce.postgres.Catalog;
+import io.effectivelyonce.source.config.OptionException;
+import io.effectivelyonce.source.config.SourceConfig;
+import io.effectivelyonce.source.config.SourceOptions;
+import io.effectivelyonce.source.table.Column;
+import io.effectivelyonce.source.table.Outbox;
+import io.effectivelyonce.source.table.OutboxTable;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -12,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.config.Config;
 import org.apache.kafka.common.config.ConfigValue;
-import org.apache.kafka.connect.data.Schema;
 
 /** Checks a configuration against the database. It runs the task's own statements for no rows, and rolls them back. */
 final class OutboxValidator {
@@ -51,7 +55,7 @@ final class OutboxValidator {
     private void check(Connection connection) throws SQLException {
         database.run(connection, SourceOptions.TABLE, "reading and changing rows of " + config.table(), () -> {
             try {
-                return problem(connection, OutboxTable.read(connection, config));
+                return problem(connection, Dialects.of(config).describe(connection, config));
             } catch (OptionException e) {
                 database.add(Map.of(e.option(), e.getMessage()));
                 return Optional.empty();
@@ -59,23 +63,22 @@ final class OutboxValidator {
         });
     }
 
-    private Optional<String> problem(Connection connection, OutboxTable table) throws SQLException {
-        if (Catalog.isTrue(
-                connection, "SELECT row_security_active(?::text)", table.name().sql())) {
-            return Optional.of("row security may hide rows of " + table.name() + "; give the role BYPASSRLS");
+    private Optional<String> problem(Connection connection, Outbox outbox) throws SQLException {
+        Optional<String> hidden = outbox.visibilityProblem(connection);
+        if (hidden.isPresent()) {
+            return hidden;
         }
-        Schema rows = new ChangeEvents(config.name(), connection.getCatalog(), table).rowSchema();
-        new OutboxReader(table, rows, config.batchBytes()).read(connection, 0);
-        new OutboxMarker(table, config.deletesAtOnce()).mark(connection, List.of());
+        outbox.read(connection, new ChangeEvents(config.name(), outbox).rowSchema(), 0);
+        outbox.mark(connection, List.of());
         if (config.deletesLater()) {
-            OutboxCleaner.delete(connection, table, config, 0);
+            outbox.deleteExpired(connection, 0);
         }
-        advice = TableAdvice.of(connection, table, config);
-        return new StateTables(table, config.name()).problem(connection).or(() -> transformProblem(table));
+        advice = outbox.advice(connection);
+        return outbox.state().problem(connection).or(() -> transformProblem(outbox.table()));
     }
 
     /** With a wrong column every row would go to the quarantine, and be marked. Only the first transform sees the table's own columns. */
-    private Optional<String> transformProblem(OutboxTable table) {
+    private Optional<String> transformProblem(OutboxTable<?> table) {
         String prefix = "transforms." + OptionText.list(props, "transforms").get(0) + ".";
         if (!OptionText.text(props, prefix + "type").endsWith("OutboxEventRouter")) {
             return Optional.empty();
@@ -87,7 +90,7 @@ final class OutboxValidator {
                 column(table, prefix + "route.by.field", "aggregatetype");
             }
             return Optional.of(column(table, prefix + "table.field.event.payload", "payload"))
-                    .filter(payload -> payload.type().equals("oid"))
+                    .filter(Column::isLargeObject)
                     .map(payload -> "column " + payload.name()
                             + " has only the number of a large object; remove @Lob and make the column text or jsonb");
         } catch (OptionException e) {
@@ -95,7 +98,7 @@ final class OutboxValidator {
         }
     }
 
-    private Column column(OutboxTable table, String option, String byDefault) {
+    private Column column(OutboxTable<?> table, String option, String byDefault) {
         return OutboxTable.find(
                 table.columns(), option, props.getOrDefault(option, byDefault).trim());
     }

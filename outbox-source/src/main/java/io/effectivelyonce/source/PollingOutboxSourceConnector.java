@@ -1,6 +1,7 @@
 package io.effectivelyonce.source;
 
 import io.effectivelyonce.core.PluginVersion;
+import io.effectivelyonce.source.config.SourceOptions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

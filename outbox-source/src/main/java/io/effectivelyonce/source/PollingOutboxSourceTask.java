@@ -4,6 +4,8 @@ import io.effectivelyonce.core.PluginVersion;
 import io.effectivelyonce.core.RepeatedWarning;
 import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.database.RefreshableConnectionConfig;
+import io.effectivelyonce.source.config.SourceConfig;
+import io.effectivelyonce.source.config.SourceOptions;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;

@@ -4,6 +4,7 @@ import io.effectivelyonce.core.Outage;
 import io.effectivelyonce.core.metrics.Metric;
 import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.core.metrics.WaitingMetrics;
+import io.effectivelyonce.source.table.Row;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -44,7 +45,7 @@ final class SourceMetrics {
         published.addAndGet(marked);
         pollMillis = took.toNanos() / 1e6;
         oldest = poll.first()
-                .map(OutboxReader.Row::ageMs)
+                .map(Row::ageMs)
                 .map(age ->
                         age.isPresent() ? now.minusMillis(Math.min(age.getAsLong(), now.toEpochMilli())) : endReached);
         if (!poll.full()) {

@@ -12,6 +12,9 @@ import io.effectivelyonce.localstack.PgBouncerServer;
 import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.localstack.Prerequisites;
 import io.effectivelyonce.localstack.TcpProxy;
+import io.effectivelyonce.source.config.SourceConfig;
+import io.effectivelyonce.source.postgres.PostgresDialect;
+import io.effectivelyonce.source.table.Sql;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.time.Duration;
@@ -296,8 +299,8 @@ class PollingOutboxSourceTaskIT {
             ConnectionConfig pooled = SourceConfig.of(source.configs()).connection();
             try (Connection one = ConnectionFactory.connectThroughPooler(pooled);
                     Connection other = ConnectionFactory.connectThroughPooler(pooled)) {
-                Sql.begin(one);
-                Sql.begin(other);
+                new PostgresDialect().begin(one);
+                new PostgresDialect().begin(other);
                 one.commit();
                 other.commit();
             }

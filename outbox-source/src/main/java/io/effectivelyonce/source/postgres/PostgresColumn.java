@@ -1,6 +1,9 @@
-package io.effectivelyonce.source;
+package io.effectivelyonce.source.postgres;
+
+import static io.effectivelyonce.source.table.Column.named;
 
 import io.effectivelyonce.postgres.SqlIdentifier;
+import io.effectivelyonce.source.table.Column;
 import java.nio.ByteBuffer;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -18,21 +21,31 @@ import org.apache.kafka.connect.data.SchemaBuilder;
  * @param modifier the digits of a timestamp's fraction; -1 if not declared
  * @param inKey whether it is part of the primary key
  */
-record Column(String name, String type, String declared, int modifier, boolean nullable, boolean inKey) {
-    String sql() {
+record PostgresColumn(String name, String type, String declared, int modifier, boolean nullable, boolean inKey)
+        implements Column {
+    @Override
+    public String sql() {
         return SqlIdentifier.quoted(name);
     }
 
-    boolean isTimestamp() {
+    @Override
+    public boolean isTimestamp() {
         return type.equals("timestamp") || isInstant();
     }
 
-    boolean isInstant() {
+    @Override
+    public boolean isInstant() {
         return type.equals("timestamptz");
     }
 
-    boolean isBoolean() {
+    @Override
+    public boolean isBoolean() {
         return type.equals("bool");
+    }
+
+    @Override
+    public boolean isLargeObject() {
+        return type.equals("oid");
     }
 
     /** The expression whose result {@link #read} takes. */
@@ -54,7 +67,8 @@ record Column(String name, String type, String declared, int modifier, boolean n
         };
     }
 
-    Schema schema() {
+    @Override
+    public Schema schema() {
         SchemaBuilder schema = switch (type) {
             case "bool" -> SchemaBuilder.bool();
             case "int2" -> SchemaBuilder.int16();
@@ -73,15 +87,12 @@ record Column(String name, String type, String declared, int modifier, boolean n
         return (nullable ? schema.optional() : schema).build();
     }
 
-    private static SchemaBuilder named(SchemaBuilder schema, String name) {
-        return schema.name("io.debezium." + name).version(1);
-    }
-
     private boolean hasMillis() {
         return modifier >= 0 && modifier <= 3;
     }
 
-    Object read(ResultSet row, int index) throws SQLException {
+    @Override
+    public Object read(ResultSet row, int index) throws SQLException {
         Object value = row.getObject(index);
         if (value == null) {
             return null;

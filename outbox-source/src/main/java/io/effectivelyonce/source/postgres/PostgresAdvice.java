@@ -1,6 +1,9 @@
-package io.effectivelyonce.source;
+package io.effectivelyonce.source.postgres;
 
 import io.effectivelyonce.postgres.Catalog;
+import io.effectivelyonce.source.config.SourceConfig;
+import io.effectivelyonce.source.table.OutboxTable;
+import io.effectivelyonce.source.table.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -9,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Says what would make the order certain and the polls fast, with the SQL. The source works without any of it. */
-final class TableAdvice {
+final class PostgresAdvice {
     private static final String SEQUENCE =
             "SELECT seqrelid::regclass::text, seqcache FROM pg_sequence WHERE seqrelid = pg_get_serial_sequence(?, ?)::regclass";
 
@@ -19,16 +22,17 @@ final class TableAdvice {
             WHERE indrelid = ?::text::regclass AND indisvalid AND attname = ?
               AND strpos(coalesce(pg_get_expr(indpred, indrelid), ''), ?) > 0""";
 
-    private TableAdvice() {}
+    private PostgresAdvice() {}
 
-    static List<String> of(Connection connection, OutboxTable table, SourceConfig config) throws SQLException {
+    static List<String> of(Connection connection, OutboxTable<PostgresColumn> table, SourceConfig config)
+            throws SQLException {
         List<String> advice = new ArrayList<>();
         onOrder(connection, table).ifPresent(advice::add);
         String name = table.name().sql();
         String create = table.name() + ". Run: CREATE INDEX CONCURRENTLY ON " + name;
         String condition = config.publishedColumn().orElse("");
         if (!Catalog.isTrue(connection, INDEX, name, table.order().name(), condition)) {
-            String where = table.mark().isPresent() ? " WHERE " + table.unpublished() : "";
+            String where = table.mark().isPresent() ? " WHERE " + PostgresReader.unpublished(table) : "";
             advice.add(
                     "Each poll may read all of " + create + " (" + table.order().sql() + ")" + where);
         }
@@ -39,7 +43,8 @@ final class TableAdvice {
         return advice;
     }
 
-    private static Optional<String> onOrder(Connection connection, OutboxTable table) throws SQLException {
+    private static Optional<String> onOrder(Connection connection, OutboxTable<PostgresColumn> table)
+            throws SQLException {
         List<Map.Entry<String, Long>> caches = Sql.query(
                 connection,
                 SEQUENCE,

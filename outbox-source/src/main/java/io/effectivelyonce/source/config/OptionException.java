@@ -1,19 +1,19 @@
-package io.effectivelyonce.source;
+package io.effectivelyonce.source.config;
 
 import org.apache.kafka.connect.errors.ConnectException;
 
 /** An option doesn't fit the database. */
-final class OptionException extends ConnectException {
+public final class OptionException extends ConnectException {
     private static final long serialVersionUID = 1L;
 
     private final String option;
 
-    OptionException(String option, String problem) {
+    public OptionException(String option, String problem) {
         super(option + ": " + problem);
         this.option = option;
     }
 
-    String option() {
+    public String option() {
         return option;
     }
 }

@@ -1,4 +1,4 @@
-package io.effectivelyonce.source;
+package io.effectivelyonce.source.config;
 
 import io.effectivelyonce.core.RetryConfig;
 import io.effectivelyonce.database.ConnectionConfig;
@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.apache.kafka.common.config.AbstractConfig;
 
 /** A valid configuration; {@link SourceOptions} describes its parts. */
-record SourceConfig(
+public record SourceConfig(
         String name,
         ConnectionConfig connection,
         TableName table,
@@ -21,7 +21,7 @@ record SourceConfig(
         int batchSize,
         int batchBytes,
         RetryConfig retry) {
-    static SourceConfig of(Map<String, String> props) {
+    public static SourceConfig of(Map<String, String> props) {
         AbstractConfig values = SourceOptions.INSTANCE.parse(props);
         String name = props.getOrDefault("name", "unnamed");
         return new SourceConfig(
@@ -38,11 +38,11 @@ record SourceConfig(
                 RetryConfig.of(values));
     }
 
-    boolean deletesAtOnce() {
+    public boolean deletesAtOnce() {
         return retentionMs == 0;
     }
 
-    boolean deletesLater() {
+    public boolean deletesLater() {
         return retentionMs > 0;
     }
 }

@@ -1,30 +1,32 @@
-package io.effectivelyonce.source;
+package io.effectivelyonce.source.postgres;
 
 import static java.util.stream.Collectors.joining;
 
+import io.effectivelyonce.source.table.OutboxTable;
+import io.effectivelyonce.source.table.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Marks or deletes rows by their primary keys. A range would include rows that were committed late and never read. */
-final class OutboxMarker {
+/** Marks or deletes rows by their primary keys. */
+final class PostgresMarker {
     private final int keyColumns;
     private final String statement;
 
-    OutboxMarker(OutboxTable table, boolean deletes) {
+    PostgresMarker(OutboxTable<PostgresColumn> table, boolean deletes) {
         this.keyColumns = table.key().size();
         // coalesce hides the condition from the planner, which would otherwise scan the index of the whole backlog
         this.statement = (deletes ? "DELETE FROM " + table.name().sql() : update(table)) + " WHERE " + hasKey(table)
-                + " AND coalesce(" + table.unpublished() + ", false)";
+                + " AND coalesce(" + PostgresReader.unpublished(table) + ", false)";
     }
 
-    private static String update(OutboxTable table) {
-        Column mark = table.mark().orElseThrow();
+    private static String update(OutboxTable<PostgresColumn> table) {
+        PostgresColumn mark = table.mark().orElseThrow();
         return "UPDATE " + table.name().sql() + " SET " + mark.sql() + (mark.isBoolean() ? " = true" : " = now()");
     }
 
-    private static String hasKey(OutboxTable table) {
+    private static String hasKey(OutboxTable<PostgresColumn> table) {
         String arrays = table.key().stream()
                 .map(column -> "?::text[]::" + column.declared() + "[]")
                 .collect(joining(", "));

@@ -1,4 +1,4 @@
-package io.effectivelyonce.source;
+package io.effectivelyonce.source.config;
 
 import io.effectivelyonce.core.RetryConfig;
 import io.effectivelyonce.core.config.ForeignOptions;
@@ -16,16 +16,16 @@ import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.connect.source.SourceTaskContext;
 
 /** The options of the source. */
-final class SourceOptions extends ConnectorOptions {
-    static final String TABLE = "table.name";
-    static final String ORDER = "order.column";
-    static final String PUBLISHED = "published.column";
-    static final String RETENTION = "published.retention.ms";
-    static final String INTERVAL = "poll.interval.ms";
-    static final String BATCH_SIZE = "batch.size";
-    static final String BATCH_BYTES = "batch.max.bytes";
+public final class SourceOptions extends ConnectorOptions {
+    public static final String TABLE = "table.name";
+    public static final String ORDER = "order.column";
+    public static final String PUBLISHED = "published.column";
+    public static final String RETENTION = "published.retention.ms";
+    public static final String INTERVAL = "poll.interval.ms";
+    public static final String BATCH_SIZE = "batch.size";
+    public static final String BATCH_BYTES = "batch.max.bytes";
 
-    static final SourceOptions INSTANCE = new SourceOptions();
+    public static final SourceOptions INSTANCE = new SourceOptions();
 
     private static final String CONNECT_RETRIES = "errors.retry.timeout";
     private static final long HUNDRED_YEARS = 36_500L * 86_400_000;

@@ -1,19 +1,19 @@
-package io.effectivelyonce.source;
+package io.effectivelyonce.source.postgres;
 
+import io.effectivelyonce.source.table.OutboxTable;
+import io.effectivelyonce.source.table.Row;
+import io.effectivelyonce.source.table.Sql;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.StringJoiner;
-import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
-import org.apache.kafka.connect.data.Struct;
 
-/** Reads the first unpublished rows. It keeps no cursor, because a row that is committed late would be behind it, and takes no row locks. */
-final class OutboxReader {
+/** Reads the first unpublished rows with one statement. */
+final class PostgresReader {
     /** The server adds up the sizes, and sends only the key of the first row that doesn't fit. OFFSET 0 makes it convert each value once. */
     private static final String QUERY = """
             SELECT total, bytes, age, %1$s FROM (
@@ -24,31 +24,20 @@ final class OutboxReader {
 
     private static final int FIRST_KEY = 4;
 
-    /**
-     * An unpublished row.
-     *
-     * @param key the text of each column of the primary key
-     * @param ageMs its age; empty if the table doesn't tell it
-     * @param values empty if the row doesn't fit into the batch
-     */
-    record Row(List<String> key, long bytes, OptionalLong ageMs, Optional<Struct> values) {}
-
-    private final OutboxTable table;
-    private final Schema schema;
+    private final OutboxTable<PostgresColumn> table;
     private final int maxBytes;
     private final int keyColumns;
     private final String query;
 
-    OutboxReader(OutboxTable table, Schema schema, int maxBytes) {
+    PostgresReader(OutboxTable<PostgresColumn> table, int maxBytes) {
         this.table = table;
-        this.schema = schema;
         this.maxBytes = maxBytes;
         this.keyColumns = table.key().size();
         this.query = query();
     }
 
     private String query() {
-        StringJoiner converted = new StringJoiner(", ").add(table.ageMs() + " AS age");
+        StringJoiner converted = new StringJoiner(", ").add(ageMs(table) + " AS age");
         StringJoiner results = new StringJoiner(", ");
         StringJoiner bytes = new StringJoiner(" + ");
         for (int i = 0; i < keyColumns; i++) {
@@ -56,7 +45,7 @@ final class OutboxReader {
             results.add("k" + i);
         }
         for (int i = 0; i < table.columns().size(); i++) {
-            Column column = table.columns().get(i);
+            PostgresColumn column = table.columns().get(i);
             converted.add(column.selected() + " AS c" + i);
             bytes.add(column.bytesOf("c" + i));
             results.add("CASE WHEN total <= " + maxBytes + " THEN c" + i + " END");
@@ -69,34 +58,43 @@ final class OutboxReader {
             sortKeys += ", cmin::text::bigint AS __statement, ctid AS __place";
         }
         return QUERY.formatted(
-                results, bytes, order, converted, sortKeys, table.name().sql(), table.unpublished(), maxBytes);
+                results, bytes, order, converted, sortKeys, table.name().sql(), unpublished(table), maxBytes);
     }
 
-    List<Row> read(Connection connection, int limit) throws SQLException {
-        return Sql.query(connection, query, this::row, limit);
+    List<Row> read(Connection connection, Schema schema, int limit) throws SQLException {
+        return Sql.query(connection, query, row -> row(row, schema), limit);
     }
 
-    private Row row(ResultSet row) throws SQLException {
+    private Row row(ResultSet row, Schema schema) throws SQLException {
         List<String> key = new ArrayList<>(keyColumns);
         for (int i = 0; i < keyColumns; i++) {
             key.add(row.getString(FIRST_KEY + i));
         }
-        long age = (long) Math.max(0, row.getDouble(3));
-        OptionalLong ageMs = row.wasNull() ? OptionalLong.empty() : OptionalLong.of(age);
         return new Row(
-                key, row.getLong(2), ageMs, row.getDouble(1) <= maxBytes ? Optional.of(values(row)) : Optional.empty());
+                key,
+                row.getLong(2),
+                Row.readAge(row, 3),
+                row.getDouble(1) <= maxBytes
+                        ? Optional.of(table.values(schema, row, FIRST_KEY + keyColumns))
+                        : Optional.empty());
     }
 
-    private Struct values(ResultSet row) throws SQLException {
-        Struct values = new Struct(schema);
-        for (Field field : schema.fields()) {
-            Object value = table.columns().get(field.index()).read(row, FIRST_KEY + keyColumns + field.index());
-            if (value == null && !field.schema().isOptional()) {
-                // the retry reads the definition again
-                throw new SQLException("a column allows null now", "40001");
-            }
-            values.put(field, value);
-        }
-        return values;
+    /** The condition for unpublished rows, as a partial index would have it. */
+    static String unpublished(OutboxTable<?> table) {
+        return table.mark()
+                .map(column -> {
+                    if (column.isBoolean()) {
+                        return column.nullable() ? column.sql() + " IS NOT TRUE" : "NOT " + column.sql();
+                    }
+                    return column.sql() + " IS NULL";
+                })
+                .orElse("true");
+    }
+
+    /** An expression for the age of a row in milliseconds, by the server's clock; null if no column tells it. */
+    static String ageMs(OutboxTable<?> table) {
+        return table.created()
+                .map(column -> "1000 * (date_part('epoch', now()) - date_part('epoch', " + column.sql() + "))")
+                .orElse("NULL::float8");
     }
 }

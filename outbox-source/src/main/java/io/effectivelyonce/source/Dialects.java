@@ -1,0 +1,14 @@
+package io.effectivelyonce.source;
+
+import io.effectivelyonce.source.config.SourceConfig;
+import io.effectivelyonce.source.postgres.PostgresDialect;
+import io.effectivelyonce.source.table.Dialect;
+
+/** The one place that asks which database a connector has. */
+final class Dialects {
+    private Dialects() {}
+
+    static Dialect of(SourceConfig config) {
+        return new PostgresDialect();
+    }
+}

@@ -1,0 +1,2 @@
+/** The options of the source. */
+package io.effectivelyonce.source.config;

@@ -1,0 +1,71 @@
+package io.effectivelyonce.source.postgres;
+
+import io.effectivelyonce.database.TableName;
+import io.effectivelyonce.source.config.SourceConfig;
+import io.effectivelyonce.source.table.Dialect;
+import io.effectivelyonce.source.table.Outbox;
+import io.effectivelyonce.source.table.OutboxTable;
+import io.effectivelyonce.source.table.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+
+/** Outboxes in PostgreSQL. */
+public final class PostgresDialect implements Dialect {
+    /**
+     * Each transaction sets these, because a pooler may give it any session. Row security must fail instead of hiding rows. Statistics
+     * never know the current backlog, so scans of the table are ruled out. Unlike a bitmap scan, an index scan also notes which entries
+     * are dead, so that the next poll skips them. A mark must survive a crash of the server.
+     */
+    private static final String SETTINGS = """
+            SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
+            SELECT set_config('lock_timeout', '3s', true), set_config('statement_timeout', '60s', true),
+              set_config('idle_in_transaction_session_timeout', '10s', true), set_config('timezone', 'UTC', true),
+              set_config('row_security', 'off', true), set_config('jit', 'off', true),
+              set_config('enable_seqscan', 'off', true), set_config('enable_bitmapscan', 'off', true),
+              set_config('synchronous_commit', replace(current_setting('synchronous_commit'), 'off', 'on'), true)""";
+
+    private static final String NAME = """
+            SELECT nspname, relname FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
+            WHERE c.oid = ?::text::regclass""";
+    private static final String COLUMNS = """
+            SELECT attname, coalesce(base.typname, t.typname), format_type(atttypid, atttypmod),
+              greatest(atttypmod, t.typtypmod), NOT attnotnull,
+              EXISTS (SELECT FROM pg_constraint WHERE conrelid = attrelid AND contype = 'p' AND attnum = ANY (conkey))
+            FROM pg_attribute JOIN pg_type t ON t.oid = atttypid LEFT JOIN pg_type base ON base.oid = t.typbasetype
+            WHERE attrelid = ?::text::regclass AND attnum > 0 AND NOT attisdropped ORDER BY attnum""";
+
+    @Override
+    public void begin(Connection connection) throws SQLException {
+        connection.setAutoCommit(false);
+        Sql.execute(connection, SETTINGS);
+    }
+
+    @Override
+    public Outbox describe(Connection connection, SourceConfig config) throws SQLException {
+        TableName name = Sql.query(
+                        connection,
+                        NAME,
+                        row -> new TableName(List.of(row.getString(1), row.getString(2))),
+                        config.table().sql())
+                .get(0);
+        List<PostgresColumn> columns = Sql.query(
+                connection,
+                COLUMNS,
+                row -> new PostgresColumn(
+                        row.getString(1),
+                        row.getString(2),
+                        row.getString(3),
+                        row.getInt(4),
+                        row.getBoolean(5),
+                        row.getBoolean(6)),
+                name.sql());
+        return new PostgresOutbox(connection.getCatalog(), OutboxTable.of(name, columns, config), config);
+    }
+
+    @Override
+    public Map<String, String> hints() {
+        return Map.of("57014", "create the index that the log has named at the task's start");
+    }
+}

@@ -1,0 +1,93 @@
+package io.effectivelyonce.source.postgres;
+
+import io.effectivelyonce.postgres.Catalog;
+import io.effectivelyonce.source.config.SourceConfig;
+import io.effectivelyonce.source.table.Outbox;
+import io.effectivelyonce.source.table.OutboxTable;
+import io.effectivelyonce.source.table.Row;
+import io.effectivelyonce.source.table.Sql;
+import io.effectivelyonce.source.table.StateTables;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.connect.data.Schema;
+
+/** An outbox in PostgreSQL. */
+final class PostgresOutbox implements Outbox {
+    private static final String DELETE = "DELETE FROM %1$s WHERE (%2$s) IN"
+            + " (SELECT %2$s FROM %1$s WHERE %3$s < now() - ? * interval '1 millisecond' LIMIT ? FOR UPDATE SKIP LOCKED)";
+
+    private final String database;
+    private final OutboxTable<PostgresColumn> table;
+    private final SourceConfig config;
+    private final PostgresReader reader;
+    private final PostgresMarker marker;
+
+    PostgresOutbox(String database, OutboxTable<PostgresColumn> table, SourceConfig config) {
+        this.database = database;
+        this.table = table;
+        this.config = config;
+        this.reader = new PostgresReader(table, config.batchBytes());
+        this.marker = new PostgresMarker(table, config.deletesAtOnce());
+    }
+
+    @Override
+    public OutboxTable<?> table() {
+        return table;
+    }
+
+    @Override
+    public Origin origin() {
+        return new Origin("postgresql", database, Optional.of(table.schema()));
+    }
+
+    @Override
+    public StateTables state() {
+        return new PostgresStateTables(table, config);
+    }
+
+    @Override
+    public List<Row> read(Connection connection, Schema rowSchema, int limit) throws SQLException {
+        return reader.read(connection, rowSchema, limit);
+    }
+
+    @Override
+    public int mark(Connection connection, List<List<String>> keys) throws SQLException {
+        return marker.mark(connection, keys);
+    }
+
+    @Override
+    public int deleteExpired(Connection connection, int limit) throws SQLException {
+        return Sql.execute(
+                connection,
+                DELETE.formatted(
+                        table.name().sql(),
+                        table.keySql(),
+                        table.mark().orElseThrow().sql()),
+                config.retentionMs(),
+                limit);
+    }
+
+    @Override
+    public Backlog backlog(Connection connection) throws SQLException {
+        String query = "SELECT count(*), max(" + PostgresReader.ageMs(table) + ") FROM "
+                + table.name().sql() + " WHERE " + PostgresReader.unpublished(table);
+        return Sql.query(connection, query, Backlog::read).get(0);
+    }
+
+    @Override
+    public Optional<String> visibilityProblem(Connection connection) throws SQLException {
+        return Catalog.isTrue(
+                        connection,
+                        "SELECT row_security_active(?::text)",
+                        table.name().sql())
+                ? Optional.of("row security may hide rows of " + table.name() + "; give the role BYPASSRLS")
+                : Optional.empty();
+    }
+
+    @Override
+    public List<String> advice(Connection connection) throws SQLException {
+        return PostgresAdvice.of(connection, table, config);
+    }
+}

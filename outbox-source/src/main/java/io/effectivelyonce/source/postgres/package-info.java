@@ -1,0 +1,2 @@
+/** The outbox in PostgreSQL. */
+package io.effectivelyonce.source.postgres;

@@ -1,0 +1,19 @@
+package io.effectivelyonce.source.table;
+
+import io.effectivelyonce.source.config.OptionException;
+import io.effectivelyonce.source.config.SourceConfig;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Map;
+
+/** A kind of database in which an outbox can be. */
+public interface Dialect {
+    /** Begins a transaction at READ COMMITTED, with limits on its waits. */
+    void begin(Connection connection) throws SQLException;
+
+    /** Reads the catalog, and throws {@link OptionException} if the table doesn't fit the configuration. */
+    Outbox describe(Connection connection, SourceConfig config) throws SQLException;
+
+    /** Remedies that only the source knows, by the code of the error. */
+    Map<String, String> hints();
+}
