@@ -1,11 +1,10 @@
 package io.effectivelyonce.endtoend;
 
+import static io.effectivelyonce.endtoend.RawTopic.text;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.effectivelyonce.endtoend.environment.Connector;
 import io.effectivelyonce.endtoend.environment.Pipeline;
 import io.effectivelyonce.localstack.Database;
@@ -14,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +26,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -115,22 +112,8 @@ class PollingOutboxIT {
                             ")")));
         }
 
-        assertThat(parts(shop.name())).containsExactlyElementsOf(parts("captured_types"));
-    }
-
-    /** The parts of three records, without the name of the value's schema, which has the topic in it. */
-    private List<String> parts(String topic) throws IOException {
-        List<String> parts = new ArrayList<>();
-        for (ConsumerRecord<byte[], byte[]> record : topic(topic).records(3)) {
-            parts.add(text(record.key()) + " at " + record.timestamp());
-            JsonNode value = new ObjectMapper().readTree(record.value());
-            value.at("/schema/fields")
-                    .forEach(field -> parts.add(field + "="
-                            + value.path("payload").path(field.path("field").asText())));
-            record.headers().forEach(header -> parts.add(header.key() + "=" + text(header.value())));
-        }
-        parts.removeIf(part -> part.startsWith("__debezium.context."));
-        return parts;
+        assertThat(topic(shop.name()).parts(3))
+                .containsExactlyElementsOf(topic("captured_types").parts(3));
     }
 
     @Test
@@ -390,9 +373,5 @@ class PollingOutboxIT {
 
     private RawTopic topic(String name) {
         return new RawTopic(pipeline.stack().kafka().bootstrapServers(), name);
-    }
-
-    private static String text(byte[] bytes) {
-        return bytes == null ? "none" : new String(bytes, StandardCharsets.UTF_8);
     }
 }

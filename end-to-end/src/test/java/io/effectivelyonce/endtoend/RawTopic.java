@@ -3,6 +3,10 @@ package io.effectivelyonce.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -106,5 +110,24 @@ final class RawTopic {
 
     private static boolean isBelow(ConsumerRecord<?, ?> record, OffsetAndMetadata committed) {
         return committed != null && record.offset() < committed.offset();
+    }
+
+    /** The parts of records in JSON with schemas, without those that differ by source: the schema's name and Debezium's context. */
+    List<String> parts(int count) throws IOException {
+        List<String> parts = new ArrayList<>();
+        for (ConsumerRecord<byte[], byte[]> record : records(count)) {
+            parts.add(text(record.key()) + " at " + record.timestamp());
+            JsonNode value = new ObjectMapper().readTree(record.value());
+            value.at("/schema/fields")
+                    .forEach(field -> parts.add(field + "="
+                            + value.path("payload").path(field.path("field").asText())));
+            record.headers().forEach(header -> parts.add(header.key() + "=" + text(header.value())));
+        }
+        parts.removeIf(part -> part.startsWith("__debezium.context."));
+        return parts;
+    }
+
+    static String text(byte[] bytes) {
+        return bytes == null ? "none" : new String(bytes, StandardCharsets.UTF_8);
     }
 }

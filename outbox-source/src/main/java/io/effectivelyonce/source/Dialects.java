@@ -1,6 +1,8 @@
 package io.effectivelyonce.source;
 
+import io.effectivelyonce.mysql.MySqlDatabase;
 import io.effectivelyonce.source.config.SourceConfig;
+import io.effectivelyonce.source.mysql.MySqlDialect;
 import io.effectivelyonce.source.postgres.PostgresDialect;
 import io.effectivelyonce.source.table.Dialect;
 
@@ -9,6 +11,6 @@ final class Dialects {
     private Dialects() {}
 
     static Dialect of(SourceConfig config) {
-        return new PostgresDialect();
+        return config.connection().database() instanceof MySqlDatabase ? new MySqlDialect() : new PostgresDialect();
     }
 }

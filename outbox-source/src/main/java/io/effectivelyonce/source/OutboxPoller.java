@@ -73,6 +73,9 @@ final class OutboxPoller {
     }
 
     private OutboxSession session() throws SQLException {
+        if (session != null && session.hasExpired()) {
+            disconnect();
+        }
         if (session == null) {
             session = new OutboxSession(connections.open(), config);
         }
@@ -110,7 +113,7 @@ final class OutboxPoller {
     void stop(Batch last) {
         try {
             if (session != null && last.size() > 0) {
-                session.finish(last);
+                session().finish(last);
             }
         } catch (SQLException e) {
             LOG.warn(

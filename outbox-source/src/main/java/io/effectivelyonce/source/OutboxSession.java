@@ -20,6 +20,8 @@ import org.slf4j.LoggerFactory;
 final class OutboxSession implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(OutboxSession.class);
     private static final Duration DEFINITION_AGE = Duration.ofSeconds(10);
+    private static final Duration IDLE = Duration.ofSeconds(1);
+    private static final int PING_SECONDS = 2;
 
     /**
      * The result of a poll.
@@ -37,6 +39,7 @@ final class OutboxSession implements AutoCloseable {
     private StateTables state;
     private ChangeEvents events;
     private long describedAt;
+    private long usedAt = System.nanoTime();
 
     OutboxSession(Connection connection, SourceConfig config) {
         this.connection = connection;
@@ -77,7 +80,13 @@ final class OutboxSession implements AutoCloseable {
         describedAt = System.nanoTime();
     }
 
+    /** Whether the server has closed the connection while it wasn't used, which is no outage. */
+    boolean hasExpired() throws SQLException {
+        return System.nanoTime() - usedAt > IDLE.toNanos() && !connection.isValid(PING_SECONDS);
+    }
+
     private void begin() throws SQLException {
+        usedAt = System.nanoTime();
         dialect.begin(connection);
         if (outbox == null || System.nanoTime() - describedAt > DEFINITION_AGE.toNanos()) {
             describe();

@@ -16,7 +16,7 @@ final class SourceMetrics {
     private static final Metric AGE = Metric.of(
             "oldest-unpublished-age-ms",
             "The age of the first unpublished row, in milliseconds; 0 if the last poll found none. It is taken from"
-                    + " order.column or created_at if one is a timestamptz, and is otherwise the time since the task"
+                    + " order.column or created_at if one is a timestamptz (timestamp in MySQL), and is otherwise the time since the task"
                     + " last read to the end of the table.");
     private static final Metric PUBLISHED = Metric.of(
             "rows-published-total", "Rows that were marked or deleted, including those that a transform dropped.");

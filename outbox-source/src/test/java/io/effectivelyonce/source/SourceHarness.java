@@ -1,6 +1,6 @@
 package io.effectivelyonce.source;
 
-import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.localstack.DatabaseExtension;
 import io.effectivelyonce.sink.testing.FakePluginMetrics;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -17,12 +17,8 @@ import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.source.SourceTaskContext;
 import org.apache.kafka.connect.storage.OffsetStorageReader;
 
-/** Runs the task as Connect does, on a table as JPA would make it. Events are told apart by their column {@code type}. */
+/** Runs the task as Connect does. Events are told apart by their column {@code type}. */
 final class SourceHarness implements SourceTaskContext, OffsetStorageReader, AutoCloseable {
-    static final String TABLE = """
-            create table outbox_event (id uuid primary key default gen_random_uuid(), aggregate_id varchar(255), type text,
-              payload jsonb, created_at timestamptz not null default now(), published_at timestamptz)""";
-
     final PollingOutboxSourceTask task = new PollingOutboxSourceTask();
 
     private final FakePluginMetrics metrics = new FakePluginMetrics();
@@ -36,16 +32,16 @@ final class SourceHarness implements SourceTaskContext, OffsetStorageReader, Aut
         task.start(config);
     }
 
-    static Map<String, String> config(PostgresExtension postgres, String... keysAndValues) {
+    static Map<String, String> config(DatabaseExtension database, String... keysAndValues) {
         Map<String, String> config = new HashMap<>(Map.of(
                 "name",
                 "relay",
                 "connection.url",
-                postgres.url(),
+                database.url(),
                 "connection.user",
-                postgres.server().user(),
+                database.server().user(),
                 "connection.password",
-                postgres.server().password(),
+                database.server().password(),
                 "table.name",
                 "outbox_event",
                 "order.column",

@@ -24,11 +24,12 @@ public record SourceConfig(
     public static SourceConfig of(Map<String, String> props) {
         AbstractConfig values = SourceOptions.INSTANCE.parse(props);
         String name = props.getOrDefault("name", "unnamed");
+        ConnectionConfig connection = DatabaseOptions.connection(
+                values, SourceOptions.INSTANCE.driverProperties(props), "outbox-source " + name);
         return new SourceConfig(
                 name,
-                DatabaseOptions.connection(
-                        values, SourceOptions.INSTANCE.driverProperties(props), "outbox-source " + name),
-                TableName.parse(values.getString(SourceOptions.TABLE)),
+                connection,
+                connection.database().tableName(values.getString(SourceOptions.TABLE)),
                 values.getString(SourceOptions.ORDER),
                 Optional.of(values.getString(SourceOptions.PUBLISHED)).filter(column -> !column.isEmpty()),
                 values.getLong(SourceOptions.RETENTION),

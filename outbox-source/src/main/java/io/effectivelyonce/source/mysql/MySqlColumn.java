@@ -1,0 +1,130 @@
+package io.effectivelyonce.source.mysql;
+
+import io.effectivelyonce.database.IdentifierSyntax;
+import io.effectivelyonce.source.table.Column;
+import java.math.BigDecimal;
+import java.nio.ByteBuffer;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
+import java.util.HexFormat;
+import org.apache.kafka.connect.data.Schema;
+
+/**
+ * A column of an outbox in MySQL. Values are read as the server's text, because drivers and their options differ in what they make of
+ * times and of {@code tinyint(1)}.
+ *
+ * @param declared its type as SQL
+ */
+record MySqlColumn(String name, String declared, MySqlType type, boolean nullable, boolean inKey, boolean autoIncrement)
+        implements Column {
+    private static final LocalDateTime EPOCH = LocalDate.EPOCH.atStartOfDay();
+
+    @Override
+    public String sql() {
+        return IdentifierSyntax.MYSQL.quoted(name);
+    }
+
+    @Override
+    public boolean isTimestamp() {
+        return isInstant() || declared.startsWith("datetime");
+    }
+
+    @Override
+    public boolean isInstant() {
+        return type == MySqlType.TIMESTAMP;
+    }
+
+    @Override
+    public boolean isBoolean() {
+        return type == MySqlType.BIT || declared.startsWith("tinyint");
+    }
+
+    @Override
+    public Schema schema() {
+        return (nullable ? type.schema().optional() : type.schema()).build();
+    }
+
+    /** The expression whose result {@link #read} and {@link #keyText} take. */
+    String selected() {
+        return switch (type) {
+            case TEXT, JSON, BYTES -> sql();
+            case BIT -> sql() + " + 0";
+            case FLOAT -> sql() + " * 1e0"; // the text of a float has only six digits
+            default -> "cast(" + sql() + " AS char)";
+        };
+    }
+
+    /** Whether the text of a value finds its row again. */
+    boolean isExact() {
+        return !declared.matches("(float|double|bit).*");
+    }
+
+    String keyText(ResultSet row, int index) throws SQLException {
+        return type == MySqlType.BYTES ? HexFormat.of().formatHex(row.getBytes(index)) : row.getString(index);
+    }
+
+    /** Numbers are not bound as text, which the server may compare as doubles: a neighbouring row would be marked too. */
+    Object keyArgument(String text) {
+        return switch (type) {
+            case BYTES -> HexFormat.of().parseHex(text);
+            case INT16, INT32, INT64, DECIMAL -> new BigDecimal(text);
+            default -> text;
+        };
+    }
+
+    @Override
+    public Object read(ResultSet row, int index) throws SQLException {
+        if (type == MySqlType.BYTES) {
+            byte[] bytes = row.getBytes(index);
+            return bytes == null ? null : ByteBuffer.wrap(bytes);
+        }
+        String text = row.getString(index);
+        try {
+            return text == null ? null : parse(text);
+        } catch (DateTimeParseException e) {
+            // a date with zeros, for which Debezium has these values
+            return nullable ? null : parse(type == MySqlType.DATE ? "1970-01-01" : "1970-01-01 00:00:00");
+        }
+    }
+
+    private Object parse(String text) {
+        return switch (type) {
+            case BIT -> !text.equals("0");
+            case INT16 -> Short.valueOf(text);
+            case INT32 -> Integer.valueOf(text);
+            case INT64 -> new BigDecimal(text).longValue();
+            case FLOAT -> Float.valueOf(text);
+            case DOUBLE -> Double.valueOf(text);
+            case JSON -> compact(text);
+            case DATE -> (int) LocalDate.parse(text).toEpochDay();
+            case DATETIME_MILLIS -> ChronoUnit.MILLIS.between(EPOCH, time(text));
+            case DATETIME_MICROS -> ChronoUnit.MICROS.between(EPOCH, time(text));
+            case TIMESTAMP -> time(text).toLocalDate() + "T" + text.substring(text.indexOf(' ') + 1) + "Z";
+            default -> text;
+        };
+    }
+
+    private static LocalDateTime time(String text) {
+        return LocalDateTime.parse(text.replace(' ', 'T'));
+    }
+
+    /** Removes the spaces that the server puts between tokens, since the text that Debezium makes of the binary log has none. */
+    private static String compact(String json) {
+        StringBuilder result = new StringBuilder(json.length());
+        boolean inString = false;
+        boolean escaped = false;
+        for (int i = 0; i < json.length(); i++) {
+            char next = json.charAt(i);
+            inString ^= next == '"' && !escaped;
+            escaped = next == '\\' && !escaped;
+            if (inString || next != ' ') {
+                result.append(next);
+            }
+        }
+        return result.toString();
+    }
+}

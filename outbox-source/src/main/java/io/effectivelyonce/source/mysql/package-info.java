@@ -1,0 +1,2 @@
+/** The outbox in MySQL and MariaDB. */
+package io.effectivelyonce.source.mysql;

@@ -1,0 +1,14 @@
+package io.effectivelyonce.source;
+
+import io.effectivelyonce.localstack.MySqlExtension;
+import io.effectivelyonce.localstack.MySqlVersion;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+class MariaDbSourceIT extends AbstractMySqlSourceIT {
+    @RegisterExtension
+    static final MySqlExtension server = server(MySqlVersion.MARIADB);
+
+    MariaDbSourceIT() {
+        super(server);
+    }
+}

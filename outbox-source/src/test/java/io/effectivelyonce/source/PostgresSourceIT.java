@@ -1,0 +1,169 @@
+package io.effectivelyonce.source;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.effectivelyonce.database.ConnectionConfig;
+import io.effectivelyonce.database.ConnectionFactory;
+import io.effectivelyonce.localstack.PgBouncerServer;
+import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.localstack.Prerequisites;
+import io.effectivelyonce.source.config.SourceConfig;
+import io.effectivelyonce.source.postgres.PostgresDialect;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+class PostgresSourceIT extends AbstractSourceIT {
+    private static final String TABLE = """
+            create table outbox_event (id uuid primary key default gen_random_uuid(), aggregate_id varchar(255), type text,
+              payload jsonb, created_at timestamptz not null default now(), published_at timestamptz)""";
+
+    @RegisterExtension
+    static final PostgresExtension postgres = new PostgresExtension(TABLE);
+
+    PostgresSourceIT() {
+        super(postgres);
+    }
+
+    @Override
+    String sequenceType() {
+        return "bigint generated always as identity";
+    }
+
+    @Override
+    String idLiteral(String digits) {
+        return "'" + digits + "'";
+    }
+
+    @Test
+    void rowsOfOneTransactionKeepTheirOrderWhereverTheyAreStored() throws Exception {
+        postgres.run("drop table outbox_event; " + TABLE + " partition by hash (id);"
+                + " create table even partition of outbox_event for values with (modulus 2, remainder 0);"
+                + " create table odd partition of outbox_event for values with (modulus 2, remainder 1)");
+        String[] types = IntStream.range(0, 300).mapToObj(Integer::toString).toArray(String[]::new);
+        insert(types);
+        assertThat(postgres.rows("select type from outbox_event order by ctid")).isNotEqualTo(List.of(types));
+        try (SourceHarness source = start()) {
+            assertThat(source.drain()).containsExactly(types);
+        }
+    }
+
+    @Test
+    void storedBatchesAndOffsetsMarkOnlyTheCommittedRowsAndOnlyOnce() throws Exception {
+        insert("a", "b", "c");
+        postgres.run("""
+                create table outbox_source_owners (outbox text primary key, connector text not null);
+                create table outbox_source_batches (id text primary key, outbox text not null, keys text[] not null,
+                  read_at timestamptz not null default now());
+                insert into outbox_source_owners values ('outbox_event', 'relay');
+                insert into outbox_source_batches
+                select 'b-1', 'outbox_event', array_agg(array[id::text] order by type), '2020-01-01' from outbox_event""");
+        Map<String, Object> offset = Map.of("batch", "b-1", "rows", 2L);
+        try (SourceHarness source = new SourceHarness(SourceHarness.config(postgres), offset)) {
+            assertThat(source.drain()).containsExactly("c");
+        }
+        postgres.run("update outbox_event set published_at = null where type = 'a'");
+        try (SourceHarness source = new SourceHarness(SourceHarness.config(postgres), offset)) {
+            assertThat(source.drain()).containsExactly("a");
+        }
+        assertThat(postgres.count("outbox_source_batches")).isZero();
+    }
+
+    @Test
+    void rowsOfAPartitionedTableWithACompositeKeyAreDeleted() throws Exception {
+        postgres.run("""
+                create schema "My App";
+                create table "My App"."Out?box" ("I'd" text, type text, created_at timestamp default now(), total numeric default 1,
+                  primary key ("I'd", created_at)) partition by range (created_at);
+                create table rest partition of "My App"."Out?box" default;
+                insert into rest values ('{"a", b}', 'a'), ('NULL', 'b')""");
+        try (SourceHarness source =
+                start("table.name", "\"My App\".\"Out?box\"", "published.column", "", "published.retention.ms", "0")) {
+            assertThat(source.drain()).containsExactly("a", "b");
+        }
+        assertThat(postgres.count("rest")).isZero();
+    }
+
+    @Test
+    void migrationsOfTheTableStopNothing() throws Exception {
+        try (SourceHarness source = start()) {
+            source.drain();
+            for (String change : List.of("alter created_at drop not null", "drop payload")) {
+                postgres.run("alter table outbox_event " + change
+                        + "; insert into outbox_event (type, created_at) values ('a', null)");
+                List<String> published = source.drain();
+                published.addAll(source.drain());
+                assertThat(published).containsExactly("a");
+            }
+        }
+    }
+
+    @Test
+    void itWorksBehindPgBouncer(@TempDir Path folder) throws Exception {
+        Optional<PgBouncerServer> installed = PgBouncerServer.before(postgres.server(), folder, "transaction");
+        Prerequisites.require(installed.isPresent(), "PgBouncer could not be installed with Debian's tools");
+        String[] types = IntStream.range(0, 20).mapToObj(Integer::toString).toArray(String[]::new);
+        insert(types);
+        try (PgBouncerServer pooler = installed.get();
+                SourceHarness source =
+                        start("connection.url", url(pooler.port()), "batch.size", "1", "retry.timeout.ms", "0")) {
+            // two server connections, which the pooler hands out in turn
+            ConnectionConfig pooled = SourceConfig.of(source.configs()).connection();
+            try (Connection one = ConnectionFactory.connectThroughPooler(pooled);
+                    Connection other = ConnectionFactory.connectThroughPooler(pooled)) {
+                new PostgresDialect().begin(one);
+                new PostgresDialect().begin(other);
+                one.commit();
+                other.commit();
+            }
+            assertThat(source.drain()).containsExactly(types);
+        }
+    }
+
+    @Test
+    void theRecommendedStatementsRunAndEndTheAdvice() {
+        assertThat(advice()).hasSize(2).first().satisfies(postgres::run);
+        postgres.run("alter table outbox_event alter seq set cache 50");
+        String[] options = {"order.column", "seq", "published.retention.ms", "1000"};
+        assertThat(advice(options)).hasSize(3).allSatisfy(postgres::run);
+
+        assertThat(advice(options)).isEmpty();
+    }
+
+    @Test
+    void aRestrictedRoleLearnsWhatItLacksAndThenPublishes() throws Exception {
+        postgres.run("create role app login password 'app'; grant select on outbox_event to app;"
+                + " revoke create on schema public from public; insert into outbox_event (type) values ('a')");
+        String[] role = {"connection.user", "app", "connection.password", "app"};
+        assertThat(tableProblem(role)).contains("permission denied");
+        postgres.run("grant update (published_at) on outbox_event to app");
+        postgres.run(tableProblem(role).replaceFirst(".*create it with: ", ""));
+        assertThat(tableProblem(role)).contains("SELECT, INSERT and DELETE");
+        postgres.run("grant select, insert, delete on outbox_source_owners, outbox_source_batches to app");
+        try (SourceHarness source = new SourceHarness(SourceHarness.config(postgres, role), Map.of())) {
+            assertThat(source.drain()).containsExactly("a");
+        }
+        assertThat(problems(role)).isEmpty();
+        assertThat(tableProblem("name", "second")).contains("connector relay publishes");
+        postgres.run("alter table outbox_event enable row level security");
+        assertThat(tableProblem(role)).contains("BYPASSRLS");
+    }
+
+    @Test
+    void aTableWhoseRowsWouldNotBecomeEventsIsRefused() {
+        String router = "io.effectivelyonce.outbox.OutboxEventRouter";
+        assertThat(tableProblem("transforms", "")).contains(router);
+        assertThat(tableProblem("transforms.outbox.type", router)).contains("table.field.event.key", "aggregate_id");
+        postgres.run(
+                "alter table outbox_event add aggregateid text, add aggregatetype text, alter payload type oid using 0");
+        assertThat(tableProblem("transforms.outbox.type", router)).contains("@Lob");
+        postgres.run("alter table outbox_event drop constraint outbox_event_pkey");
+        assertThat(tableProblem()).contains("no primary key");
+    }
+}
