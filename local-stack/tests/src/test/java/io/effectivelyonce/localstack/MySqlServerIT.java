@@ -3,11 +3,14 @@ package io.effectivelyonce.localstack;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -18,7 +21,7 @@ class MySqlServerIT {
     @ParameterizedTest
     @EnumSource
     void aCommitWhoseAnswerIsLostSurvivesAKillAndACopy(MySqlVersion version) throws Exception {
-        try (MySqlExtension database = new MySqlExtension(version, TABLE).start();
+        try (MySqlExtension database = start(version);
                 LostCommitProxy proxy = new LostCommitProxy(database.server().port(), () -> true)) {
             MySqlServer server = database.server();
             String url = server.jdbcUrl(proxy.port(), database.name());
@@ -48,7 +51,7 @@ class MySqlServerIT {
     @ParameterizedTest
     @EnumSource
     void aSessionThatWaitsForARowIsFound(MySqlVersion version) throws Exception {
-        try (MySqlExtension database = new MySqlExtension(version, TABLE).start();
+        try (MySqlExtension database = start(version);
                 Connection owner = database.connection();
                 Connection waiter = database.connection()) {
             owner.setAutoCommit(false);
@@ -62,5 +65,30 @@ class MySqlServerIT {
 
             assertThatThrownBy(waiting::get).hasMessageContaining("interrupted");
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aClientCanVerifyTheCertificate(MySqlVersion version, @TempDir Path folder) throws Exception {
+        TestCertificates certificates = new TestCertificates(folder);
+        Path store = certificates.signed("server", "ip:127.0.0.1");
+        Path chain = Files.writeString(folder.resolve("chain.pem"), TestCertificates.chainPem(store, "server"));
+        Path key = Files.writeString(folder.resolve("key.pem"), TestCertificates.keyPem(store, "server"));
+        try (MySqlExtension database = new MySqlExtension(
+                        version, settings -> settings.tls(certificates.authorityPem(), chain, key))
+                .start()) {
+            database.newDatabase();
+            String url = database.url() + "?sslMode=verify-full&serverSslCert=" + certificates.authorityPem();
+            try (Connection connection = DriverManager.getConnection(
+                    url, database.server().user(), database.server().password())) {
+                assertThat(connection.getCatalog()).isEqualTo(database.name());
+            }
+        }
+    }
+
+    private static MySqlExtension start(MySqlVersion version) {
+        MySqlExtension database = new MySqlExtension(version, TABLE).start();
+        database.newDatabase();
+        return database;
     }
 }
