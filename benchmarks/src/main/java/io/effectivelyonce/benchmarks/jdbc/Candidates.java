@@ -22,6 +22,7 @@ final class Candidates {
             "ours-accumulate",
             "ours-schemaless",
             "debezium-unnest",
+            "debezium-rewrite",
             "debezium-default",
             "per-event",
             "per-event-3ms");
@@ -80,6 +81,23 @@ final class Candidates {
                 full(Form.TIME_ORDERED, FullClaims.Layout.TIME_ORDERED),
                 full(Form.SCHEMA, FullClaims.Layout.RANDOM),
                 full(Form.SCHEMA, FullClaims.Layout.DAILY));
+    }
+
+    /** The candidates on MySQL, where {@code lines} is a reserved word. */
+    List<Candidate> onMySql() {
+        SinkConnector insert =
+                counting("orders", ours("ours-insert", Form.SCHEMA, 1, INSERT.replace(" lines", " `lines`")));
+        Map<String, String> rewrite =
+                tuned(Map.of("connection.url", "&rewriteBatchedStatements=true", "quote.identifiers", "true"));
+        SinkConnector peerUpsert = peer("debezium-upsert", 1, rewrite);
+        peerUpsert.config().put("insert.mode", "upsert");
+        return List.of(
+                insert,
+                peer("debezium-rewrite", 1, rewrite),
+                table("ours-table-insert", "orders", Map.of("insert.mode", "insert")),
+                table("ours-table-upsert", "orders", Map.of()),
+                peerUpsert,
+                new Redelivery("ours-redelivery", insert));
     }
 
     private static String guardedUpsert() {

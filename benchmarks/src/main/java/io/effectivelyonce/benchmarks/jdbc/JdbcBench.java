@@ -17,7 +17,10 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 
 /** Runs all candidates in turn for several rounds, and reports medians and ratios. */
 @Command(
@@ -32,6 +35,15 @@ public final class JdbcBench implements Callable<Integer> {
 
     @Mixin
     private BenchmarkOptions options;
+
+    @Option(
+            names = "--database",
+            paramLabel = "NAME",
+            description = "postgres (default), or mysql with fewer candidates.")
+    private String database = "postgres";
+
+    @Spec
+    private CommandSpec command;
 
     @Option(
             names = "--claims",
@@ -97,6 +109,7 @@ public final class JdbcBench implements Callable<Integer> {
         Path recording = options.beside(".jfr");
         int exitCode;
         try (BenchmarkEnvironment environment = BenchmarkEnvironment.start(
+                target(),
                 options.root(),
                 options.folder(),
                 options.quick(),
@@ -109,6 +122,15 @@ public final class JdbcBench implements Callable<Integer> {
         return exitCode;
     }
 
+    private TargetDatabase target() {
+        return switch (database) {
+            case "postgres" -> new PostgresTarget();
+            case "mysql" -> new MySqlTarget();
+            default ->
+                throw new ParameterException(command.commandLine(), "--database is postgres or mysql, not " + database);
+        };
+    }
+
     /** Adds the figure of a round to those of the candidate. */
     private static void add(Map<String, List<Double>> figures, Candidate candidate, double figure) {
         figures.computeIfAbsent(candidate.name(), name -> new ArrayList<>()).add(figure);
@@ -116,8 +138,12 @@ public final class JdbcBench implements Callable<Integer> {
 
     private Map<String, List<Double>> run(BenchmarkEnvironment environment, Length length, long claims)
             throws Exception {
-        FullClaims.fill(environment, claims, this::takesPart);
-        for (Form form : Form.values()) {
+        List<Candidate> candidates = target().candidates(new Candidates(length, options.root())).stream()
+                .filter(each -> takesPart(each.name()))
+                .collect(Collectors.toCollection(ArrayList::new));
+        FullClaims.fill(
+                environment, claims, candidates.stream().map(Candidate::name).toList()::contains);
+        for (Form form : target().forms()) {
             for (int partitions : form == Form.SCHEMA ? new int[] {1, 4} : new int[] {1}) {
                 String topic = Candidates.topic(form, partitions);
                 environment.stack().kafka().createTopic(topic, partitions);
@@ -125,8 +151,6 @@ public final class JdbcBench implements Callable<Integer> {
                         environment.stack().kafka().bootstrapServers(), topic, partitions, length.events(), form);
             }
         }
-        List<Candidate> candidates = new Candidates(length, options.root())
-                .all().stream().filter(each -> takesPart(each.name())).collect(Collectors.toCollection(ArrayList::new));
         warmUp(environment, candidates, warming == null ? length.warming() : warming);
         warm = Instant.now();
         Map<String, List<Double>> rates = new LinkedHashMap<>();
@@ -177,7 +201,7 @@ public final class JdbcBench implements Callable<Integer> {
     }
 
     private Report report(Length length, long claims, Map<String, List<Double>> rates) {
-        Report report = new Report("jdbc", length.name(), rates);
+        Report report = new Report(target().benchmark(), length.name(), rates);
         report.table("serverSeconds", serverSeconds);
         report.table("workerSeconds", workerSeconds);
         report.figure("events", length.events());

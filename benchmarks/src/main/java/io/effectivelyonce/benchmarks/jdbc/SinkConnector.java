@@ -45,8 +45,8 @@ record SinkConnector(String name, String table, int events, int roundTripMillis,
     Map<String, String> whole(BenchmarkEnvironment environment) throws IOException {
         Map<String, String> whole = new LinkedHashMap<>(config);
         String user = config.containsKey("primary.key.mode") ? "connection.username" : "connection.user";
-        whole.putIfAbsent(user, environment.stack().postgres().user());
-        whole.put("connection.password", environment.stack().postgres().password());
+        whole.putIfAbsent(user, environment.server().user());
+        whole.put("connection.password", environment.server().password());
         whole.put("connection.url", environment.jdbcUrl(roundTripMillis) + whole.getOrDefault("connection.url", ""));
         return whole;
     }
@@ -59,7 +59,7 @@ record SinkConnector(String name, String table, int events, int roundTripMillis,
         long end = System.nanoTime() + LIMIT.toNanos();
         long before = -1;
         while (true) {
-            long size = environment.number("select pg_relation_size('" + table + "')");
+            long size = environment.growth(table);
             if (size == before && environment.number("select count(*) from " + table) >= events) {
                 return;
             }

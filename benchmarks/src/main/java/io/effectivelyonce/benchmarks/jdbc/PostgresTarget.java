@@ -1,0 +1,86 @@
+package io.effectivelyonce.benchmarks.jdbc;
+
+import io.effectivelyonce.localstack.DatabaseServer;
+import io.effectivelyonce.localstack.LocalStack;
+import io.effectivelyonce.localstack.LocalStackBuilder;
+import java.io.IOException;
+import java.util.List;
+
+/** PostgreSQL, on which all candidates run. */
+final class PostgresTarget implements TargetDatabase {
+    private static final String TABLES = """
+            create table orders (
+                id        uuid primary key,
+                customer  bigint not null,
+                status    text not null,
+                total     numeric(12, 2) not null,
+                placed_at timestamptz not null,
+                lines     jsonb not null
+            );
+            create table orders_versioned (like orders including all, version bigint not null);
+            create table stock (sku text primary key, reserved bigint not null) with (fillfactor = 50);
+            create table processed_events (
+                consumer     text        not null,
+                event_id     uuid        not null,
+                processed_at timestamptz not null default now(),
+                primary key (event_id, consumer)
+            )""";
+
+    @Override
+    public String benchmark() {
+        return "jdbc";
+    }
+
+    @Override
+    public List<Candidate> candidates(Candidates candidates) throws IOException {
+        return candidates.all();
+    }
+
+    @Override
+    public List<OrderEvents.Form> forms() {
+        return List.of(OrderEvents.Form.values());
+    }
+
+    @Override
+    public LocalStackBuilder addTo(LocalStackBuilder plan) {
+        // commit timestamps show to the microsecond when each row became visible; commits remain durable
+        return plan.postgres(postgres -> postgres.set("track_commit_timestamp", "on")
+                .set("shared_buffers", "512MB")
+                .set("max_wal_size", "4GB"));
+    }
+
+    @Override
+    public DatabaseServer server(LocalStack stack) {
+        return stack.postgres();
+    }
+
+    @Override
+    public String jdbcUrl(int port, String database) {
+        return "jdbc:postgresql://127.0.0.1:" + port + "/" + database;
+    }
+
+    @Override
+    public String tables() {
+        return TABLES;
+    }
+
+    @Override
+    public List<String> clearing() {
+        return List.of(
+                "truncate orders, orders_versioned, stock, processed_events",
+                "drop table if exists offset_claims",
+                "checkpoint");
+    }
+
+    @Override
+    public String growthQuery(String table) {
+        return "select pg_relation_size('" + table + "')";
+    }
+
+    @Override
+    public String rateQuery(String table) {
+        return """
+                with commits as (select pg_xact_commit_timestamp(xmin) as at, count(*) as n from %s group by 1)
+                select sum(n) filter (where at > (select min(at) from commits)) / extract(epoch from max(at) - min(at)) from commits""".formatted(table);
+    }
+}

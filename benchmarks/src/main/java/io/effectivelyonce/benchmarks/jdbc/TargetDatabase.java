@@ -1,0 +1,36 @@
+package io.effectivelyonce.benchmarks.jdbc;
+
+import io.effectivelyonce.localstack.DatabaseServer;
+import io.effectivelyonce.localstack.LocalStack;
+import io.effectivelyonce.localstack.LocalStackBuilder;
+import java.io.IOException;
+import java.util.List;
+
+/** What differs between the databases that the candidates write to. */
+interface TargetDatabase {
+    /** The name of the report, and of its recorded ratios. */
+    String benchmark();
+
+    List<Candidate> candidates(Candidates candidates) throws IOException;
+
+    /** The formats of the events that its candidates read. */
+    List<OrderEvents.Form> forms();
+
+    LocalStackBuilder addTo(LocalStackBuilder plan);
+
+    DatabaseServer server(LocalStack stack);
+
+    String jdbcUrl(int port, String database);
+
+    /** The SQL that creates the tables. */
+    String tables();
+
+    /** The statements that empty the tables, so that no earlier writes remain to be done. */
+    List<String> clearing();
+
+    /** A cheap query for a number that changes while the table is written. */
+    String growthQuery(String table);
+
+    /** The query for the rows per second with which the table was written. */
+    String rateQuery(String table);
+}
