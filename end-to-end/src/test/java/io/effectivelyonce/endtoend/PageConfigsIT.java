@@ -9,6 +9,8 @@ import io.effectivelyonce.endtoend.environment.MailProvider;
 import io.effectivelyonce.endtoend.environment.Pipeline;
 import io.effectivelyonce.endtoend.environment.SearchApi;
 import io.effectivelyonce.localstack.Database;
+import io.effectivelyonce.localstack.MySqlExtension;
+import io.effectivelyonce.localstack.MySqlVersion;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -24,8 +26,11 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Runs the connectors of the manual unchanged, except for the addresses of the servers. Each sink reads its topic twice. The sinks that
@@ -70,6 +75,41 @@ class PageConfigsIT {
 
         awaitRows(shop, "select quantity from stock", "6");
         awaitRows(shop, "select order_id from invoices order by 1", "o-1", "o-2");
+    }
+
+    @Test
+    void aNewUserOfMariaDbGetsEachRowOnce() throws Exception {
+        followMySqlPage(MySqlVersion.MARIADB);
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @EnumSource(names = {"MYSQL_8_4", "MYSQL_9"})
+    void aNewUserOfMySqlGetsEachRowOnce(MySqlVersion version) throws Exception {
+        followMySqlPage(version);
+    }
+
+    private void followMySqlPage(MySqlVersion version) throws Exception {
+        try (MySqlExtension mysql =
+                new MySqlExtension(version, sql("guides/mysql.md").get(0)).start()) {
+            mysql.newDatabase();
+            Database shop = mysql.server().database("shop");
+            String name = "sales-" + version;
+            Map<String, String> options =
+                    PageConfig.of("guides/mysql.md").get(0).options();
+            options.replaceAll((option, value) ->
+                    value.replace(":3306/", ":" + mysql.server().port() + "/"));
+            options.put("topics", name);
+            pipeline.stack().kafka().createTopic(name, 1);
+            send(name, null, "{\"orderId\": \"order-1\", \"amount\": 42.50}");
+
+            register(new PageConfig(name, options));
+            awaitRows(shop, "select * from invoices", "order-1 42.50");
+            readAgain(name);
+            send(name, null, "{\"orderId\": \"order-2\", \"amount\": 1}");
+
+            awaitRows(shop, "select * from invoices order by 1", "order-1 42.50", "order-2 1.00");
+        }
     }
 
     @Test
