@@ -191,7 +191,10 @@ abstract class AbstractCrashPointsIT extends SuitePart {
                     .formatted(run);
             return deleteMode.equals("soft")
                     ? List.of(rows)
-                    : List.of(rows, "SELECT version FROM deleted_rows WHERE row_key = '[%d]'".formatted(3 * run));
+                    : List.of(
+                            rows,
+                            "SELECT version FROM deleted_rows WHERE replace(concat(row_key), '\"', '') = '[%d]'"
+                                    .formatted(3 * run));
         }
     }
 

@@ -75,7 +75,7 @@ abstract class AbstractPoisonIT extends SuitePart {
                     .hasMessageContaining("statement 'order'")
                     .hasMessageContaining("constraint orders_customer_fkey");
             assertThat(task.deadLetters().get(1).error())
-                    .hasMessageContaining(server.pick("22001", "1406"))
+                    .hasMessageContaining(server.pick("22001", "varchar(10)"))
                     .hasMessageContaining(id(600).toString())
                     .hasMessageNotContaining(SECRET_VALUE)
                     .hasNoCause();

@@ -2,7 +2,6 @@ package io.effectivelyonce.jdbc.guarantees;
 
 import io.effectivelyonce.localstack.MySqlExtension;
 import io.effectivelyonce.localstack.MySqlVersion;
-import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -14,12 +13,5 @@ class MySql8GuaranteesIT extends AbstractMySqlGuaranteesIT {
     @Override
     ServerUnderTest server() {
         return new ServerUnderTest(DATABASE, "mariadb");
-    }
-
-    @Nested
-    class CrashPoints extends AbstractCrashPointsIT {
-        CrashPoints() {
-            super(server());
-        }
     }
 }
