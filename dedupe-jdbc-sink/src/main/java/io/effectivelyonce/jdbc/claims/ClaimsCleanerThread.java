@@ -3,6 +3,7 @@ package io.effectivelyonce.jdbc.claims;
 import io.effectivelyonce.core.TaskThread;
 import io.effectivelyonce.core.TimedWait;
 import io.effectivelyonce.database.ConnectionFactory;
+import io.effectivelyonce.database.SqlStateClassifier;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -65,12 +66,12 @@ public final class ClaimsCleanerThread implements AutoCloseable {
             lastProblem = "";
             return done ? PERIOD : RETRY;
         } catch (SQLException e) {
-
-            String problem = String.valueOf(e.getSQLState());
+            String problem =
+                    SqlStateClassifier.ofStatement("Cleaning up old claims", e).getMessage();
             if (!problem.equals(lastProblem) && !cleaner.expects(e)) {
                 LOG.warn(
-                        "Cleaning up old claims failed with SQLSTATE {}. It is retried every {} seconds; until then old claims are"
-                                + " not deleted. With 42501 or 42000 the role lacks a privilege: it needs DELETE on the claims"
+                        "{}. It is retried every {} seconds; until then old claims are"
+                                + " not deleted. The role needs DELETE on the claims"
                                 + " table, or with dedupe.table.layout=daily to own it.",
                         problem,
                         RETRY.toSeconds());

@@ -1,6 +1,8 @@
 package io.effectivelyonce.jdbc.statement;
 
 import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.FailureCause;
+import io.effectivelyonce.database.SqlStateClassifier;
 import java.sql.SQLException;
 
 /**
@@ -14,7 +16,6 @@ public final class OptimisticWrites {
 
     private static final int PAUSE_FACTOR = 64;
     private static final int LONGEST_PAUSE = PAUSE_FACTOR * PAUSE_FACTOR;
-    private static final String UNIQUE_VIOLATION = "23505";
 
     private int pause = 1;
 
@@ -47,7 +48,8 @@ public final class OptimisticWrites {
         } catch (SQLException | DatabaseException e) {
             pause = Math.min(LONGEST_PAUSE, pause * PAUSE_FACTOR);
             batchesToSkip = pause;
-            if (e instanceof SQLException refusal && UNIQUE_VIOLATION.equals(refusal.getSQLState())) {
+            if (e instanceof SQLException refusal
+                    && SqlStateClassifier.causeOf(refusal) == FailureCause.DUPLICATE_KEY) {
                 throw DatabaseException.conflict("a row that was expected to be new exists");
             }
             throw e;
