@@ -129,10 +129,12 @@ final class MySqlCodes {
                     "table changed meanwhile",
                     "it continues automatically"),
             new Row(
-                    List.of(1045, 1130, 1698, 1820, 1862, 3118, 4151),
+                    // MySQL pretends that an unknown user has some login method, which the driver or the server may
+                    // lack
+                    List.of(1045, 1130, 1251, 1524, 1698, 1820, 1862, 3118, 4151),
                     FailureCause.LOGIN_REFUSED,
                     "login refused",
-                    "correct {user} and {password}, or the account's host and its need for TLS;"
+                    "correct {user} and {password}, or the account's host, login method and need for TLS;"
                             + " the options are read again at each attempt, also from config providers"),
             new Row(
                     List.of(PASSWORD_UNPROTECTED),

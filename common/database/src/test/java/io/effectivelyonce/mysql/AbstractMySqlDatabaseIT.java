@@ -243,6 +243,15 @@ abstract class AbstractMySqlDatabaseIT {
         assertThat(problems.toString()).contains("1045").doesNotContain(PASSWORD);
     }
 
+    /** Several, because MySQL refuses them in different ways. */
+    @Test
+    void unknownUsersAreRefusedLogins() {
+        for (int i = 0; i < 8; i++) {
+            users++;
+            assertThat(failure(this::connect)).hasMessageContaining("login refused");
+        }
+    }
+
     @Test
     void tlsIsUsedIfOfferedAndCheckedAsFarAsTheUrlAsks() throws SQLException {
         String trust = "&trustCertificateKeyStoreUrl="

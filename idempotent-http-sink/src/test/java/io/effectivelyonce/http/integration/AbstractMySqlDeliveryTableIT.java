@@ -103,7 +103,7 @@ abstract class AbstractMySqlDeliveryTableIT extends AbstractDeliveryTableIT {
         options.put("delivery.response.fields", "id");
         try (Receiver receiver = Receiver.start().treating(mail -> Reply.ok().saying("{\"id\": \"it's 😀\"}"));
                 SinkTaskHarness task = TestConfigs.start(receiver.url(), options)) {
-            task.write(mails.mail("a", "a".repeat(700_000)), mails.mail("b", "b".repeat(700_000)));
+            task.write(mails.mail("a", "'".repeat(400_000)), mails.mail("b", "'".repeat(400_000)));
             task.write(mails.mail("c", "'".repeat(700_000)));
 
             assertThat(receiver.done().size()).isEqualTo(2);
