@@ -20,7 +20,7 @@ public final class RowPreview {
     private final TableAccess access;
     private final TableConfig config;
 
-    /** The access gets a factory that opens no connection, so that it can't change a table */
+    /** The access gets a factory that opens no connection, so that it can't change a table. */
     public RowPreview(TableName table, Function<ConnectionFactory, TableAccess> access) {
         this.access = access.apply(() -> {
             throw new ConnectException("the task would first create or alter table " + table);

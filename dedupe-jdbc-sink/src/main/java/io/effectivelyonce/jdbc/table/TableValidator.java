@@ -69,7 +69,9 @@ public final class TableValidator {
                 .filter(problem -> !adds || problem.sql().isEmpty())
                 .ifPresent(this::report);
         fields(table, definition.get());
-        privileges(table);
+        if (definition.get().problem().isEmpty()) {
+            privileges(table);
+        }
         return problems;
     }
 

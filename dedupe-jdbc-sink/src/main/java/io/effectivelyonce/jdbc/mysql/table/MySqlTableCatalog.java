@@ -147,17 +147,20 @@ final class MySqlTableCatalog implements TableCatalog {
 
     @Override
     public boolean isGranted(String privilege, TableName table) throws SQLException {
+        List<String> columns = names(MySqlColumns.inOrder(connection, table), column -> !column.generated()).stream()
+                .map(BoundSql::quoted)
+                .toList();
+        if (columns.isEmpty()) {
+            // the server hides the columns from a user who may neither read nor write them
+            return false;
+        }
         String statement = switch (privilege) {
             case "SELECT" -> "SELECT 1 FROM " + table.sql();
-            case "INSERT" -> "INSERT INTO " + table.sql() + " () VALUES ()";
+            case "INSERT" ->
+                "INSERT INTO " + table.sql() + " (" + String.join(", ", columns) + ") VALUES ("
+                        + Commands.repeated(columns.size(), "?") + ")";
             case "DELETE" -> "DELETE FROM " + table.sql();
-            default ->
-                "UPDATE " + table.sql() + " SET "
-                        + BoundSql.quoted(MySqlColumns.inOrder(connection, table).stream()
-                                .map(MySqlColumns.Column::name)
-                                .findFirst()
-                                .orElse(""))
-                        + " = DEFAULT";
+            default -> "UPDATE " + table.sql() + " SET " + String.join(" = ?, ", columns) + " = ?";
         };
         return MySqlCatalog.permits(connection, statement);
     }
