@@ -75,4 +75,25 @@ abstract class AbstractGuaranteesIT {
             super(server(), "plain");
         }
     }
+
+    @Nested
+    class TableMode extends AbstractTableModeIT {
+        TableMode() {
+            super(server());
+        }
+    }
+
+    @Nested
+    class VersionGuard extends AbstractVersionGuardIT {
+        VersionGuard() {
+            super(server());
+        }
+    }
+
+    @Nested
+    class RandomRows extends AbstractRandomRowsIT {
+        RandomRows() {
+            super(server());
+        }
+    }
 }

@@ -31,4 +31,25 @@ abstract class AbstractMySqlGuaranteesIT extends AbstractGuaranteesIT {
             super(server());
         }
     }
+
+    @Nested
+    class MySqlKeys extends AbstractMySqlKeysIT {
+        MySqlKeys() {
+            super(server());
+        }
+    }
+
+    @Nested
+    class MySqlValues extends AbstractMySqlValuesIT {
+        MySqlValues() {
+            super(server());
+        }
+    }
+
+    @Nested
+    class MySqlSchemas extends AbstractMySqlSchemasIT {
+        MySqlSchemas() {
+            super(server());
+        }
+    }
 }

@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
  * @param scheme what follows {@code jdbc:} in URLs; with {@code mysql} the sink takes Oracle's driver, which the tests have
  */
 record ServerUnderTest(DatabaseExtension db, String scheme) {
-    String pick(String forPostgres, String forMySql) {
+    <T> T pick(T forPostgres, T forMySql) {
         return db instanceof PostgresExtension ? forPostgres : forMySql;
     }
 

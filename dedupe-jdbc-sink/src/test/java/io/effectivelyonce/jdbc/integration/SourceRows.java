@@ -1,29 +1,26 @@
 package io.effectivelyonce.jdbc.integration;
 
-import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.localstack.DatabaseExtension;
 import io.effectivelyonce.sink.testing.SinkRecords;
-import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.ConnectSchema;
 import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /** The changes of a followed table, as they reach the sink. */
-final class SourceRows {
-    private static final Map<Class<?>, Schema> SCHEMAS =
-            Map.of(Integer.class, Schema.INT32_SCHEMA, String.class, Schema.STRING_SCHEMA);
+public final class SourceRows {
 
     private final SinkRecords records;
 
-    SourceRows(String table) {
+    public SourceRows(String table) {
         this.records = SinkRecords.topic(table);
     }
 
     /** A sink with versions from offsets, on tables whose foreign keys and triggers act. */
-    static JdbcSinkProperties sink(PostgresExtension postgres, String tables) {
-        return JdbcSinkProperties.rows(postgres)
+    public static JdbcSinkProperties sink(DatabaseExtension database, String tables) {
+        return JdbcSinkProperties.rows(database)
                 .set("topics", tables)
                 .set("insert.mode", "upsert")
                 .set("pk.mode", "record_key")
@@ -36,13 +33,13 @@ final class SourceRows {
                 .set("foreign.key.wait.ms", "600000");
     }
 
-    /** @param fields names and values; a value is a string, an integer or a {@link SchemaAndValue} */
-    SinkRecord put(int id, Object... fields) {
+    /** A row from names and values; a value is of a primitive type of Connect, or a {@link SchemaAndValue} */
+    public SinkRecord put(int id, Object... fields) {
         return event("tables.public." + records.name() + ".Value", id, fields);
     }
 
     /** A record whose schema has this name. */
-    SinkRecord event(String name, int id, Object... fields) {
+    public SinkRecord event(String name, int id, Object... fields) {
         SchemaBuilder schema = SchemaBuilder.struct().name(name);
         for (int i = 0; i < fields.length; i += 2) {
             schema.field((String) fields[i], typed(fields[i + 1]).schema());
@@ -55,10 +52,15 @@ final class SourceRows {
     }
 
     private static SchemaAndValue typed(Object value) {
-        return value instanceof SchemaAndValue typed ? typed : new SchemaAndValue(SCHEMAS.get(value.getClass()), value);
+        return value instanceof SchemaAndValue typed
+                ? typed
+                : new SchemaAndValue(
+                        SchemaBuilder.type(ConnectSchema.schemaType(value.getClass()))
+                                .build(),
+                        value);
     }
 
-    SinkRecord delete(int id) {
+    public SinkRecord delete(int id) {
         return records.key(id).value(null);
     }
 

@@ -1,8 +1,8 @@
-package io.effectivelyonce.jdbc.integration;
+package io.effectivelyonce.jdbc.guarantees;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.util.ArrayList;
@@ -16,37 +16,37 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.ShrinkingMode;
-import net.jqwik.api.lifecycle.AfterContainer;
-import net.jqwik.api.lifecycle.BeforeContainer;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.sink.SinkRecord;
+import org.junit.jupiter.api.Test;
 
 /** Random tables, records, batches and crashes against a model that applies each event once, in offset order, to a map. */
-class RandomRowsIT {
+abstract class AbstractRandomRowsIT extends TableModePart {
     /** The columns that every table has; the others are random. */
     private static final List<String> COLUMNS = List.of("a", "b", "c");
 
-    private static PostgresExtension postgres;
+    AbstractRandomRowsIT(ServerUnderTest server) {
+        super(server);
+    }
 
     /** The configuration and the table. */
     record Setup(
+            ServerUnderTest on,
             boolean update,
             boolean guarded,
             boolean deletes,
             boolean soft,
             boolean demands,
-            boolean trigger,
+            boolean ordered,
             boolean partitioned,
             int batch,
             List<RandomColumn> more) {
-        static Setup of(Random random) {
+        static Setup of(ServerUnderTest on, Random random) {
             boolean deletes = random.nextInt(4) > 0;
             return new Setup(
+                    on,
                     random.nextInt(4) == 0,
                     random.nextBoolean(),
                     deletes,
@@ -55,7 +55,7 @@ class RandomRowsIT {
                     random.nextInt(4) == 0,
                     random.nextInt(4) == 0,
                     1 + random.nextInt(40),
-                    Stream.generate(() -> RandomColumn.one(random))
+                    Stream.generate(() -> RandomColumn.one(on, random))
                             .limit(random.nextInt(9))
                             .toList());
         }
@@ -77,8 +77,8 @@ class RandomRowsIT {
         }
 
         String question() {
-            return "SELECT id, coalesce(a, 'null'), coalesce(b::text, 'null'), coalesce(c, 'null'), coalesce(version::text, 'null'),"
-                    + " deleted" + names("coalesce(", "::text, 'null')") + " FROM orders ORDER BY id";
+            return "SELECT id, a, b, c, version, CASE WHEN deleted THEN 't' ELSE 'f' END"
+                    + names("", on.pick("::text", "")) + " FROM orders ORDER BY id";
         }
 
         Schema schema(String name) {
@@ -88,7 +88,7 @@ class RandomRowsIT {
         }
 
         JdbcSinkProperties properties() {
-            JdbcSinkProperties setup = JdbcSinkProperties.rows(postgres)
+            JdbcSinkProperties setup = on.rows()
                     .set("insert.mode", update ? "update" : "upsert")
                     .set("pk.mode", "record_key")
                     .set("pk.fields", "id")
@@ -104,18 +104,23 @@ class RandomRowsIT {
 
         String tables() {
             // existing rows, so that updates find some
-            return RandomColumn.TYPES + "CREATE TABLE orders (id int PRIMARY KEY, a text, b int, c varchar(3)"
+            return on.pick(RandomColumn.TYPES, "")
+                    + "CREATE TABLE orders (id int PRIMARY KEY, a text, b int, c varchar(3)"
                     + (demands ? " NOT NULL" : "")
                     + ", version bigint, deleted boolean NOT NULL DEFAULT false" + columns() + ")"
                     + (partitioned
-                            ? " PARTITION BY RANGE (id); CREATE TABLE low PARTITION OF orders FOR VALUES FROM (MINVALUE) TO (3);"
-                                    + "CREATE TABLE high PARTITION OF orders DEFAULT;"
+                            ? on.pick(
+                                    " PARTITION BY RANGE (id); CREATE TABLE low PARTITION OF orders FOR VALUES FROM (MINVALUE) TO (3);"
+                                            + "CREATE TABLE high PARTITION OF orders DEFAULT;",
+                                    " PARTITION BY HASH (id) PARTITIONS 2;")
                             : ";")
                     + "INSERT INTO orders (id, c) VALUES (0, 'c'), (1, 'c');"
-                    + (trigger
-                            ? "CREATE FUNCTION note() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN coalesce(NEW, OLD); END';"
-                                    + "CREATE TRIGGER note BEFORE INSERT OR UPDATE OR DELETE ON orders FOR EACH ROW"
-                                    + " EXECUTE FUNCTION note();"
+                    + (ordered
+                            ? on.pick(
+                                    "CREATE FUNCTION note() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN coalesce(NEW, OLD); END';"
+                                            + "CREATE TRIGGER note BEFORE INSERT OR UPDATE OR DELETE ON orders FOR EACH ROW"
+                                            + " EXECUTE FUNCTION note();",
+                                    "CREATE UNIQUE INDEX second_key ON orders (b, id);")
                             : "");
         }
     }
@@ -163,16 +168,6 @@ class RandomRowsIT {
             boolean deletion = setup.deletes() && random.nextInt(4) == 0;
             return new Event(id, random.nextInt(6), random.nextInt(30), deletion ? null : fields, random.nextBoolean());
         }
-    }
-
-    @BeforeContainer
-    static void start() {
-        postgres = new PostgresExtension().start();
-    }
-
-    @AfterContainer
-    static void stop() {
-        postgres.close();
     }
 
     /** A map of rows to which events are applied one after the other. */
@@ -263,10 +258,14 @@ class RandomRowsIT {
         }
     }
 
-    @Property(tries = 10, seed = "22", shrinking = ShrinkingMode.OFF)
-    void theRowsAreAsIfEachEventWereAppliedOnceInOrder(@ForAll long seed) {
+    @Test
+    void theRowsAreAsIfEachEventWereAppliedOnceInOrder() {
+        new Random(22).longs(10).forEach(this::compareWithModel);
+    }
+
+    private void compareWithModel(long seed) {
         Random random = new Random(seed);
-        Setup setup = Setup.of(random);
+        Setup setup = Setup.of(server, random);
         List<Event> log = new ArrayList<>();
         int size = 20 + random.nextInt(150);
         for (int n = 0; n < size; n++) {
@@ -276,12 +275,12 @@ class RandomRowsIT {
         Model model = new Model(setup);
         log.forEach(model::apply);
 
-        postgres.newDatabase();
-        postgres.run(setup.tables());
+        db.newDatabase();
+        db.run(setup.tables());
         int letters = deliver(setup, log, random, model.rejected > 0);
 
-        assertThat(postgres.rows(setup.question())).as("%s", setup).isEqualTo(model.state());
-        assertThat(postgres.count("processed_events")).isEqualTo(model.claimed.size());
+        assertThat(db.rows(setup.question())).as("%s", setup).isEqualTo(model.state());
+        assertThat(db.count("processed_events")).isEqualTo(model.claimed.size());
         assertThat(letters).isGreaterThanOrEqualTo(model.rejected);
     }
 
@@ -289,7 +288,7 @@ class RandomRowsIT {
      * Delivers events in random polls, sometimes to another task from the committed offset. A rejected event might be accepted when it is
      * redelivered out of order, so if there are such events, a task finishes before it is stopped.
      */
-    private static int deliver(Setup setup, List<Event> log, Random random, boolean rejects) {
+    private int deliver(Setup setup, List<Event> log, Random random, boolean rejects) {
         int letters = 0;
         int at = 0;
         long committed = 0;
@@ -303,8 +302,7 @@ class RandomRowsIT {
             task.put(records);
             at = end;
             if (random.nextInt(6) == 0) {
-                postgres.rows("SELECT pg_terminate_backend(pid) FROM pg_stat_activity"
-                        + " WHERE application_name LIKE 'dedupe-jdbc-sink%'");
+                server.terminateOthers();
             }
             if (random.nextInt(5) == 0) {
                 if (rejects) {

@@ -1,4 +1,4 @@
-package io.effectivelyonce.jdbc.integration;
+package io.effectivelyonce.jdbc.guarantees;
 
 import static io.effectivelyonce.sink.testing.SinkRecords.fields;
 import static io.effectivelyonce.sink.testing.SinkRecords.id;
@@ -7,7 +7,7 @@ import static io.effectivelyonce.sink.testing.SinkRecords.tombstone;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
@@ -17,28 +17,16 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Rows instead of statements, without versions. */
-class TableModeIT {
-    @RegisterExtension
-    static final PostgresExtension postgres = new PostgresExtension();
-
-    private static JdbcSinkProperties upserts() {
-        return JdbcSinkProperties.rows(postgres)
-                .set("insert.mode", "upsert")
-                .set("pk.mode", "record_key")
-                .set("pk.fields", "id")
-                .set("delete.enabled", "true");
-    }
-
-    private static List<String> orders() {
-        return postgres.rows("SELECT id, coalesce(v, '-') FROM orders ORDER BY id");
+/** Rows instead of statements, without versions, on each server. */
+abstract class AbstractTableModeIT extends TableModePart {
+    AbstractTableModeIT(ServerUnderTest server) {
+        super(server);
     }
 
     @Test
     void aRowIsInsertedAndItsColumnsAreSet() {
-        postgres.run("CREATE TABLE orders (id int PRIMARY KEY, v text)");
+        db.run("CREATE TABLE orders (id int PRIMARY KEY, v text)");
         try (SinkTaskHarness task = upserts().start()) {
             task.write(row(0, 1, fields("v", "a")), row(1, 2, fields("v", "b")), row(2, 1, fields("v", "c")));
             assertThat(task.deadLetters()).isEmpty();
@@ -49,7 +37,7 @@ class TableModeIT {
 
     @Test
     void aRedeliveredEventChangesNothing() {
-        postgres.run("CREATE TABLE orders (id int PRIMARY KEY, v text)");
+        db.run("CREATE TABLE orders (id int PRIMARY KEY, v text)");
         try (SinkTaskHarness task = upserts().start()) {
             task.write(row(0, 1, fields("v", "old")), row(1, 1, fields("v", "new")));
             task.write(row(2, id(0), 1, fields("v", "old"), null));
@@ -68,8 +56,8 @@ class TableModeIT {
                 tombstone(4, 43));
         for (List<Integer> cuts :
                 List.of(List.of(5), List.of(1, 4), List.of(2, 3), List.of(1, 1, 1, 1, 1), List.of(3, 2))) {
-            postgres.newDatabase();
-            postgres.run("CREATE TABLE orders (id int PRIMARY KEY, v text)");
+            db.newDatabase();
+            db.run("CREATE TABLE orders (id int PRIMARY KEY, v text)");
             try (SinkTaskHarness task = upserts().start()) {
                 int at = 0;
                 for (int size : cuts) {
@@ -83,7 +71,7 @@ class TableModeIT {
 
     @Test
     void manyRowsAreOneStatementAndHotKeysStayInOrder() {
-        postgres.run("CREATE TABLE orders (id int PRIMARY KEY, v text)");
+        db.run("CREATE TABLE orders (id int PRIMARY KEY, v text)");
         List<SinkRecord> log = new ArrayList<>();
         for (int n = 0; n < 400; n++) {
             int key = n < 200 ? n : n % 3;
@@ -109,12 +97,12 @@ class TableModeIT {
                 .isEqualTo(model.entrySet().stream()
                         .map(row -> row.getKey() + " " + row.getValue())
                         .toList());
-        assertThat(postgres.server().log()).content().contains("FROM (SELECT unnest($1::text[]) AS c0, ");
+        ifPostgres(file -> assertThat(file).content().contains("FROM (SELECT unnest($1::text[]) AS c0, "));
     }
 
     @Test
     void aMissingFieldKeepsItsColumnAndANullFieldBecomesNull() {
-        postgres.run("CREATE TABLE orders (id int PRIMARY KEY, v text, must int NOT NULL, other text DEFAULT 'x')");
+        db.run("CREATE TABLE orders (id int PRIMARY KEY, v text, must int NOT NULL, other varchar(9) DEFAULT 'x')");
         try (SinkTaskHarness task = upserts().start()) {
             task.write(
                     row(0, 1, fields("v", "a", "must", 1)),
@@ -125,17 +113,17 @@ class TableModeIT {
             task.write(row(4, 3, fields("v", "no row yet, and must is missing")));
             assertThat(task.deadLetters()).hasSize(1);
             assertThat(task.deadLetters().get(0).error())
-                    .hasMessageContaining("23502")
+                    .hasMessageContaining(server.pick("23502", "1364"))
                     .hasMessageContaining("column must")
                     .hasMessageContaining(id(4).toString());
         }
-        assertThat(postgres.rows("SELECT id, coalesce(v, '-'), must, coalesce(other, '-') FROM orders ORDER BY id"))
+        assertThat(db.rows("SELECT id, coalesce(v, '-'), must, coalesce(other, '-') FROM orders ORDER BY id"))
                 .containsExactly("1 c 1 x", "2 - 2 -");
     }
 
     @Test
     void anUpdateThatFindsNoRowIsRejectedOrIgnored() {
-        postgres.run("CREATE TABLE orders (id int PRIMARY KEY, v text); INSERT INTO orders VALUES (1, 'a'), (2, 'b')");
+        db.run("CREATE TABLE orders (id int PRIMARY KEY, v text); INSERT INTO orders VALUES (1, 'a'), (2, 'b')");
         List<SinkRecord> log = List.of(
                 row(0, 1, fields("v", "c")), row(1, 9, fields("v", "x")), row(2, 2, fields("v", "d")), tombstone(3, 1));
         try (SinkTaskHarness task = upserts().set("insert.mode", "update").start()) {
@@ -146,7 +134,7 @@ class TableModeIT {
                     .hasMessageContaining("no row");
         }
         assertThat(orders()).containsExactly("2 d");
-        assertThat(postgres.count("processed_events")).isEqualTo(3);
+        assertThat(db.count("processed_events")).isEqualTo(3);
         try (SinkTaskHarness task = upserts()
                 .set("insert.mode", "update")
                 .set("dedupe.consumer", "other")
@@ -160,8 +148,9 @@ class TableModeIT {
 
     @Test
     void invalidRecordsAreIsolatedAndTheOthersApplied() {
-        postgres.run("CREATE TABLE parents (id int PRIMARY KEY); INSERT INTO parents VALUES (1);"
-                + "CREATE TABLE orders (id int PRIMARY KEY, v varchar(10), parent int REFERENCES parents)");
+        db.run("CREATE TABLE parents (id int PRIMARY KEY); INSERT INTO parents VALUES (1);"
+                + "CREATE TABLE orders (id int PRIMARY KEY, v varchar(10), parent int,"
+                + " CONSTRAINT orders_parent_fkey FOREIGN KEY (parent) REFERENCES parents (id))");
         List<SinkRecord> log = new ArrayList<>();
         for (int n = 0; n < 1000; n++) {
             log.add(row(n, n, fields("v", n == 600 ? "far too long to fit" : "v" + n, "parent", n == 417 ? 2 : 1)));
@@ -170,58 +159,57 @@ class TableModeIT {
             task.write(log);
             assertThat(task.deadLetters()).hasSize(2);
             assertThat(task.deadLetters().get(0).error())
-                    .hasMessageContaining("23503")
+                    .hasMessageContaining(server.pick("23503", "1452"))
                     .hasMessageContaining("orders_parent_fkey")
-                    .hasMessageContaining("table orders")
+                    .hasMessageContaining(server.pick("table orders", "`orders`"))
                     .hasMessageContaining(id(417).toString());
             assertThat(task.deadLetters().get(1).error())
-                    .hasMessageContaining("22001")
+                    .hasMessageContaining(server.pick("22001", "too long"))
                     .hasMessageContaining(id(600).toString());
-            assertThat(postgres.count("orders")).isEqualTo(998);
-            assertThat(postgres.count("processed_events")).isEqualTo(998);
+            assertThat(db.count("orders")).isEqualTo(998);
+            assertThat(db.count("processed_events")).isEqualTo(998);
             task.write(
                     row(1000, id(417), 417, fields("v", "v", "parent", 1), null),
                     row(1001, id(600), 600, fields("v", "v", "parent", 1), null));
             assertThat(task.deadLetters()).hasSize(2);
         }
-        assertThat(postgres.count("orders")).isEqualTo(1000);
+        assertThat(db.count("orders")).isEqualTo(1000);
     }
 
     @Test
     void insertRejectsARecordWhoseRowExists() {
-        postgres.run("CREATE TABLE orders (id int PRIMARY KEY, v text); INSERT INTO orders VALUES (2, 'b')");
+        db.run("CREATE TABLE orders (id int PRIMARY KEY, v text); INSERT INTO orders VALUES (2, 'b')");
         try (SinkTaskHarness task = upserts().set("insert.mode", "insert").start()) {
             task.write(row(0, 1, fields("v", "a")), row(1, 2, fields("v", "x")), row(2, 3, fields("v", "c")));
             assertThat(task.deadLetters()).hasSize(1);
-            assertThat(task.deadLetters().get(0).error()).hasMessageContaining("23505");
+            assertThat(task.deadLetters().get(0).error()).hasMessageContaining(server.pick("23505", "1062"));
         }
         assertThat(orders()).containsExactly("1 a", "2 b", "3 c");
     }
 
     @Test
     void rowsWithoutAKeyAndRowsKeyedByCoordinates() {
-        postgres.run(
-                "CREATE TABLE orders (v text); CREATE TABLE kept (__connect_topic text, __connect_partition int,"
+        db.run(
+                "CREATE TABLE orders (v text); CREATE TABLE kept (__connect_topic varchar(99), __connect_partition int,"
                         + " __connect_offset bigint, v text, PRIMARY KEY (__connect_topic, __connect_partition, __connect_offset))");
-        try (SinkTaskHarness task =
-                JdbcSinkProperties.rows(postgres).set("insert.mode", "insert").start()) {
+        try (SinkTaskHarness task = server.rows().set("insert.mode", "insert").start()) {
             task.write(row(0, 1, fields("v", "a")), row(1, 1, fields("v", "a")));
         }
-        assertThat(postgres.rows("SELECT v FROM orders")).containsExactly("a", "a");
-        try (SinkTaskHarness task = JdbcSinkProperties.rows(postgres)
+        assertThat(db.rows("SELECT v FROM orders")).containsExactly("a", "a");
+        try (SinkTaskHarness task = server.rows()
                 .set("dedupe.consumer", "other")
                 .set("insert.mode", "upsert")
                 .set("pk.mode", "kafka")
-                .set("table.name.format", "public.kept")
+                .set("table.name.format", server.pick("public", db.name()) + ".kept")
                 .start()) {
             task.write(row(7, 1, fields("v", "a")));
         }
-        assertThat(postgres.rows("SELECT * FROM kept")).containsExactly("orders 0 7 a");
+        assertThat(db.rows("SELECT * FROM kept")).containsExactly("orders 0 7 a");
     }
 
     @Test
     void keysFromTheValueAndFromHeadersAndKindsThatDelete() {
-        postgres.run("CREATE TABLE orders (id int PRIMARY KEY, v text)");
+        db.run("CREATE TABLE orders (id int PRIMARY KEY, v text)");
         try (SinkTaskHarness task = upserts()
                 .set("pk.mode", "record_value")
                 .set("delete.when.from", "value.gone")
@@ -241,19 +229,19 @@ class TableModeIT {
                 .set("pk.fields", "version")
                 .set("table.name.format", "held")
                 .start()) {
-            postgres.run("CREATE TABLE held (version int PRIMARY KEY, v text)");
+            db.run("CREATE TABLE held (version int PRIMARY KEY, v text)");
             task.write(
                     SinkRecords.versionedRow(0, 5, "k", fields("v", "a")),
                     SinkRecords.versionedRow(1, 6, "k", fields("v", "b")));
             task.write(SinkRecords.versionedRow(2, 5, "k", null));
             assertThat(task.deadLetters()).isEmpty();
         }
-        assertThat(postgres.rows("SELECT * FROM held")).containsExactly("6 b");
+        assertThat(db.rows("SELECT * FROM held")).containsExactly("6 b");
     }
 
     @Test
     void aRecordWithOnlyAKeyGetsNoValueOfOtherRecords() {
-        postgres.run("CREATE TABLE orders (id int PRIMARY KEY, v text)");
+        db.run("CREATE TABLE orders (id int PRIMARY KEY, v text)");
         try (SinkTaskHarness task = upserts().start()) {
             task.write(
                     row(0, 1, fields("v", "a")), row(1, 2, fields()), row(2, 3, fields("v", "c")), row(3, 1, fields()));
@@ -264,7 +252,7 @@ class TableModeIT {
 
     @Test
     void aNullInTheKeyMakesTheRecordInvalid() {
-        postgres.run("CREATE TABLE orders (id int PRIMARY KEY, v text)");
+        db.run("CREATE TABLE orders (id int PRIMARY KEY, v text)");
         try (SinkTaskHarness task = upserts()
                 .set("pk.mode", "record_value")
                 .set("delete.enabled", "false")
@@ -278,36 +266,40 @@ class TableModeIT {
 
     @Test
     void aTombstoneIsFilteredUnlessRowsAreDeleted() {
-        postgres.run("CREATE TABLE orders (id int PRIMARY KEY, v text)");
+        db.run("CREATE TABLE orders (id int PRIMARY KEY, v text)");
         try (SinkTaskHarness task = upserts().without("delete.enabled").start()) {
             task.write(row(0, 1, fields("v", "a")), tombstone(1, 1));
             assertThat(task.count(Outcome.FILTERED)).isEqualTo(1);
         }
         assertThat(orders()).containsExactly("1 a");
-        assertThat(postgres.count("processed_events")).isEqualTo(1);
+        assertThat(db.count("processed_events")).isEqualTo(1);
     }
 
     @Test
     void aSoftDeleteKeepsTheRowAndALaterPutRestoresIt() {
-        postgres.run("CREATE TABLE orders (id int PRIMARY KEY, v text, deleted boolean NOT NULL DEFAULT false)");
+        db.run("CREATE TABLE orders (id int PRIMARY KEY, v text, deleted boolean NOT NULL DEFAULT false)");
         try (SinkTaskHarness task = upserts().set("delete.mode", "soft").start()) {
             task.write(row(0, 1, fields("v", "a")), row(1, 2, fields("v", "b")), tombstone(2, 1), tombstone(3, 9));
-            assertThat(postgres.rows("SELECT id, v, deleted FROM orders ORDER BY id"))
+            assertThat(db.rows("SELECT id, v, CASE WHEN deleted THEN 't' ELSE 'f' END FROM orders ORDER BY id"))
                     .containsExactly("1 a t", "2 b f");
             task.write(row(4, 1, fields("v", "c")));
         }
-        assertThat(postgres.rows("SELECT id, v, deleted FROM orders ORDER BY id"))
+        assertThat(db.rows("SELECT id, v, CASE WHEN deleted THEN 't' ELSE 'f' END FROM orders ORDER BY id"))
                 .containsExactly("1 c f", "2 b f");
     }
 
     @Test
     void aTableWithATriggerIsWrittenInTheOrderOfEvents() {
-        postgres.run("""
+        db.run("""
                 CREATE TABLE orders (id int PRIMARY KEY, v text);
                 CREATE TABLE seen (n serial, id int, what text);
+                """ + server.pick("""
                 CREATE FUNCTION note() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
                     INSERT INTO seen (id, what) VALUES (coalesce(NEW.id, OLD.id), TG_OP); RETURN coalesce(NEW, OLD); END $$;
-                CREATE TRIGGER note AFTER INSERT OR UPDATE OR DELETE ON orders FOR EACH ROW EXECUTE FUNCTION note()""");
+                CREATE TRIGGER note AFTER INSERT OR UPDATE OR DELETE ON orders FOR EACH ROW EXECUTE FUNCTION note()""", """
+                CREATE TRIGGER i AFTER INSERT ON orders FOR EACH ROW INSERT INTO seen (id, what) VALUES (NEW.id, 'INSERT');
+                CREATE TRIGGER u AFTER UPDATE ON orders FOR EACH ROW INSERT INTO seen (id, what) VALUES (NEW.id, 'UPDATE');
+                CREATE TRIGGER d AFTER DELETE ON orders FOR EACH ROW INSERT INTO seen (id, what) VALUES (OLD.id, 'DELETE')"""));
         try (SinkTaskHarness task = upserts().start()) {
             task.write(
                     row(0, 3, fields("v", "a")),
@@ -317,13 +309,13 @@ class TableModeIT {
                     row(4, 1, fields("v", "d")));
             assertThat(task.deadLetters()).isEmpty();
         }
-        assertThat(postgres.rows("SELECT id, what FROM seen ORDER BY n"))
+        assertThat(db.rows("SELECT id, what FROM seen ORDER BY n"))
                 .containsExactly("3 INSERT", "1 INSERT", "3 DELETE", "2 INSERT", "1 UPDATE");
     }
 
     @Test
     void aSecondUniqueKeyIsFreedBeforeItIsTakenAgain() {
-        postgres.run("CREATE TABLE orders (id int PRIMARY KEY, v text, CONSTRAINT orders_other_key UNIQUE (v))");
+        db.run("CREATE TABLE orders (id int PRIMARY KEY, v varchar(9), CONSTRAINT orders_other_key UNIQUE (v))");
         try (SinkTaskHarness task = upserts().start()) {
             task.write(row(0, 1, fields("v", "a")), row(1, 2, fields("v", "b")));
             task.write(
@@ -333,13 +325,15 @@ class TableModeIT {
                     row(5, 3, fields("v", "b")));
             assertThat(task.deadLetters()).isEmpty();
         }
-        assertThat(postgres.server().log()).content().doesNotContain("violates unique constraint \"orders_other_key\"");
+        ifPostgres(log -> assertThat(log).content().doesNotContain("violates unique constraint \"orders_other_key\""));
         assertThat(orders()).containsExactly("2 x", "3 b");
     }
 
     @Test
     void differentFormatsOfOneKeyAreOneRow() {
-        postgres.run("CREATE EXTENSION citext; CREATE TABLE orders (id citext PRIMARY KEY, v text)");
+        db.run(server.pick(
+                "CREATE EXTENSION citext; CREATE TABLE orders (id citext PRIMARY KEY, v text)",
+                "CREATE TABLE orders (id varchar(9) PRIMARY KEY, v text)"));
         try (SinkTaskHarness task = upserts().start()) {
             task.write(
                     row(0, "Bolt", fields("v", "a")),
@@ -352,23 +346,28 @@ class TableModeIT {
 
     @Test
     void anIdentityColumnTakesTheKeyAndAComputedOneIsLeftAlone() {
-        postgres.run("CREATE TABLE orders (id int GENERATED ALWAYS AS IDENTITY PRIMARY KEY, v text,"
-                + " twice text GENERATED ALWAYS AS (v || v) STORED)");
+        db.run(
+                server.pick(
+                        "CREATE TABLE orders (id int GENERATED ALWAYS AS IDENTITY PRIMARY KEY, v text,"
+                                + " twice text GENERATED ALWAYS AS (v || v) STORED)",
+                        "CREATE TABLE orders (id int AUTO_INCREMENT PRIMARY KEY, v text, twice text AS (concat(v, v)) STORED)"));
         try (SinkTaskHarness task = upserts().start()) {
             task.write(row(0, 5, fields("v", "a", "twice", "zz")), row(1, 5, fields("v", "b", "twice", "zz")));
             assertThat(task.deadLetters()).isEmpty();
         }
-        assertThat(postgres.rows("SELECT * FROM orders")).containsExactly("5 b bb");
+        assertThat(db.rows("SELECT * FROM orders")).containsExactly("5 b bb");
     }
 
     @Test
     void namesKeepTheirCaseUnlessTheyAreNotQuoted() {
-        postgres.run("CREATE TABLE orders (\"Id\" int PRIMARY KEY, \"V\" text)");
+        db.run(server.pick(
+                "CREATE TABLE orders (\"Id\" int PRIMARY KEY, \"V\" text)",
+                "CREATE TABLE orders (id int PRIMARY KEY, v text)"));
         try (SinkTaskHarness task = upserts().set("pk.fields", "Id").start()) {
             task.write(row(0, 1, fields("V", "a")));
             assertThat(task.deadLetters()).isEmpty();
         }
-        postgres.run("CREATE TABLE folded (id int PRIMARY KEY, v text)");
+        db.run("CREATE TABLE folded (id int PRIMARY KEY, v text)");
         try (SinkTaskHarness task = upserts()
                 .set("dedupe.consumer", "other")
                 .set("pk.fields", "Id")
@@ -378,12 +377,12 @@ class TableModeIT {
             task.write(row(0, 1, fields("V", "a")));
             assertThat(task.deadLetters()).isEmpty();
         }
-        assertThat(postgres.rows("SELECT * FROM folded")).containsExactly("1 a");
+        assertThat(db.rows("SELECT * FROM folded")).containsExactly("1 a");
     }
 
     @Test
     void aFieldWithoutAColumnMakesASchemalessRecordInvalid() {
-        postgres.run("CREATE TABLE orders (id int PRIMARY KEY, v text)");
+        db.run("CREATE TABLE orders (id int PRIMARY KEY, v text)");
         try (SinkTaskHarness task = upserts().start()) {
             task.write(row(0, 1, fields("v", "a")), row(1, 2, fields("v", "a", "w", 1)));
             assertThat(task.deadLetters()).hasSize(1);
@@ -395,7 +394,7 @@ class TableModeIT {
 
     @Test
     void aTableWithoutAMatchingUniqueIndexFailsTheTaskAndRejectsNothing() {
-        postgres.run("CREATE TABLE orders (id int, v text)");
+        db.run("CREATE TABLE orders (id int, v text)");
         try (SinkTaskHarness task = upserts().start()) {
             assertThatThrownBy(() -> task.write(row(0, 1, fields("v", "a"))))
                     .hasMessageContaining("no unique index on exactly [id]");
@@ -410,12 +409,12 @@ class TableModeIT {
                     .hasMessageContaining("table orders does not exist")
                     .hasMessageContaining("auto.create");
         }
-        postgres.run("CREATE TABLE orders (id int PRIMARY KEY, v text)");
+        db.run("CREATE TABLE orders (id int PRIMARY KEY, v text)");
         try (SinkTaskHarness task = upserts().start()) {
             task.write(row(0, 1, fields("v", "a")));
-            postgres.run("ALTER TABLE orders RENAME TO away");
+            db.run("ALTER TABLE orders RENAME TO away");
             task.put(row(1, 2, fields("v", "b"))).awaitWaiting();
-            postgres.run("ALTER TABLE away RENAME TO orders");
+            db.run("ALTER TABLE away RENAME TO orders");
             task.awaitOutcomes();
             assertThat(task.deadLetters()).isEmpty();
         }
@@ -424,7 +423,7 @@ class TableModeIT {
 
     @Test
     void twoTasksOnTheSameKeysEndWithoutLoss() {
-        postgres.run("CREATE TABLE orders (id int PRIMARY KEY, v text)");
+        db.run("CREATE TABLE orders (id int PRIMARY KEY, v text)");
         List<SinkRecord> forth = IntStream.range(0, 300)
                 .mapToObj(n -> row(n, n % 50, fields("v", "a" + n)))
                 .toList();
@@ -443,8 +442,8 @@ class TableModeIT {
             assertThat(one.deadLetters()).isEmpty();
             assertThat(other.deadLetters()).isEmpty();
         }
-        assertThat(postgres.count("orders")).isEqualTo(50);
-        assertThat(postgres.server().log()).content().doesNotContain("deadlock detected");
-        assertThat(postgres.count("processed_events")).isEqualTo(600);
+        assertThat(db.count("orders")).isEqualTo(50);
+        ifPostgres(log -> assertThat(log).content().doesNotContain("deadlock detected"));
+        assertThat(db.count("processed_events")).isEqualTo(600);
     }
 }

@@ -1,4 +1,4 @@
-package io.effectivelyonce.jdbc.integration;
+package io.effectivelyonce.jdbc.guarantees;
 
 import java.util.Arrays;
 import java.util.List;
@@ -44,6 +44,16 @@ record RandomColumn(String type, List<RandomColumn.Spelling> values) {
                             Arrays.asList("a,b", null, "c\"d\\e"),
                             "{\"a,b\",NULL,\"c\\\"d\\\\e\"}")));
 
+    private static final List<RandomColumn> OF_MYSQL = List.of(
+            column("json", text("{\"a\": [null]}", "{\"a\": [null]}"), text("\"x'y\\\\z\"", "\"x'y\\\\z\"")),
+            column("decimal(20,2)", text("-1.5", "-1.50"), text("12345678901234567.89", "12345678901234567.89")),
+            column("bigint unsigned", text("1", "1"), text("18446744073709551615", "18446744073709551615")),
+            column("datetime(6)", text("2026-11-30T12:00:00.000001+02:00", "2026-11-30 10:00:00.000001")),
+            column("enum('2','1','it''s')", text("1", "1"), text("it's", "it's")),
+            column("text", text("'; -- ? \\ ☃", "'; -- ? \\ ☃"), text("", "")),
+            column("blob", new Spelling(Schema.OPTIONAL_BYTES_SCHEMA, new byte[] {'\'', '\\'}, "'\\")),
+            column("double", text("0.1", "0.1"), text("1e300", "1e300")));
+
     /** The definitions that such a column needs. */
     static final String TYPES = "CREATE EXTENSION citext; CREATE TYPE mood AS ENUM ('it''s \"ok\" {here}', 'bad');";
 
@@ -69,8 +79,9 @@ record RandomColumn(String type, List<RandomColumn.Spelling> values) {
         return new Spelling(Schema.OPTIONAL_STRING_SCHEMA, value, spelt);
     }
 
-    static RandomColumn one(Random random) {
-        return ALL.get(random.nextInt(ALL.size()));
+    static RandomColumn one(ServerUnderTest on, Random random) {
+        List<RandomColumn> all = on.pick(ALL, OF_MYSQL);
+        return all.get(random.nextInt(all.size()));
     }
 
     /** The schema of all its values in a record. */

@@ -1,13 +1,12 @@
-package io.effectivelyonce.jdbc.integration;
+package io.effectivelyonce.jdbc.guarantees;
 
 import static io.effectivelyonce.sink.testing.SinkRecords.fields;
 import static io.effectivelyonce.sink.testing.SinkRecords.row;
 import static io.effectivelyonce.sink.testing.SinkRecords.versionedRow;
-import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
@@ -22,37 +21,19 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Versions only increase, including those of deletes. */
-class VersionGuardIT {
-    private static final String ORDERS =
-            "CREATE TABLE orders (id int PRIMARY KEY, v text, version bigint, deleted boolean DEFAULT false)";
-
-    @RegisterExtension
-    static final PostgresExtension postgres = new PostgresExtension(ORDERS);
-
-    private static JdbcSinkProperties guarded(String deleteMode) {
-        return JdbcSinkProperties.rows(postgres)
-                .set("insert.mode", "upsert")
-                .set("pk.mode", "record_key")
-                .set("pk.fields", "id")
-                .set("delete.enabled", "true")
-                .set("delete.mode", deleteMode)
-                .set("version.from", "header.version")
-                .set("version.column", "version");
-    }
-
-    /** The rows that are not deleted. */
-    private static List<String> living() {
-        return postgres.rows("SELECT id, v, version FROM orders WHERE NOT deleted ORDER BY id");
+/** Versions only increase, including those of deletes, on each server. */
+abstract class AbstractVersionGuardIT extends TableModePart {
+    AbstractVersionGuardIT(ServerUnderTest server) {
+        super(server);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"hard", "soft"})
     void anOlderEventIsStaleAndAnEqualOneADuplicate(String deleteMode) {
+        db.run(ORDERS);
         try (SinkTaskHarness task = guarded(deleteMode).start()) {
             task.write(
                     versionedRow(0, 5, 1, fields("v", "five")),
@@ -72,6 +53,7 @@ class VersionGuardIT {
     @ParameterizedTest
     @ValueSource(strings = {"hard", "soft"})
     void anEqualVersionUnderANewIdIsCountedSeparately(String deleteMode) {
+        db.run(ORDERS);
         List<SinkRecord> log = List.of(
                 versionedRow(0, 5, 1, fields("v", "first")),
                 versionedRow(1, 5, 1, fields("v", "tie in one batch")),
@@ -100,6 +82,7 @@ class VersionGuardIT {
     @ParameterizedTest
     @ValueSource(strings = {"hard", "soft"})
     void anOldEventDoesNotRestoreADeletedRow(String deleteMode) {
+        db.run(ORDERS);
         try (SinkTaskHarness task = guarded(deleteMode).start()) {
             task.write(versionedRow(0, 1, 1, fields("v", "one")), versionedRow(1, 3, 1, null));
             task.write(versionedRow(2, 2, 1, fields("v", "late")));
@@ -114,6 +97,7 @@ class VersionGuardIT {
     @ParameterizedTest
     @ValueSource(strings = {"hard", "soft"})
     void anOldEventDoesNotInsertARowWhoseDeleteCameFirst(String deleteMode) {
+        db.run(ORDERS);
         try (SinkTaskHarness task = guarded(deleteMode).start()) {
             task.write(versionedRow(0, 3, 1, null), versionedRow(1, 2, 1, fields("v", "late")));
             task.write(
@@ -126,15 +110,19 @@ class VersionGuardIT {
             assertThat(task.deadLetters()).isEmpty();
         }
         if (deleteMode.equals("hard")) {
-            assertThat(postgres.count("orders")).isZero();
-            assertThat(postgres.rows("SELECT table_name, row_key, version FROM deleted_rows ORDER BY row_key"))
-                    .containsExactly("public.orders [1] 3", "public.orders [2] 9");
+            assertThat(db.count("orders")).isZero();
+            assertThat(db.rows(
+                            "SELECT table_name, row_key, version FROM deleted_rows WHERE version > 0 ORDER BY row_key"))
+                    .containsExactly(
+                            server.pick("public.orders [1] 3", "`orders` [\"1\"] 3"),
+                            server.pick("public.orders [2] 9", "`orders` [\"2\"] 9"));
         }
     }
 
     @Test
     void aRowWithoutAVersionIsOlderThanAny() {
-        postgres.run("INSERT INTO orders (id, v) VALUES (1, 'legacy'), (2, 'legacy')");
+        db.run(ORDERS);
+        db.run("INSERT INTO orders (id, v) VALUES (1, 'legacy'), (2, 'legacy')");
         try (SinkTaskHarness task = guarded("hard").start()) {
             task.write(versionedRow(0, 0, 1, fields("v", "new")), versionedRow(1, 0, 2, null));
             assertThat(task.deadLetters()).isEmpty();
@@ -144,7 +132,8 @@ class VersionGuardIT {
 
     @Test
     void aStaleUpdateOfADeletedRowIsStaleAndANewerOneFindsNoRow() {
-        postgres.run("INSERT INTO orders (id, v, version) VALUES (1, 'a', 1)");
+        db.run(ORDERS);
+        db.run("INSERT INTO orders (id, v, version) VALUES (1, 'a', 1)");
         try (SinkTaskHarness task = guarded("hard").set("insert.mode", "update").start()) {
             task.write(versionedRow(0, 2, 1, fields("v", "b")), versionedRow(1, 5, 1, null));
             task.write(versionedRow(2, 4, 1, fields("v", "late")), versionedRow(3, 6, 1, fields("v", "new")));
@@ -156,6 +145,7 @@ class VersionGuardIT {
 
     @Test
     void aVersionThatIsNotAWholeNumberMakesTheRecordInvalid() {
+        db.run(ORDERS);
         try (SinkTaskHarness task = guarded("hard").start()) {
             Object[] wrong = {1.5, "1.5", "x", -1L, true, Long.MAX_VALUE, "99999999999999999999"};
             List<SinkRecord> log = new ArrayList<>();
@@ -171,14 +161,15 @@ class VersionGuardIT {
                     row(21, SinkRecords.id(21), 2, fields("v", "int"), 3));
         }
         assertThat(living()).containsExactly("1 text 12", "2 int 3");
-        assertThat(postgres.count("processed_events")).isEqualTo(2);
+        assertThat(db.count("processed_events")).isEqualTo(2);
     }
 
     @Test
     void equalKeysInAnotherFormatStayDeleted() {
-        postgres.run(
-                "DROP TABLE orders; CREATE EXTENSION citext;"
-                        + "CREATE TABLE orders (a citext, b numeric, c timestamptz, v text, version bigint, PRIMARY KEY (a, b, c))");
+        db.run(server.pick(
+                        "CREATE EXTENSION citext; CREATE TABLE orders (a citext, b numeric, c timestamptz",
+                        "CREATE TABLE orders (a varchar(9), b decimal(5,2), c timestamp")
+                + ", v text, version bigint, PRIMARY KEY (a, b, c))");
         Map<String, Object> key = fields("a", "Bolt", "b", "1.0", "c", "2026-01-01T12:00:00+02");
         Map<String, Object> same = fields("a", "bOLT", "b", "1.00", "c", "2026-01-01T10:00:00Z");
         try (SinkTaskHarness task = guarded("hard").set("pk.fields", "a,b,c").start()) {
@@ -187,59 +178,67 @@ class VersionGuardIT {
             assertThat(task.deadLetters()).isEmpty();
             assertThat(task.count(Outcome.STALE)).isEqualTo(1);
         }
-        assertThat(postgres.count("orders")).isZero();
+        assertThat(db.count("orders")).isZero();
     }
 
     @Test
     void aDeleteOfARowThatIsJustBeingInsertedWaitsForIt() throws SQLException {
-        try (Connection other = postgres.connection();
+        db.run(ORDERS);
+        try (Connection other = db.connection();
                 Statement task2 = other.createStatement();
                 SinkTaskHarness task = guarded("hard").start()) {
+            task.write(versionedRow(0, 1, 9, fields("v", "makes the guard table")));
             other.setAutoCommit(false);
-            task2.execute(
-                    "SELECT pg_advisory_xact_lock_shared(hashtextextended('effectively once guards public.orders', 0));"
-                            + "INSERT INTO orders (id, v, version) VALUES (1, 'three', 3)");
-            task.put(versionedRow(0, 5, 1, null));
-            awaitWaiting("advisory");
+            task2.execute(server.pick(
+                    "SELECT pg_advisory_xact_lock_shared(hashtextextended('effectively once guards public.orders', 0))",
+                    "SELECT 1 FROM deleted_rows WHERE table_name = '`orders`' AND key_hash = '' LOCK IN SHARE MODE"));
+            task2.execute("INSERT INTO orders (id, v, version) VALUES (1, 'three', 3)");
+            task.put(versionedRow(1, 5, 1, null));
+            db.awaitBlockedBackend();
             other.commit();
             task.awaitOutcomes();
-            assertThat(task.count(Outcome.APPLIED)).isEqualTo(1);
+            assertThat(task.count(Outcome.APPLIED)).isEqualTo(2);
         }
-        assertThat(postgres.count("orders")).isZero();
-        assertThat(postgres.rows("SELECT version FROM deleted_rows")).containsExactly("5");
+        assertThat(db.count("orders WHERE id = 1")).isZero();
+        assertThat(db.rows("SELECT version FROM deleted_rows WHERE version > 0"))
+                .containsExactly("5");
     }
 
     @Test
     void aRowThatWasDeletedWhileItsInsertWaitedIsNotRestored() throws SQLException {
+        db.run(ORDERS);
         try (SinkTaskHarness task = guarded("hard").start()) {
             task.write(versionedRow(0, 1, 9, fields("v", "makes the guard table")));
-            try (Connection other = postgres.connection();
+            try (Connection other = db.connection();
                     Statement task2 = other.createStatement()) {
                 other.setAutoCommit(false);
                 task2.execute("INSERT INTO orders (id, v, version) VALUES (1, 'one', 1)");
                 task.put(versionedRow(1, 2, 1, fields("v", "two")));
-                awaitWaiting("transactionid");
-                task2.execute(
-                        "DELETE FROM orders WHERE id = 1; INSERT INTO deleted_rows VALUES ('public.orders', '[1]', 3)");
+                db.awaitBlockedBackend();
+                task2.execute("DELETE FROM orders WHERE id = 1");
+                task2.execute("INSERT INTO deleted_rows VALUES "
+                        + server.pick(
+                                "('public.orders', '[1]', 3)", "('`orders`', unhex(sha2('1:1', 256)), '', 3, now())"));
                 other.commit();
             }
             task.awaitOutcomes();
             assertThat(task.count(Outcome.STALE)).isEqualTo(1);
             assertThat(task.deadLetters()).isEmpty();
         }
-        assertThat(postgres.count("orders WHERE id = 1")).isZero();
+        assertThat(db.count("orders WHERE id = 1")).isZero();
     }
 
     @Test
     void aRowThatWasInsertedInTheMeantimeKeepsTheHigherVersion() throws SQLException {
+        db.run(ORDERS);
         try (SinkTaskHarness task = guarded("soft").start()) {
             task.write(versionedRow(0, 1, 9, fields("v", "begins")));
-            try (Connection other = postgres.connection();
+            try (Connection other = db.connection();
                     Statement task2 = other.createStatement()) {
                 other.setAutoCommit(false);
                 task2.execute("INSERT INTO orders (id, v, version) VALUES (1, 'five', 5)");
                 task.put(versionedRow(1, 2, 1, fields("v", "two")));
-                awaitWaiting("transactionid");
+                db.awaitBlockedBackend();
                 other.commit();
             }
             task.awaitOutcomes();
@@ -258,15 +257,10 @@ class VersionGuardIT {
                 record.headers().lastWithName("version").value());
     }
 
-    private static void awaitWaiting(String what) {
-        await().until(() -> !postgres.rows("SELECT pid FROM pg_stat_activity WHERE wait_event_type = 'Lock'"
-                        + " AND wait_event = '" + what + "' AND application_name LIKE 'dedupe-jdbc-sink%'")
-                .isEmpty());
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"hard", "soft"})
     void tasksAtTheSameTimeInAnyOrderEndWithTheHighestVersionOfEachRow(String deleteMode) {
+        db.run(ORDERS);
         long seed = System.nanoTime();
         Random random = new Random(seed);
         List<SinkRecord> log = new ArrayList<>();
@@ -295,12 +289,13 @@ class VersionGuardIT {
                 .as("seed %d", seed)
                 .containsExactlyElementsOf(
                         expected.entrySet().stream().map(Map.Entry::getValue).toList());
-        assertThat(postgres.count("processed_events")).isEqualTo(400);
+        assertThat(db.count("processed_events")).isEqualTo(400);
     }
 
     @Test
     void aGuardTableOfAnotherLayoutFailsTheTask() {
-        postgres.run("CREATE TABLE deleted_rows (row_key text)");
+        db.run(ORDERS);
+        db.run("CREATE TABLE deleted_rows (row_key text)");
         try (SinkTaskHarness task = guarded("hard").start()) {
             assertThatThrownBy(() -> task.write(versionedRow(0, 1, 1, fields("v", "a"))))
                     .hasMessageContaining("deleted_rows has another layout");
@@ -309,7 +304,7 @@ class VersionGuardIT {
 
     @Test
     void aVersionColumnOfAnotherTypeFailsTheTask() {
-        postgres.run("ALTER TABLE orders ALTER version TYPE numeric");
+        db.run(ORDERS.replace("bigint", "numeric"));
         try (SinkTaskHarness task = guarded("hard").start()) {
             assertThatThrownBy(() -> task.write(versionedRow(0, 1, 1, fields("v", "a"))))
                     .hasMessageContaining("bigint");
