@@ -28,7 +28,7 @@ public final class GrowableBuffer {
         return this;
     }
 
-    GrowableBuffer putLong(long value) {
+    public GrowableBuffer putLong(long value) {
         roomFor(Long.BYTES).putLong(value);
         return this;
     }

@@ -15,7 +15,7 @@ import java.util.OptionalLong;
  */
 public record IsoTimestamp(long micros, OptionalLong offset) {
     /** The length of a date. */
-    static final int DATE = 10;
+    public static final int DATE = 10;
 
     /** The length of a date and time without fraction and offset. */
     private static final int SECONDS = 19;
@@ -44,7 +44,7 @@ public record IsoTimestamp(long micros, OptionalLong offset) {
      *
      * @throws DateTimeException or {@link StringIndexOutOfBoundsException} if the text has another format
      */
-    static IsoTimestamp parse(String text) {
+    public static IsoTimestamp parse(String text) {
         require(text.charAt(DATE) == 'T' || text.charAt(DATE) == ' ');
         require(text.charAt(13) == ':' && text.charAt(16) == ':');
         long seconds =
@@ -65,7 +65,7 @@ public record IsoTimestamp(long micros, OptionalLong offset) {
     }
 
     /** The date at the beginning of the text, in days since PostgreSQL's epoch. */
-    static long day(String text) {
+    public static long day(String text) {
         require(text.charAt(4) == '-' && text.charAt(7) == '-');
         int year = number(text, 0, 4, 9999);
         require(year > 0);

@@ -33,7 +33,7 @@ public final class JsonEncoder {
             return value;
         }
         if (value instanceof Number number) {
-            return NumberEncoder.withoutExponent(number);
+            return NumberText.withoutExponent(number);
         }
         if (value instanceof Date) {
             return TimeEncoder.of(schema, value);

@@ -40,7 +40,7 @@ public final class TimeEncoder {
         };
     }
 
-    static String date(LocalDate date) {
+    public static String date(LocalDate date) {
         if (ordinary(date)) {
             return date.toString();
         }
@@ -51,7 +51,7 @@ public final class TimeEncoder {
     }
 
     /** Includes the offset of UTC. A column without time zone ignores it; others would apply the session's zone without it. */
-    static String moment(Instant instant) {
+    public static String moment(Instant instant) {
         if (!instant.isBefore(YEAR_1) && instant.isBefore(YEAR_10000)) {
             return instant.toString();
         }
@@ -69,7 +69,7 @@ public final class TimeEncoder {
     }
 
     /** A length of time, which may be negative and longer than a day. */
-    static String duration(Schema schema, Object value) {
+    public static String duration(Schema schema, Object value) {
         long count = TimeValues.count(schema, value);
         int digits = (int) Math.log10((double) TimeValues.unit(schema).convert(Duration.ofSeconds(1)));
         BigDecimal[] seconds = BigDecimal.valueOf(count, digits).abs().divideAndRemainder(BigDecimal.ONE);

@@ -1,2 +1,2 @@
-/** Encodes record values for PostgreSQL. */
+/** The forms of record values that all databases share. */
 package io.effectivelyonce.jdbc.encoding;

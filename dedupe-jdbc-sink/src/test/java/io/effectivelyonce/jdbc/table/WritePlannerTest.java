@@ -7,7 +7,7 @@ import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.config.TableConfig.InsertMode;
 import io.effectivelyonce.jdbc.config.TableConfig.KeyMode;
 import io.effectivelyonce.jdbc.encoding.NamedValueEncoder;
-import io.effectivelyonce.jdbc.encoding.PostgresType;
+import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
 import io.effectivelyonce.jdbc.table.RowWrite.Kind;
 import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
 import io.effectivelyonce.sink.RecordException;

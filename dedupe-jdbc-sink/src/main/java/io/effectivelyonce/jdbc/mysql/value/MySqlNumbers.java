@@ -2,7 +2,7 @@ package io.effectivelyonce.jdbc.mysql.value;
 
 import io.effectivelyonce.core.data.ConnectValues;
 import io.effectivelyonce.core.data.LogicalType;
-import io.effectivelyonce.jdbc.encoding.NumberEncoder;
+import io.effectivelyonce.jdbc.encoding.NumberText;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import java.math.BigDecimal;
@@ -54,7 +54,7 @@ final class MySqlNumbers {
             return number;
         }
         if (value instanceof Number number) {
-            return parsed(NumberEncoder.exact(selected.schema(), number), type);
+            return parsed(NumberText.exact(selected.schema(), number), type);
         }
         if (value instanceof Boolean flag) {
             return flag ? BigDecimal.ONE : BigDecimal.ZERO;

@@ -4,7 +4,7 @@ import io.effectivelyonce.core.Surrogates;
 import io.effectivelyonce.core.data.ConnectValues;
 import io.effectivelyonce.core.data.LogicalType;
 import io.effectivelyonce.jdbc.encoding.JsonEncoder;
-import io.effectivelyonce.jdbc.encoding.NumberEncoder;
+import io.effectivelyonce.jdbc.encoding.NumberText;
 import io.effectivelyonce.jdbc.encoding.TimeEncoder;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import java.math.BigDecimal;
@@ -62,7 +62,7 @@ final class MySqlTexts {
                 return time(schema, value, type);
             }
             if (value instanceof Number number) {
-                return NumberEncoder.asText(schema, number);
+                return NumberText.asText(schema, number);
             }
             if (ConnectValues.isBytes(value)) {
                 throw type.refusal(

@@ -1,8 +1,8 @@
 package io.effectivelyonce.jdbc.postgres.statement;
 
 import io.effectivelyonce.jdbc.config.StatementConfig;
-import io.effectivelyonce.jdbc.encoding.PostgresType;
-import io.effectivelyonce.jdbc.encoding.ValueEncoder;
+import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
+import io.effectivelyonce.jdbc.postgres.encoding.ValueEncoder;
 import io.effectivelyonce.jdbc.sql.NamedParameter;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.selector.SelectedValue;

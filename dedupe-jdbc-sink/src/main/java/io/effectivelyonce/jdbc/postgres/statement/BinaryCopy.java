@@ -1,7 +1,7 @@
 package io.effectivelyonce.jdbc.postgres.statement;
 
-import io.effectivelyonce.jdbc.encoding.BinaryFormat;
 import io.effectivelyonce.jdbc.encoding.GrowableBuffer;
+import io.effectivelyonce.jdbc.postgres.encoding.BinaryFormat;
 import io.effectivelyonce.jdbc.statement.BinaryRow;
 import io.effectivelyonce.jdbc.statement.RowToInsert;
 import java.nio.charset.StandardCharsets;

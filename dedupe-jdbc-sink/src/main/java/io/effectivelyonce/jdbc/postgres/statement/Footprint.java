@@ -2,7 +2,7 @@ package io.effectivelyonce.jdbc.postgres.statement;
 
 import static io.effectivelyonce.jdbc.sql.NotCombinableException.refuseIf;
 
-import io.effectivelyonce.jdbc.encoding.PostgresType;
+import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
 import io.effectivelyonce.jdbc.sql.Expression;
 import io.effectivelyonce.jdbc.sql.NotCombinableException;
 import io.effectivelyonce.jdbc.sql.TableStatement;

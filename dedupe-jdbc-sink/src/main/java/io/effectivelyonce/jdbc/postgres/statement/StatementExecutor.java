@@ -4,7 +4,7 @@ import io.effectivelyonce.database.BoundValue;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.jdbc.config.StatementConfig;
-import io.effectivelyonce.jdbc.encoding.PostgresType;
+import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
 import io.effectivelyonce.jdbc.statement.AffectedRows;
 import io.effectivelyonce.jdbc.statement.BinaryRow;
 import io.effectivelyonce.jdbc.statement.RowPreEncoder;

@@ -1,7 +1,6 @@
 package io.effectivelyonce.jdbc.postgres.statement;
 
-import io.effectivelyonce.jdbc.encoding.ValueEncoder;
-import io.effectivelyonce.jdbc.sql.SqlFragments;
+import io.effectivelyonce.jdbc.postgres.encoding.ValueEncoder;
 import io.effectivelyonce.jdbc.statement.RowToInsert;
 import io.effectivelyonce.postgres.Catalog;
 import io.effectivelyonce.postgres.SqlIdentifier;

@@ -2,10 +2,9 @@ package io.effectivelyonce.jdbc.postgres.statement;
 
 import static io.effectivelyonce.jdbc.sql.NotCombinableException.refuseIf;
 
-import io.effectivelyonce.jdbc.encoding.PostgresType;
-import io.effectivelyonce.jdbc.encoding.ValueEncoder;
+import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
+import io.effectivelyonce.jdbc.postgres.encoding.ValueEncoder;
 import io.effectivelyonce.jdbc.sql.NotCombinableException;
-import io.effectivelyonce.jdbc.sql.SqlFragments;
 import io.effectivelyonce.jdbc.sql.TableStatement;
 import io.effectivelyonce.postgres.Catalog;
 import java.sql.Connection;

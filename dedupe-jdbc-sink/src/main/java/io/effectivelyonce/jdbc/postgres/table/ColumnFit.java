@@ -1,7 +1,7 @@
 package io.effectivelyonce.jdbc.postgres.table;
 
-import io.effectivelyonce.jdbc.encoding.PostgresType;
-import io.effectivelyonce.jdbc.encoding.ValueEncoder;
+import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
+import io.effectivelyonce.jdbc.postgres.encoding.ValueEncoder;
 import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import java.math.BigDecimal;

@@ -4,7 +4,7 @@ import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.IdentifierSyntax;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.TableConfig;
-import io.effectivelyonce.jdbc.sql.SqlFragments;
+import io.effectivelyonce.jdbc.postgres.statement.SqlFragments;
 import io.effectivelyonce.jdbc.table.ColumnRules;
 import io.effectivelyonce.jdbc.table.SchemaEvolver;
 import io.effectivelyonce.jdbc.table.TableCatalog;

@@ -1,7 +1,7 @@
 package io.effectivelyonce.jdbc.postgres.table;
 
 import io.effectivelyonce.jdbc.config.TableConfig;
-import io.effectivelyonce.jdbc.sql.SqlFragments;
+import io.effectivelyonce.jdbc.postgres.statement.SqlFragments;
 import io.effectivelyonce.jdbc.table.EncodedChange;
 import io.effectivelyonce.jdbc.table.RowState;
 import io.effectivelyonce.postgres.SqlIdentifier;

@@ -2,11 +2,11 @@ package io.effectivelyonce.jdbc.postgres.table;
 
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.jdbc.config.TableConfig;
-import io.effectivelyonce.jdbc.encoding.PostgresType;
-import io.effectivelyonce.jdbc.encoding.ValueEncoder;
+import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
+import io.effectivelyonce.jdbc.postgres.encoding.ValueEncoder;
+import io.effectivelyonce.jdbc.postgres.statement.SqlFragments;
 import io.effectivelyonce.jdbc.row.ColumnValue;
 import io.effectivelyonce.jdbc.row.RowChange;
-import io.effectivelyonce.jdbc.sql.SqlFragments;
 import io.effectivelyonce.jdbc.table.TableDefinition;
 import io.effectivelyonce.postgres.SqlIdentifier;
 import java.sql.Connection;

@@ -1,6 +1,6 @@
 package io.effectivelyonce.jdbc.postgres.table;
 
-import io.effectivelyonce.jdbc.sql.SqlFragments;
+import io.effectivelyonce.jdbc.postgres.statement.SqlFragments;
 import io.effectivelyonce.jdbc.table.RowWrite;
 import io.effectivelyonce.jdbc.table.RowWrite.Form;
 import io.effectivelyonce.postgres.SqlIdentifier;

@@ -1,10 +1,10 @@
 package io.effectivelyonce.jdbc.postgres.table;
 
 import io.effectivelyonce.database.TableName;
-import io.effectivelyonce.jdbc.encoding.PostgresType;
+import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
 import io.effectivelyonce.jdbc.postgres.statement.CatalogVersion;
 import io.effectivelyonce.jdbc.postgres.statement.RowOrder;
-import io.effectivelyonce.jdbc.sql.SqlFragments;
+import io.effectivelyonce.jdbc.postgres.statement.SqlFragments;
 import io.effectivelyonce.jdbc.table.TableCatalog;
 import io.effectivelyonce.jdbc.table.TableDefinition;
 import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;

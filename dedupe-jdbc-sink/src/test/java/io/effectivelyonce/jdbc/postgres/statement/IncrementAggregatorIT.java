@@ -3,8 +3,8 @@ package io.effectivelyonce.jdbc.postgres.statement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.database.IdentifierSyntax;
-import io.effectivelyonce.jdbc.encoding.PostgresType;
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
+import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
 import io.effectivelyonce.jdbc.sql.NotCombinableException;
 import io.effectivelyonce.jdbc.sql.ParsedSql;
 import io.effectivelyonce.jdbc.sql.TableStatement;

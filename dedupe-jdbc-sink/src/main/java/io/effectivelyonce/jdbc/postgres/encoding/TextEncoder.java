@@ -1,5 +1,6 @@
-package io.effectivelyonce.jdbc.encoding;
+package io.effectivelyonce.jdbc.postgres.encoding;
 
+import io.effectivelyonce.jdbc.encoding.TimeEncoder;
 import io.effectivelyonce.sink.RecordException;
 import java.time.DateTimeException;
 import java.time.LocalDateTime;

@@ -1,8 +1,10 @@
-package io.effectivelyonce.jdbc.encoding;
+package io.effectivelyonce.jdbc.postgres.encoding;
 
 import io.effectivelyonce.core.data.ConnectValues;
 import io.effectivelyonce.core.data.LogicalType;
 import io.effectivelyonce.core.data.TimeValues;
+import io.effectivelyonce.jdbc.encoding.TimeEncoder;
+import io.effectivelyonce.jdbc.encoding.Unions;
 import io.effectivelyonce.sink.RecordException;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;

@@ -1,5 +1,7 @@
-package io.effectivelyonce.jdbc.encoding;
+package io.effectivelyonce.jdbc.postgres.encoding;
 
+import io.effectivelyonce.jdbc.encoding.GrowableBuffer;
+import io.effectivelyonce.jdbc.encoding.IsoTimestamp;
 import io.effectivelyonce.sink.event.UuidParser;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;

@@ -1,4 +1,4 @@
-package io.effectivelyonce.jdbc.sql;
+package io.effectivelyonce.jdbc.postgres.statement;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;

@@ -1,6 +1,8 @@
-package io.effectivelyonce.jdbc.encoding;
+package io.effectivelyonce.jdbc.postgres.encoding;
 
 import io.effectivelyonce.core.data.ConnectValues;
+import io.effectivelyonce.jdbc.encoding.JsonEncoder;
+import io.effectivelyonce.jdbc.encoding.TimeEncoder;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.event.TextValidator;
 import io.effectivelyonce.sink.selector.SelectedValue;

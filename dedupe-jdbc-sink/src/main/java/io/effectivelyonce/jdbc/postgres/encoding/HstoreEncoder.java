@@ -1,4 +1,4 @@
-package io.effectivelyonce.jdbc.encoding;
+package io.effectivelyonce.jdbc.postgres.encoding;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;

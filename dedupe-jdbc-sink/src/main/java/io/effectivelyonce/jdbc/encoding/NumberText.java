@@ -8,37 +8,16 @@ import org.apache.kafka.connect.data.Schema;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Encodes numbers for a PostgreSQL type without losing digits. */
-public final class NumberEncoder {
-    private static final Logger LOG = LoggerFactory.getLogger(NumberEncoder.class);
+/** Writes numbers as text without losing digits. */
+public final class NumberText {
+    private static final Logger LOG = LoggerFactory.getLogger(NumberText.class);
 
     /** A double keeps 15 decimal digits. If its text is longer than that and a decimal point, digits may have been lost. */
     private static final int SURE_LENGTH = 16;
 
     private static final AtomicBoolean WARNED = new AtomicBoolean();
 
-    private NumberEncoder() {}
-
-    /**
-     * The text of a number.
-     *
-     * @throws RecordException if the number would mean something else in this type
-     */
-    static String of(Schema schema, Number number, PostgresType type) {
-        return switch (type.name()) {
-            case "date" -> {
-                if (isCalendarDate(number)) {
-                    yield number.toString();
-                }
-                throw withoutUnit(type);
-            }
-            case "time", "timetz", "timestamp", "timestamptz", "interval" -> throw withoutUnit(type);
-            case "numeric" -> number instanceof BigDecimal ? number.toString() : plain(exact(schema, number), number);
-            case "float4", "float8" -> exact(schema, number);
-            case "int2", "int4", "int8", "oid" -> whole(exact(schema, number));
-            default -> asText(schema, number);
-        };
-    }
+    private NumberText() {}
 
     /** The digits of a number. Warns if a converter may have lost some. */
     public static String exact(Schema schema, Number number) {
@@ -59,28 +38,6 @@ public final class NumberEncoder {
     /** The number for a column of text. */
     public static String asText(Schema schema, Number number) {
         return plain(exact(schema, number), number);
-    }
-
-    /** Whether it is a date written as eight digits, such as 20261130. As days since 1970 it would be in the year 57000. */
-    private static boolean isCalendarDate(Number number) {
-        return (number instanceof Long || number instanceof Integer)
-                && number.longValue() >= 1000_01_01
-                && number.longValue() <= 9999_12_31;
-    }
-
-    private static RecordException withoutUnit(PostgresType type) {
-        return new RecordException("a bare number can't be bound where the database expects " + type.name()
-                + ", because its unit is unknown; use a converter that keeps schemas, or state the unit in the statement, as"
-                + " in to_timestamp(:name / 1000.0) or :name * interval '1 microsecond'");
-    }
-
-    /** The server's integer types accept neither a decimal point nor an exponent. */
-    private static String whole(String text) {
-        if (text.indexOf('.') < 0 && text.indexOf('E') < 0) {
-            return text;
-        }
-        BigDecimal decimal = new BigDecimal(text).stripTrailingZeros();
-        return decimal.scale() > 0 ? text : ConnectValues.plain(decimal);
     }
 
     private static String plain(String text, Number number) {

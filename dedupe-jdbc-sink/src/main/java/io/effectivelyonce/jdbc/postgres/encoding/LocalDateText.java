@@ -1,4 +1,4 @@
-package io.effectivelyonce.jdbc.encoding;
+package io.effectivelyonce.jdbc.postgres.encoding;
 
 import io.effectivelyonce.sink.RecordException;
 import java.util.List;

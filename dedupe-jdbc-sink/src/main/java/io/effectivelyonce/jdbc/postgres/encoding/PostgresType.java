@@ -1,5 +1,6 @@
-package io.effectivelyonce.jdbc.encoding;
+package io.effectivelyonce.jdbc.postgres.encoding;
 
+import io.effectivelyonce.jdbc.encoding.ColumnType;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

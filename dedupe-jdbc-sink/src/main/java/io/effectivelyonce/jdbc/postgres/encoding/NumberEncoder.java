@@ -1,0 +1,56 @@
+package io.effectivelyonce.jdbc.postgres.encoding;
+
+import io.effectivelyonce.core.data.ConnectValues;
+import io.effectivelyonce.jdbc.encoding.NumberText;
+import io.effectivelyonce.sink.RecordException;
+import java.math.BigDecimal;
+import org.apache.kafka.connect.data.Schema;
+
+/** Encodes numbers for a PostgreSQL type without losing digits. */
+final class NumberEncoder {
+
+    private NumberEncoder() {}
+
+    /**
+     * The text of a number.
+     *
+     * @throws RecordException if the number would mean something else in this type
+     */
+    static String of(Schema schema, Number number, PostgresType type) {
+        return switch (type.name()) {
+            case "date" -> {
+                if (isCalendarDate(number)) {
+                    yield number.toString();
+                }
+                throw withoutUnit(type);
+            }
+            case "time", "timetz", "timestamp", "timestamptz", "interval" -> throw withoutUnit(type);
+            case "numeric" -> number instanceof BigDecimal ? number.toString() : NumberText.asText(schema, number);
+            case "float4", "float8" -> NumberText.exact(schema, number);
+            case "int2", "int4", "int8", "oid" -> whole(NumberText.exact(schema, number));
+            default -> NumberText.asText(schema, number);
+        };
+    }
+
+    /** Whether it is a date written as eight digits, such as 20261130. As days since 1970 it would be in the year 57000. */
+    private static boolean isCalendarDate(Number number) {
+        return (number instanceof Long || number instanceof Integer)
+                && number.longValue() >= 1000_01_01
+                && number.longValue() <= 9999_12_31;
+    }
+
+    private static RecordException withoutUnit(PostgresType type) {
+        return new RecordException("a bare number can't be bound where the database expects " + type.name()
+                + ", because its unit is unknown; use a converter that keeps schemas, or state the unit in the statement, as"
+                + " in to_timestamp(:name / 1000.0) or :name * interval '1 microsecond'");
+    }
+
+    /** The server's integer types accept neither a decimal point nor an exponent. */
+    private static String whole(String text) {
+        if (text.indexOf('.') < 0 && text.indexOf('E') < 0) {
+            return text;
+        }
+        BigDecimal decimal = new BigDecimal(text).stripTrailingZeros();
+        return decimal.scale() > 0 ? text : ConnectValues.plain(decimal);
+    }
+}

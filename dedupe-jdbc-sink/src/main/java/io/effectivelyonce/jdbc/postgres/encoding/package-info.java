@@ -1,0 +1,2 @@
+/** Encodes record values for PostgreSQL. */
+package io.effectivelyonce.jdbc.postgres.encoding;
