@@ -146,7 +146,7 @@ public final class TableModeOptions {
                 "origin: rows are written as by any client. replica: the tables are a copy, so their foreign keys, cascades and"
                         + " triggers don't act again. If the role may not set PostgreSQL's session_replication_role, rows wait for"
                         + " each other instead, and tables with cascades are refused. A row that waits long for a unique value is"
-                        + " removed until its change can be written.");
+                        + " removed until its change can be written. MySQL and MariaDB only switch off foreign keys.");
         group.add(
                 ON_MISSING_ROW,
                 ConfigDef.Type.STRING,
@@ -214,7 +214,7 @@ public final class TableModeOptions {
                 "deleted_rows",
                 TableName.VALIDATOR,
                 Importance.LOW,
-                "Table that stores the versions of rows deleted with delete.mode=hard, if version.from is set: (table_name text, row_key jsonb, version"
+                "Table that stores the versions of rows deleted with delete.mode=hard, if version.from is set. In PostgreSQL: (table_name text, row_key jsonb, version"
                         + " bigint, deleted_at timestamptz default now(), primary key (table_name, row_key)).");
         group.add(
                 GUARD_CREATE,
