@@ -4,11 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.effectivelyonce.cli.command.EffectivelyOnce;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
 
 /** What a command has printed. */
 record Run(int exitCode, String out, String err) {
+    /** Runs the command in this JVM. */
+    static Run of(String... arguments) {
+        StringWriter out = new StringWriter();
+        StringWriter err = new StringWriter();
+        int exitCode = EffectivelyOnce.run(new PrintWriter(out), new PrintWriter(err), arguments);
+        return new Run(exitCode, out.toString(), err.toString());
+    }
+
     Run exits(int expected) {
         assertThat(exitCode).as("%s%s", out, err).isEqualTo(expected);
         return this;

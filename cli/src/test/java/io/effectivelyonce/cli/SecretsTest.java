@@ -1,9 +1,6 @@
 package io.effectivelyonce.cli;
 
-import io.effectivelyonce.cli.command.EffectivelyOnce;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
@@ -45,26 +42,72 @@ class SecretsTest {
     void previewHidesSecretsThatTheSinkHasTrimmedFilledInOrEncoded(String url) throws IOException {
         file("url", url);
 
-        run("preview", sink, worker, "--value-file", file("value.json", "{\"order\": 17}"))
+        Run.of("preview", sink, worker, "--value-file", file("value.json", "{\"order\": 17}"))
                 .exits(0)
                 .prints(":url}", ":key}&order=17")
                 .hides("PRIVATE");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"Q7z", "Q7z ü%2f", "Q7z${order}Q7z"})
+    void previewHidesASecretOfAnyLengthAndForm(String key) throws IOException {
+        file("key", key);
+
+        preview("").exits(0).prints(":key}").hides("Q7z");
+    }
+
+    @Test
+    void aShortSecretCannotBeToldFromOtherTextThatContainsIt() throws IOException {
+        file("key", "7");
+
+        preview("").exits(0).prints("order=${order}").hides("order=1", "key=7");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"request.body=KEY", "request.body={\"html\": \"${template.html}\"}\ntemplate.html=KEY"})
+    void aTemplateThatComesWholeFromAProviderIsNotShown(String options) throws IOException {
+        file("key", "{\n \"key\" : \"PRIVATE\", \"order\": \"{{order}}\" }");
+
+        preview("request.body.format=json\n" + options)
+                .exits(0)
+                .prints("[hidden] made from", ":key}")
+                .hides("PRIVATE");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2_000})
+    void aSecretThatATransformAddsIsHiddenInItsEscapedForm(int times) throws IOException {
+        file("key", "PRIVATE\"\\\nü".repeat(times));
+
+        preview("""
+                request.body.format=json
+                request.body=
+                transforms=add
+                transforms.add.type=org.apache.kafka.connect.transforms.InsertField$Value
+                transforms.add.static.field=key
+                transforms.add.static.value=KEY""").exits(0).prints("\"order\":17", ":key}").hides("PRIVATE");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"request.method=KEY", "request.body.format=json\nrequest.body=KEY", "http.api.url=KEY"})
+    void theMessageAboutAnInvalidOptionHasNoSecret(String options) throws IOException {
+        preview(options).exits(3).hides("PRIVATE", "unexpected");
+    }
+
+    /** In the further options, {@code KEY} stands for the reference to that file. */
+    private Run preview(String options) throws IOException {
+        file("url", "http://localhost/orders");
+        file("sink.properties", Files.readString(Path.of(sink)) + options.replace("KEY", "${dir:" + folder + ":key}"));
+        return Run.of("preview", sink, worker, "--value-file", file("value.json", "{\"order\": 17}"));
+    }
+
     @Test
     void theValueOfAnUnknownOptionIsNotRepeated() {
-        run("status", "--password=PRIVATE").exits(2).prints("'--password'").hides("PRIVATE");
-        run("preview", sink, "--password", "PRIVATE").exits(2).hides("PRIVATE");
+        Run.of("status", "--password=PRIVATE").exits(2).prints("'--password'").hides("PRIVATE");
+        Run.of("preview", sink, "--password", "PRIVATE").exits(2).hides("PRIVATE");
     }
 
     private String file(String name, String text) throws IOException {
         return Files.writeString(folder.resolve(name), text).toString();
-    }
-
-    private static Run run(String... arguments) {
-        StringWriter out = new StringWriter();
-        StringWriter err = new StringWriter();
-        int exitCode = EffectivelyOnce.run(new PrintWriter(out), new PrintWriter(err), arguments);
-        return new Run(exitCode, out.toString(), err.toString());
     }
 }

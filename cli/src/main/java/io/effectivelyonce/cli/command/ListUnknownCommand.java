@@ -30,7 +30,7 @@ final class ListUnknownCommand extends AbstractCommand {
         List<Row> rows = new ArrayList<>();
         for (Sink sink : cluster.sinks(connectors)) {
             if (!connectors.isEmpty() || !sink.option("delivery.table").isEmpty()) {
-                Secrets secrets = new Secrets(sink);
+                Secrets secrets = sink.secrets();
                 requests(sink).list().forEach(request -> rows.add(row(sink, request, secrets)));
             }
         }
@@ -45,7 +45,7 @@ final class ListUnknownCommand extends AbstractCommand {
                 .cell("id", request.eventId())
                 .cell("attempt", request.attempt())
                 .cell("since", request.since());
-        return values ? row.below("body", secrets.hiddenIn(request.body())) : row;
+        return values ? row.below("body", secrets.hiddenInBody(request.body())) : row;
     }
 
     static RequestsInDoubt requests(Sink sink) {

@@ -87,7 +87,7 @@ final class PreviewCommand extends AbstractCommand {
             return ExitCodes.OK;
         } catch (RecordException e) {
             report.field("outcome", "invalid");
-            report.field("why", e.getMessage());
+            report.field("why", sink.secrets().hiddenIn(e.getMessage()));
             return ExitCodes.ATTENTION;
         }
     }

@@ -3,6 +3,7 @@ package io.effectivelyonce.cli.connect;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.effectivelyonce.cli.kafka.Place;
 import io.effectivelyonce.core.config.OptionText;
+import io.effectivelyonce.sink.RecordException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +20,9 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
     /** The messages of other exceptions, such as those of parsers and drivers, may quote a record. */
     private static final Pattern WITHOUT_VALUES = Pattern.compile(
             "(?m)^(?:Caused by: )?(?:io\\.effectivelyonce\\.[\\w.]+|[\\w.]+\\.(?:Connect|Config|Debezium))Exception: (.*)");
+
+    /** Kafka quotes the value, also if it comes from a config provider. */
+    private static final Pattern INVALID_VALUE = Pattern.compile("Invalid value .*?( for configuration |$)");
 
     private static final String BEFORE_THE_SINK = "Tolerance exceeded in error handler";
 
@@ -47,7 +51,16 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
                         .map(found -> found.group(1))
                         .reduce((outer, inner) -> Place.namedIn(outer).isPresent() ? outer : inner)
                         .orElseGet(() -> trace.split("[:\n]", 2)[0]))
+                .map(why -> why.split(Pattern.quote(RecordException.BEFORE_DETAIL), 2)[0])
+                .map(why -> INVALID_VALUE.matcher(why).replaceFirst("Invalid value for configuration "))
                 .map(why -> why.replace(BEFORE_THE_SINK, "a converter or transform can't read a record"))
+                .toList();
+    }
+
+    /** The records that failed tasks name. */
+    public List<Place> stoppedAt() {
+        return failures().stream()
+                .flatMap(failure -> Place.namedIn(failure).stream())
                 .toList();
     }
 

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.apache.kafka.common.config.ConfigTransformer;
 import org.apache.kafka.common.config.provider.ConfigProvider;
 
@@ -19,7 +18,10 @@ public final class WorkerConfig {
     private static final Pattern CLIENT_SETTING =
             Pattern.compile("bootstrap\\.servers|isolation\\.level|(security|sasl|ssl)\\..*");
     private static final Pattern REFERENCE = Pattern.compile("\\$\\{([\\w-]+):[^}]*}");
-    private static final int TIMEOUT_MS = 10_000;
+    private static final int REQUEST_TIMEOUT_MS = 10_000;
+
+    /** Leaves time for further attempts. It includes this JVM's first handshake, which takes many seconds on an overloaded machine. */
+    private static final int CALL_TIMEOUT_MS = 40_000;
 
     private final Map<String, String> props = new HashMap<>();
     private final Map<String, ConfigProvider> providers = new HashMap<>();
@@ -68,7 +70,7 @@ public final class WorkerConfig {
     }
 
     /** Replaces references such as {@code ${env:PASSWORD}}, as the worker would. */
-    public Map<String, String> resolve(Map<String, String> config) {
+    public synchronized Map<String, String> resolve(Map<String, String> config) {
         Map<String, String> resolved =
                 new ConfigTransformer(providers).transform(config).data();
         resolved.forEach((key, value) -> REFERENCE
@@ -84,16 +86,8 @@ public final class WorkerConfig {
         return resolved;
     }
 
-    /** The value of each reference in a text, with the reference. */
-    public Map<String, String> referencesIn(String text) {
-        return REFERENCE
-                .matcher(text)
-                .results()
-                .map(MatchResult::group)
-                .collect(Collectors.toMap(
-                        reference -> resolve(Map.of("", reference)).get(""),
-                        reference -> reference,
-                        (one, other) -> one));
+    public static List<String> referencesIn(String text) {
+        return REFERENCE.matcher(text).results().map(MatchResult::group).toList();
     }
 
     /** The address and credentials of a connector's {@code consumer} or {@code producer}. */
@@ -108,8 +102,8 @@ public final class WorkerConfig {
             throw CommandException.usage("Kafka's address is missing; give --worker-config or --bootstrap-server");
         }
         Map<String, Object> settings = new HashMap<>(resolve(chosen));
-        settings.put("request.timeout.ms", TIMEOUT_MS);
-        settings.put("default.api.timeout.ms", TIMEOUT_MS);
+        settings.put("request.timeout.ms", REQUEST_TIMEOUT_MS);
+        settings.put("default.api.timeout.ms", CALL_TIMEOUT_MS);
         settings.put("enable.metrics.push", false);
         settings.put("metric.reporters", "");
         return settings;

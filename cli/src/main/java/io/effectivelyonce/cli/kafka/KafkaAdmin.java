@@ -1,6 +1,9 @@
 package io.effectivelyonce.cli.kafka;
 
 import io.effectivelyonce.cli.output.CommandException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -10,6 +13,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -20,6 +26,11 @@ import org.apache.kafka.common.errors.TimeoutException;
 
 /** Topics and consumer groups, with failures as one line. */
 public final class KafkaAdmin implements AutoCloseable {
+    /** After this time without an answer, the address is checked, so that a wrong one needn't wait for the client's timeout. */
+    private static final int PATIENCE_MS = 3_000;
+
+    private static final Pattern ADDRESS = Pattern.compile("([\\w.:%-]+)]?:(\\d{1,5})");
+
     private final Admin admin;
     private final Object address;
 
@@ -51,11 +62,32 @@ public final class KafkaAdmin implements AutoCloseable {
     /** Waits for the result of a request to these brokers. */
     public <T> T result(Future<T> request) {
         try {
-            return request.get();
+            try {
+                return request.get(PATIENCE_MS, TimeUnit.MILLISECONDS);
+            } catch (java.util.concurrent.TimeoutException e) {
+                requireListener();
+                return request.get();
+            }
         } catch (InterruptedException e) {
             throw CommandException.interrupted();
         } catch (ExecutionException e) {
             throw new CommandException("Kafka at " + address + " " + problem(e.getCause()));
+        }
+    }
+
+    private void requireListener() {
+        if (ADDRESS.matcher(address.toString()).results().noneMatch(KafkaAdmin::listens)) {
+            throw new CommandException(
+                    "Kafka at " + address + " can't be reached; check the address, and that a broker runs");
+        }
+    }
+
+    private static boolean listens(MatchResult broker) {
+        try (Socket socket = new Socket()) {
+            socket.connect(new InetSocketAddress(broker.group(1), Integer.parseInt(broker.group(2))), PATIENCE_MS);
+            return true;
+        } catch (IOException e) {
+            return false;
         }
     }
 

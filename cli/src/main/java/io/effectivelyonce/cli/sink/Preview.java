@@ -3,9 +3,7 @@ package io.effectivelyonce.cli.sink;
 import io.effectivelyonce.cli.kafka.Place;
 import io.effectivelyonce.cli.output.Row;
 import io.effectivelyonce.sink.inspect.Effect;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
@@ -18,7 +16,7 @@ public final class Preview {
     public Preview(Sink sink, boolean showsValues) {
         this.sink = sink;
         this.showsValues = showsValues;
-        this.secrets = new Secrets(sink);
+        this.secrets = sink.secrets();
     }
 
     /**
@@ -31,22 +29,16 @@ public final class Preview {
                 .decode(raw)
                 .flatMap(sink.inspector()::preview)
                 .map(effects -> effects.stream()
-                        .map(effect -> row(Place.of(raw), effect))
+                        .map(effect -> row(Place.of(raw), secrets.hiddenIn(effect)))
                         .toList());
     }
 
     private Row row(Place place, Effect effect) {
-        Row row = new Row()
-                .cell("record", place)
-                .cell("action", secrets.hiddenIn(effect.action()))
-                .below("sql", secrets.hiddenIn(effect.sql()));
+        Row row =
+                new Row().cell("record", place).cell("action", effect.action()).below("sql", effect.sql());
         if (!showsValues) {
             return row;
         }
-        Map<String, String> values = new LinkedHashMap<>(effect.values());
-        values.replaceAll((name, value) -> value == null ? null : secrets.hiddenIn(value));
-        return row.below("values", values)
-                .below("body", secrets.hiddenIn(effect.body()))
-                .below("note", effect.note());
+        return row.below("values", effect.values()).below("body", effect.body()).below("note", effect.note());
     }
 }

@@ -1,57 +1,121 @@
 package io.effectivelyonce.cli.sink;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.net.URLDecoder;
-import java.net.URLEncoder;
+import io.effectivelyonce.cli.connect.WorkerConfig;
+import io.effectivelyonce.sink.inspect.Effect;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.config.ConfigDef;
 
-/** Replaces what config providers have put into a sink's statements and requests with the references to it. */
+/**
+ * Replaces what config providers have put into a sink's output with the references to it. A URL, body or statement in which each such value
+ * can't be found exactly where it belongs is shown as it is configured.
+ */
 public final class Secrets {
-    private static final Pattern SELECTOR = Pattern.compile("\\$\\{[^}]*}");
-    /** The options of clients, whose values get into no statement, document or request. */
+    /** The options of a request's address, with the names that other sinks give them. */
+    private static final Pattern OF_URL = Pattern.compile("http\\.(api\\.)?url|connect\\.http\\.endpoint");
+
+    private static final Pattern OF_BODY =
+            Pattern.compile("request\\.body|template\\..*|batch\\.(pre|suf)fix|connect\\.http\\.request\\.content");
+
+    /** The options of Connect and of clients, whose values get into no statement, document or request. */
     private static final Pattern OF_CLIENTS =
-            Pattern.compile("connection\\.|converter|\\.override\\.|^topics|^errors\\.");
-    /** A shorter value, such as a port, would be found in all kinds of text. */
-    private static final int SHORTEST_SECRET = 6;
+            Pattern.compile("(^|^delivery\\.)connection\\.|converter\\.|\\.override\\.|^topics|^errors\\.|^tasks\\.");
 
-    private final Map<String, String> references =
-            new TreeMap<>(Comparator.comparingInt(String::length).reversed().thenComparing(Comparator.naturalOrder()));
+    private static final Set<ConfigDef.Type> NO_TEXT =
+            Set.of(ConfigDef.Type.INT, ConfigDef.Type.LONG, ConfigDef.Type.DOUBLE, ConfigDef.Type.BOOLEAN);
 
-    public Secrets(Sink sink) {
-        sink.connector().config().forEach((key, value) -> {
-            if (!OF_CLIENTS.matcher(key).find()) {
-                sink.worker().referencesIn(value).forEach((secret, reference) -> add(key, secret, reference));
+    private final Map<String, String> config;
+    private final List<Secret> secrets = new ArrayList<>();
+
+    Secrets(Map<String, String> config, ConfigDef definitions, WorkerConfig worker) {
+        this.config = config;
+        config.forEach((option, text) -> {
+            ConfigDef.ConfigKey definition = definitions.configKeys().get(option);
+            if (!OF_CLIENTS.matcher(option).find() && (definition == null || !NO_TEXT.contains(definition.type))) {
+                WorkerConfig.referencesIn(text)
+                        .forEach(reference -> Secret.of(
+                                        option,
+                                        reference,
+                                        worker.resolve(Map.of(option, reference))
+                                                .get(option))
+                                .ifPresent(secrets::add));
             }
         });
+        secrets.sort(Comparator.comparingInt(Secret::length).reversed());
     }
 
-    /** A sink drops the line break at the end of a file, fills in the selectors of a URL, and encodes a form. */
-    private void add(String option, String secret, String reference) {
-        (option.endsWith(".url") ? SELECTOR.splitAsStream(secret) : Stream.of(secret))
-                .map(String::strip)
-                .filter(part -> part.length() >= SHORTEST_SECRET)
-                .flatMap(part -> Stream.of(part, inForm(part)))
-                .forEach(text -> references.put(text, reference));
+    /** For a message, which may quote any option. */
+    public String hiddenIn(String message) {
+        return replaced(message, secrets);
     }
 
-    private static String inForm(String text) {
-        try {
-            return URLEncoder.encode(URLDecoder.decode(text, UTF_8), UTF_8);
-        } catch (IllegalArgumentException e) {
-            return text; // the sink refuses a form with this text
+    public String hiddenInBody(String body) {
+        return hiddenInPart(body, OF_BODY.asMatchPredicate());
+    }
+
+    Effect hiddenIn(Effect effect) {
+        Map<String, String> values = new LinkedHashMap<>(effect.values());
+        values.replaceAll((name, value) -> value == null
+                ? null
+                : hiddenInPart(
+                        value,
+                        option -> name.equals("URL") && OF_URL.matcher(option).matches()));
+        String statement = effect.action().replaceFirst("^statement ", "statements.") + ".sql";
+        return new Effect(
+                hiddenInPart(effect.action(), option -> false),
+                hiddenInPart(effect.sql(), statement::equals),
+                values,
+                hiddenInBody(effect.body()),
+                hiddenIn(effect.note()));
+    }
+
+    /**
+     * A value that is found too seldom was filled in as a template, or has changed since. One that is found too often also occurs in other
+     * text, from which a reader could tell it.
+     */
+    private String hiddenInPart(String text, Predicate<String> isMadeFrom) {
+        List<Secret> own = secrets.stream()
+                .filter(secret -> isMadeFrom.test(secret.option()))
+                .toList();
+        List<String> references = own.stream().map(Secret::reference).toList();
+        if (text.isEmpty()
+                || own.stream()
+                        .allMatch(secret ->
+                                secret.countIn(text) == Collections.frequency(references, secret.reference()))) {
+            return replaced(
+                    text,
+                    secrets.stream()
+                            .filter(secret -> own.contains(secret) || !isOfOnePart(secret.option()))
+                            .toList());
         }
+        return own.stream()
+                .map(Secret::option)
+                .distinct()
+                .map(option -> option + "=" + config.get(option))
+                .collect(Collectors.joining(", ", "[hidden] made from ", ""));
     }
 
-    public String hiddenIn(String text) {
-        String shown = text;
-        for (Map.Entry<String, String> secret : references.entrySet()) {
-            shown = shown.replace(secret.getKey(), secret.getValue());
+    private static boolean isOfOnePart(String option) {
+        return OF_URL.matcher(option).matches() || OF_BODY.matcher(option).matches() || option.endsWith(".sql");
+    }
+
+    /** A reference that is put in is not searched for the shorter values. */
+    private static String replaced(String text, List<Secret> longestFirst) {
+        if (longestFirst.isEmpty()) {
+            return text;
         }
-        return shown;
+        Secret first = longestFirst.get(0);
+        return Arrays.stream(first.forms().split(text, -1))
+                .map(between -> replaced(between, longestFirst.subList(1, longestFirst.size())))
+                .collect(Collectors.joining(first.reference()));
     }
 }

@@ -13,9 +13,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkConnector;
 
@@ -53,16 +55,29 @@ public final class Sink implements AutoCloseable {
 
     public SinkInspector<?> inspector() {
         if (inspector == null) {
-            inspector = provider.inspect(worker().resolve(connector.config()));
+            inspector = configured(provider::inspect);
         }
         return inspector;
     }
 
     public Events events() {
         if (events == null) {
-            events = new Events(new RecordDecoder(worker().resolve(connector.config()), worker()), inspector());
+            events = new Events(configured(config -> new RecordDecoder(config, worker())), inspector());
         }
         return events;
+    }
+
+    /** The message about an invalid option quotes its value. */
+    private <T> T configured(Function<Map<String, String>, T> reading) {
+        try {
+            return reading.apply(worker().resolve(connector.config()));
+        } catch (KafkaException e) {
+            throw new CommandException(secrets().hiddenIn(String.valueOf(e.getMessage())));
+        }
+    }
+
+    public Secrets secrets() {
+        return new Secrets(connector.config(), provider.connector().config(), worker());
     }
 
     public KafkaAdmin admin() {
@@ -102,7 +117,7 @@ public final class Sink implements AutoCloseable {
         config.put(ServerCheck.ENABLED, "true");
         return provider.connector().validate(config).configValues().stream()
                 .flatMap(value -> value.errorMessages().stream())
-                .map(problem -> problem.replace(ServerCheck.REMEDY, ""))
+                .map(problem -> secrets().hiddenIn(problem.replace(ServerCheck.REMEDY, "")))
                 .findFirst();
     }
 

@@ -26,6 +26,14 @@ class ConnectHealthTest {
                 .isEqualTo("a converter or transform can't read a record");
     }
 
+    @Test
+    void theValueOfAnInvalidOptionIsLeftOut() {
+        assertThat(failedBy(
+                                "org.apache.kafka.common.config.ConfigException: Invalid value private for configuration url: no URL")
+                        .why())
+                .isEqualTo("Invalid value for configuration url: no URL");
+    }
+
     private static Health failedBy(String cause) {
         String trace =
                 "org.apache.kafka.connect.errors.ConnectException: Tolerance exceeded in error handler\nCaused by: "

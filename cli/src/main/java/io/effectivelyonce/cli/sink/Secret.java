@@ -1,0 +1,44 @@
+package io.effectivelyonce.cli.sink;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * A config provider's value in an option.
+ *
+ * @param forms finds the value, also in another case, and escaped for a URL, a form, JSON or HTML
+ */
+record Secret(String option, String reference, int length, Pattern forms) {
+    /** A long value is found by its ends, because a pattern takes stack for each character. */
+    private static final int END = 200;
+
+    /** A sink drops the line break at the end of a file. */
+    static Optional<Secret> of(String option, String reference, String value) {
+        List<String> each = value.strip().codePoints().mapToObj(Secret::formsOf).toList();
+        String pattern = each.size() <= 2 * END
+                ? String.join("", each)
+                : String.join("", each.subList(0, END)) + ".*"
+                        + String.join("", each.subList(each.size() - END, each.size()));
+        return each.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Secret(option, reference, each.size(), Pattern.compile("(?is)" + pattern)));
+    }
+
+    long countIn(String text) {
+        return forms.matcher(text).results().count();
+    }
+
+    private static String formsOf(int codePoint) {
+        String itself = Character.toString(codePoint);
+        if (itself.matches("\\p{Alnum}")) {
+            return itself;
+        }
+        return "(?:" + HexFormat.of().withPrefix("%").formatHex(itself.getBytes(UTF_8))
+                + "|&#?\\w+;|(?:\\\\u\\p{XDigit}{4}){" + itself.length() + "}|\\\\.|"
+                + (codePoint == ' ' ? "[ +]" : Pattern.quote(itself)) + ")";
+    }
+}
