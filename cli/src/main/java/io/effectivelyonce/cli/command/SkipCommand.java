@@ -141,8 +141,7 @@ final class SkipCommand extends AbstractCommand {
     }
 
     private static List<Place> culprits(Sink sink) {
-        List<Place> found = new ArrayList<>();
-        sink.connector().failures().forEach(failure -> Place.namedIn(failure).ifPresent(found::add));
+        List<Place> found = new ArrayList<>(sink.connector().stoppedAt());
         if (found.isEmpty() && sink.connector().failedBeforeTheSink()) {
             sink.reader()
                     .read(

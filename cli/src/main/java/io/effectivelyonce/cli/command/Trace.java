@@ -28,6 +28,7 @@ final class Trace {
         APPLIED,
         SUPERSEDED,
         NOT_READ_YET,
+        FAILED,
         FILTERED,
         REJECTED,
         DISMISSED,
@@ -66,7 +67,9 @@ final class Trace {
             for (Event event : sink.events().lookUp(List.copyOf(records.values()))) {
                 boolean read = event.raw().offset()
                         < committed.applyAsLong(event.place().partition());
-                Answer answer = recorded(event, queue, resolutions).orElseGet(() -> inferred(event.evidence(), read));
+                Answer answer = recorded(event, queue, resolutions)
+                        .or(() -> read ? Optional.empty() : stopped(event))
+                        .orElseGet(() -> inferred(event.evidence(), read));
                 Row row = row(
                         Optional.of(event.place()),
                         event.id(),
@@ -111,6 +114,22 @@ final class Trace {
                 .filter(Resolution.REDRIVEN::equals)
                 .map(done -> new Answer(Fate.APPLIED, "it was re-driven"))
                 .or(() -> queue.of(event.raw()).map(letter -> new Answer(Fate.REJECTED, letter.reason())));
+    }
+
+    /** Connect names no record if a converter or a transform has failed. */
+    private Optional<Answer> stopped(Event event) {
+        if (event.finding().isDone() || event.finding() == Finding.IN_DOUBT) {
+            return Optional.empty();
+        }
+        return sink.connector().failures().stream()
+                .filter(failure -> Place.namedIn(failure).equals(Optional.of(event.place())))
+                .map(Place::removedFrom)
+                .findFirst()
+                .or(() -> Optional.of(event.evidence().reason())
+                        .filter(why -> event.finding() == Finding.INVALID
+                                && sink.connector().failedBeforeTheSink()))
+                .map(why -> new Answer(
+                        Fate.FAILED, "it stops its task: " + why + "; see: effectively-once skip " + sink.name()));
     }
 
     private static Answer inferred(Evidence evidence, boolean read) {
