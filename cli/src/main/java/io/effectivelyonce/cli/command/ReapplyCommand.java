@@ -2,6 +2,7 @@ package io.effectivelyonce.cli.command;
 
 import io.effectivelyonce.cli.deadletters.Resolution;
 import io.effectivelyonce.cli.deadletters.Resolutions;
+import io.effectivelyonce.cli.kafka.Place;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
@@ -17,11 +18,15 @@ import io.effectivelyonce.sink.inspect.EventTable;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
-import java.util.Comparator;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -32,7 +37,7 @@ import picocli.CommandLine.Parameters;
         description = "Gives chosen events their effect on purpose: skipped ones, and in a database also applied ones.",
         footer = {
             "  effectively-once reapply sink-business --key order-17 --values",
-            "  effectively-once reapply sink-business --key order-17 --applied-before 2026-12-01T08:00:00Z --execute"
+            "  effectively-once reapply sink-business --key order-17 --execute"
         })
 final class ReapplyCommand extends AbstractCommand {
     @Parameters(paramLabel = "CONNECTOR", description = NAME_OR_FILE)
@@ -48,6 +53,14 @@ final class ReapplyCommand extends AbstractCommand {
                     "Repeat only what was applied before this time, which the plan gives. So a second run has no third effect.")
     Optional<OffsetDateTime> appliedBefore = Optional.empty();
 
+    @Option(
+            names = "--repeat",
+            split = ",",
+            paramLabel = "RECORD",
+            description =
+                    "The applied records, which the plan gives. So a second run knows them if the first was killed.")
+    Set<Place> repeated = new HashSet<>();
+
     @Option(names = "--values", description = VALUES)
     boolean values;
 
@@ -61,11 +74,16 @@ final class ReapplyCommand extends AbstractCommand {
     int run(Cluster cluster, Report report) {
         search.requireChoice();
         Sink sink = cluster.sink(connector);
+        if (!repeated.isEmpty()
+                && sink.inspector().table().filter(EventTable::canForget).isEmpty()) {
+            throw CommandException.usage(sink.name() + " has no claims to remove; leave out --repeat");
+        }
         List<Event> events = due(sink, report);
         if (events.isEmpty()) {
             return ExitCodes.OK;
         }
-        Risks risks = new Risks(sink, events);
+        Risks risks = new Risks(
+                sink, events.stream().filter(event -> !wasApplied(event)).toList());
         Preview preview = new Preview(sink, values);
         report.table(
                 "events",
@@ -73,7 +91,7 @@ final class ReapplyCommand extends AbstractCommand {
                         .map(event -> event.row()
                                 .cell("state", event.finding())
                                 .cell("at", event.evidence().at())
-                                .below("risk", risks.of(event)))
+                                .below("risk", wasApplied(event) ? Optional.empty() : risks.of(event)))
                         .toList());
         report.table(
                 "effects",
@@ -81,18 +99,29 @@ final class ReapplyCommand extends AbstractCommand {
                         .flatMap(event -> preview.of(event.raw()).orElseThrow().stream())
                         .toList());
         risks.refuseUnless(force);
-        Optional<Instant> lastApplied = events.stream()
-                .filter(event -> event.finding().isDone())
-                .flatMap(event -> event.evidence().at().stream())
-                .max(Comparator.naturalOrder());
-        if (lastApplied.isPresent() && appliedBefore.isEmpty()) {
-            report.note("Nothing was changed. To run ALL of this a second time, add: --applied-before "
-                    + lastApplied.get().plus(1, ChronoUnit.MICROS) + " --execute");
+        List<Event> applied =
+                events.stream().filter(event -> event.finding().isDone()).toList();
+        if (!applied.stream().allMatch(this::wasApplied)) {
+            report.note("Nothing was changed. To run ALL of this a second time, add: " + confirmation(applied));
             return execution.execute ? ExitCodes.USAGE : ExitCodes.OK;
         }
         return execution.follows("write all of this as " + sink.name() + " from this machine", report)
                 ? write(sink, events, report)
                 : ExitCodes.OK;
+    }
+
+    /** The table can't tell this after a run was killed between removing the claim and writing. */
+    private boolean wasApplied(Event event) {
+        return appliedBefore.isPresent() && repeated.contains(event.place());
+    }
+
+    private static String confirmation(List<Event> applied) {
+        Instant last = Collections.max(applied.stream()
+                .flatMap(event -> event.evidence().at().stream())
+                .toList());
+        return "--applied-before " + last.plus(1, ChronoUnit.MICROS) + " --repeat "
+                + applied.stream().map(event -> event.place().toString()).collect(Collectors.joining(","))
+                + " --execute";
     }
 
     /** The chosen events that would have an effect, each once. */
@@ -153,29 +182,39 @@ final class ReapplyCommand extends AbstractCommand {
                 Redelivery delivery = new Redelivery(sink, true);
                 Outcomes outcomes = new Outcomes(report, events.size())) {
             for (Event event : events) {
-                if (event.finding().isDone()) {
-                    sink.inspector()
-                            .table()
-                            .orElseThrow()
-                            .forget(
-                                    event.id().orElseThrow(),
-                                    appliedBefore.orElseThrow().toInstant());
-                }
-                if (outcomes.add(event, delivery.write(event))) {
-                    resolutions
-                            .of(event.raw())
-                            .ifPresent(earlier -> resolutions.write(event.raw(), Resolution.REDRIVEN));
-                } else if (event.finding().isDone()) {
-                    // its first effect is still there
-                    sink.inspector()
-                            .table()
-                            .orElseThrow()
-                            .dismiss(
-                                    event.id().orElseThrow(),
-                                    sink.events().decode(event.raw()).orElseThrow());
+                BooleanSupplier writing = () -> outcomes.add(event, delivery.write(event));
+                boolean written =
+                        wasApplied(event) ? repeat(sink, event, resolutions, writing) : writing.getAsBoolean();
+                if (written && resolutions.of(event.raw()).isPresent()) {
+                    resolutions.write(event.raw(), Resolution.REDRIVEN);
                 }
             }
             return outcomes.exitCode();
         }
+    }
+
+    /** If the event is rejected now, it gets its claim back, because its first effect or its dismissal still holds. */
+    private boolean repeat(Sink sink, Event event, Resolutions resolutions, BooleanSupplier writing) {
+        EventTable claims = sink.inspector().table().orElseThrow();
+        boolean dismissed = resolutions
+                .of(event.raw())
+                .filter(earlier -> earlier != Resolution.REDRIVEN)
+                .isPresent();
+        if (dismissed) {
+            resolutions.prepare();
+        }
+        claims.forget(event.id().orElseThrow(), appliedBefore.orElseThrow().toInstant());
+        if (dismissed) {
+            resolutions.write(event.raw(), Resolution.REAPPLYING);
+        }
+        if (writing.getAsBoolean()) {
+            return true;
+        }
+        if (dismissed) {
+            resolutions.write(event.raw(), Resolution.DISMISSED);
+        }
+        claims.dismiss(
+                event.id().orElseThrow(), sink.events().decode(event.raw()).orElseThrow());
+        return false;
     }
 }

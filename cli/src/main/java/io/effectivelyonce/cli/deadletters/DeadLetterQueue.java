@@ -64,7 +64,7 @@ public final class DeadLetterQueue {
         List<ConsumerRecord<byte[], byte[]>> unresolved = originals().stream()
                 .filter(original -> resolutions
                         .of(original)
-                        .filter(done -> done != Resolution.DISMISSING)
+                        .filter(done -> done == Resolution.REDRIVEN || done == Resolution.DISMISSED)
                         .isEmpty())
                 .sorted(Comparator.comparingLong(ConsumerRecord::offset))
                 .toList();
