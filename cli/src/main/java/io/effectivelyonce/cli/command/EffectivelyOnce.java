@@ -8,6 +8,7 @@ import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.core.PluginVersion;
 import java.io.PrintWriter;
 import java.time.Instant;
+import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -18,17 +19,6 @@ import picocli.CommandLine.TypeConversionException;
 @Command(
         name = "effectively-once",
         description = "Answers questions about the sinks of Effectively Once. Changes nothing without --execute.",
-        subcommands = {
-            StatusCommand.class,
-            TraceCommand.class,
-            PreviewCommand.class,
-            EffectivelyOnce.DeadLetters.class,
-            EffectivelyOnce.Unknown.class,
-            ReplayCommand.class,
-            SkipCommand.class,
-            ReapplyCommand.class,
-            MoveIndexCommand.class
-        },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:all is well",
@@ -42,15 +32,30 @@ import picocli.CommandLine.TypeConversionException;
             "  effectively-once trace --help"
         })
 public final class EffectivelyOnce {
+    private static final List<Class<?>> COMMANDS = List.of(
+            StatusCommand.class,
+            TraceCommand.class,
+            PreviewCommand.class,
+            DeadLetters.class,
+            Unknown.class,
+            ReplayCommand.class,
+            SkipCommand.class,
+            ReapplyCommand.class,
+            MoveIndexCommand.class);
+
     @Command(
             name = "dead-letters",
             description = "Lists, re-drives or dismisses rejected records.",
+            footerHeading = "%nExamples:%n",
+            footer = "  effectively-once dead-letters list",
             subcommands = {ListDeadLettersCommand.class, RedriveCommand.class, DismissCommand.class})
     static final class DeadLetters {}
 
     @Command(
             name = "unknown",
             description = "Lists HTTP requests in doubt, or decides about them.",
+            footerHeading = "%nExamples:%n",
+            footer = "  effectively-once unknown list",
             subcommands = {ListUnknownCommand.class, DecideCommand.class})
     static final class Unknown {}
 
@@ -72,7 +77,7 @@ public final class EffectivelyOnce {
 
     /** Returns the exit code. */
     public static int run(PrintWriter out, PrintWriter err, String... arguments) {
-        CommandLine line = new CommandLine(new EffectivelyOnce())
+        CommandLine line = commandLine(arguments)
                 .setOut(out)
                 .setErr(err)
                 .setUsageHelpWidth(110)
@@ -87,6 +92,17 @@ public final class EffectivelyOnce {
                 .setParameterExceptionHandler((problem, given) -> wrongUsage(problem, err));
         line.getCommandSpec().version("effectively-once " + PluginVersion.of(EffectivelyOnce.class));
         return line.execute(arguments);
+    }
+
+    /** Has only the command that is named, if one is, because reading the options of all takes noticeable time. */
+    private static CommandLine commandLine(String... arguments) {
+        List<Class<?>> named = COMMANDS.stream()
+                .filter(command -> arguments.length > 0
+                        && command.getAnnotation(Command.class).name().equals(arguments[0]))
+                .toList();
+        CommandLine line = new CommandLine(new EffectivelyOnce());
+        (named.isEmpty() ? COMMANDS : named).forEach(line::addSubcommand);
+        return line;
     }
 
     /** What follows an unknown option, such as --password, may be a secret. */

@@ -10,7 +10,12 @@ import io.effectivelyonce.cli.status.SinkHealth;
 import io.effectivelyonce.cli.status.SourceHealth;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -19,6 +24,8 @@ import picocli.CommandLine.Parameters;
         description = "Says whether each connector moves, and if not, why and what to do.",
         footer = {"  effectively-once status", "  effectively-once status sink-business --json"})
 final class StatusCommand extends AbstractCommand {
+    private static final int AT_ONCE = 8;
+
     @Parameters(paramLabel = "CONNECTOR", description = ALL_BY_DEFAULT)
     List<String> connectors = new ArrayList<>();
 
@@ -26,10 +33,10 @@ final class StatusCommand extends AbstractCommand {
     int run(Cluster cluster, Report report) {
         List<Row> rows = new ArrayList<>();
         boolean fine = true;
-        for (Connector connector : cluster.connectors(connectors)) {
-            Health health = cluster.asSink(connector)
-                    .map(SinkHealth::of)
-                    .orElseGet(() -> SourceHealth.of(connector, cluster.worker()));
+        List<Connector> chosen = cluster.connectors(connectors);
+        Iterator<Health> answers = ask(cluster, chosen).iterator();
+        for (Connector connector : chosen) {
+            Health health = answers.next();
             fine &= health.isFine();
             List<String> tasks = connector.taskStates();
             rows.add(new Row()
@@ -50,5 +57,26 @@ final class StatusCommand extends AbstractCommand {
             report.note("Connect has no connectors.");
         }
         return ExitCodes.okIf(fine);
+    }
+
+    /** Asks about several connectors at once, so that the waits for their servers don't add up. */
+    private static List<Health> ask(Cluster cluster, List<Connector> chosen) {
+        ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE);
+        try {
+            List<CompletableFuture<Health>> answers = chosen.stream()
+                    .map(connector -> CompletableFuture.supplyAsync(() -> health(cluster, connector), threads))
+                    .toList();
+            return answers.stream().map(CompletableFuture::join).toList();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
+    private static Health health(Cluster cluster, Connector connector) {
+        return cluster.asSink(connector)
+                .map(SinkHealth::of)
+                .orElseGet(() -> SourceHealth.of(connector, cluster.worker()));
     }
 }

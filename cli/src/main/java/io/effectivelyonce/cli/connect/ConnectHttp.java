@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.effectivelyonce.cli.output.CommandException;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -15,18 +17,24 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 
 /** Sends requests to Connect's REST API, and repeats them while the workers rebalance. */
 public final class ConnectHttp {
-    private static final Duration READING = Duration.ofSeconds(15);
+    private static final Duration CONNECTING = Duration.ofSeconds(5);
+    private static final Duration READING = Duration.ofSeconds(30);
     private static final Duration CHANGING = Duration.ofMinutes(2);
     private static final Pattern PASSING = Pattern.compile("(?i)rebalanc|timed out|haven't stopped completely");
 
     private final ObjectMapper json = new ObjectMapper();
     private final String address;
-    private final Optional<String> login;
-    private final HttpClient client;
+    private final Optional<String> authorization;
+    private final Optional<SSLContext> tls;
+    private HttpClient client;
+
+    private record Response(int status, String body) {}
 
     /** The login is {@code USER:PASSWORD}. */
     public ConnectHttp(String address, Optional<String> login, WorkerConfig worker, Optional<Path> authorities) {
@@ -34,11 +42,8 @@ public final class ConnectHttp {
             throw CommandException.usage("--connect must be like http://HOST:8083; give credentials with --user");
         }
         this.address = address.replaceFirst("/+$", "");
-        this.login = login;
-        HttpClient.Builder builder =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(Duration.ofSeconds(5));
-        this.client = (address.startsWith("https") ? builder.sslContext(ConnectTls.of(worker, authorities)) : builder)
-                .build();
+        this.authorization = login.map(text -> "Basic " + Base64.getEncoder().encodeToString(text.getBytes(UTF_8)));
+        this.tls = address.startsWith("https") ? Optional.of(ConnectTls.of(worker, authorities)) : Optional.empty();
     }
 
     JsonNode get(String path) {
@@ -48,22 +53,13 @@ public final class ConnectHttp {
     /** The body is null if there is none. */
     JsonNode send(String method, String path, Object body) {
         Duration limit = method.equals("GET") ? READING : CHANGING;
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address + path))
-                .timeout(limit)
-                .header("Content-Type", "application/json")
-                .method(
-                        method,
-                        HttpRequest.BodyPublishers.ofString(
-                                body == null ? "" : json.valueToTree(body).toString()));
-        login.ifPresent(text ->
-                request.header("Authorization", "Basic " + Base64.getEncoder().encodeToString(text.getBytes(UTF_8))));
-        return Polling.until(limit, () -> answer(exchange(request.build())))
+        return Polling.until(limit, () -> answer(exchange(method, URI.create(address + path), body)))
                 .orElseThrow(() -> failure("is still busy with a rebalance or a stop; run the command again"));
     }
 
-    private HttpResponse<String> exchange(HttpRequest request) {
+    private Response exchange(String method, URI uri, Object body) {
         try {
-            return client.send(request, HttpResponse.BodyHandlers.ofString());
+            return method.equals("GET") ? read(uri) : change(method, uri, body);
         } catch (SSLException e) {
             throw failure(
                     "has no trusted certificate for this name; check the address, or give its authority with --ca-file");
@@ -75,8 +71,41 @@ public final class ConnectHttp {
         }
     }
 
-    private Optional<JsonNode> answer(HttpResponse<String> response) {
-        int status = response.statusCode();
+    /** Java's older client can't send PATCH, but starts and ends much sooner than the newer one. */
+    private Response read(URI uri) throws IOException {
+        HttpURLConnection connection = (HttpURLConnection) uri.toURL().openConnection();
+        tls.ifPresent(context -> ((HttpsURLConnection) connection).setSSLSocketFactory(context.getSocketFactory()));
+        connection.setInstanceFollowRedirects(false);
+        connection.setConnectTimeout((int) CONNECTING.toMillis());
+        connection.setReadTimeout((int) READING.toMillis());
+        connection.setRequestProperty("Accept", "application/json");
+        authorization.ifPresent(value -> connection.setRequestProperty("Authorization", value));
+        int status = connection.getResponseCode();
+        try (InputStream body = status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
+            return new Response(status, body == null ? "" : new String(body.readAllBytes(), UTF_8));
+        }
+    }
+
+    private Response change(String method, URI uri, Object body) throws IOException, InterruptedException {
+        if (client == null) {
+            HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
+            tls.ifPresent(builder::sslContext);
+            client = builder.build();
+        }
+        HttpRequest.Builder request = HttpRequest.newBuilder(uri)
+                .timeout(CHANGING)
+                .header("Content-Type", "application/json")
+                .method(
+                        method,
+                        HttpRequest.BodyPublishers.ofString(
+                                body == null ? "" : json.valueToTree(body).toString()));
+        authorization.ifPresent(value -> request.header("Authorization", value));
+        HttpResponse<String> response = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
+        return new Response(response.statusCode(), response.body());
+    }
+
+    private Optional<JsonNode> answer(Response response) {
+        int status = response.status();
         if (status == 401 || status == 403) {
             throw failure("refuses the login; check --user, and --password-file or EFFECTIVELY_ONCE_PASSWORD");
         }

@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -21,7 +22,7 @@ import org.apache.kafka.clients.consumer.OffsetAndTimestamp;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
-/** Reads ranges of topics. It joins no group, commits nothing and creates no topic. */
+/** Reads ranges of topics. It joins no group, commits nothing and creates no topic. Threads take turns. */
 public final class TopicReader implements AutoCloseable {
     private static final Duration SILENCE = Duration.ofSeconds(30);
     private static final Duration POLL = Duration.ofMillis(20);
@@ -35,13 +36,14 @@ public final class TopicReader implements AutoCloseable {
         all.put("auto.offset.reset", "earliest");
         all.put("fetch.max.wait.ms", 10);
         all.put("fetch.max.bytes", 8 << 20);
+        all.put("receive.buffer.bytes", -1);
         all.put("max.poll.records", 2_000);
         this.consumer = new KafkaConsumer<>(all, new ByteArrayDeserializer(), new ByteArrayDeserializer());
         this.report = report;
     }
 
     /** All that the topics have now. A topic that doesn't exist has no ranges. */
-    public List<OffsetRange> ranges(Collection<String> topics) {
+    public synchronized List<OffsetRange> ranges(Collection<String> topics) {
         List<TopicPartition> partitions = topics.stream()
                 .sorted()
                 .flatMap(topic -> IntStream.range(
@@ -56,7 +58,7 @@ public final class TopicReader implements AutoCloseable {
     }
 
     /** The same from the first record of this time or later. */
-    public List<OffsetRange> ranges(Collection<String> topics, Instant since) {
+    public synchronized List<OffsetRange> ranges(Collection<String> topics, Instant since) {
         List<OffsetRange> ranges = ranges(topics);
         if (!since.isAfter(Instant.EPOCH)) {
             return ranges;
@@ -99,7 +101,8 @@ public final class TopicReader implements AutoCloseable {
         });
     }
 
-    private void readWhile(List<OffsetRange> ranges, Predicate<List<ConsumerRecord<byte[], byte[]>>> wantsMore) {
+    private synchronized void readWhile(
+            List<OffsetRange> ranges, Predicate<List<ConsumerRecord<byte[], byte[]>>> wantsMore) {
         List<OffsetRange> open = new ArrayList<>(ranges);
         open.removeIf(range -> range.size() == 0);
         consumer.assign(open.stream().map(OffsetRange::partition).toList());
@@ -145,6 +148,9 @@ public final class TopicReader implements AutoCloseable {
 
     @Override
     public void close() {
-        consumer.close();
+        consumer.wakeup();
+        synchronized (this) {
+            consumer.close(CloseOptions.timeout(Duration.ZERO));
+        }
     }
 }

@@ -6,30 +6,32 @@ import io.effectivelyonce.cli.connect.ConnectHttp;
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.Plugins;
 import io.effectivelyonce.cli.connect.WorkerConfig;
+import io.effectivelyonce.cli.kafka.ClientClasses;
 import io.effectivelyonce.cli.kafka.KafkaAdmin;
 import io.effectivelyonce.cli.kafka.TopicReader;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.sink.inspect.InspectorProvider;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /** The clients of one command. Each is made at its first use, and shared by the connectors with the same credentials. */
 public final class Cluster implements AutoCloseable {
     private final ClusterOptions options;
     private final Report report;
     private final WorkerConfig worker;
-    private final Map<Map<String, Object>, KafkaAdmin> admins = new HashMap<>();
-    private final Map<Map<String, Object>, TopicReader> readers = new HashMap<>();
-    private final List<Sink> sinks = new ArrayList<>();
+    private final Map<Map<String, Object>, KafkaAdmin> admins = new ConcurrentHashMap<>();
+    private final Map<Map<String, Object>, TopicReader> readers = new ConcurrentHashMap<>();
+    private final List<Sink> sinks = new CopyOnWriteArrayList<>();
     private ConnectClient connect;
 
     public Cluster(ClusterOptions options, Report report) {
+        ClientClasses.preload();
         this.options = options;
         this.report = report;
         this.worker = new WorkerConfig(options.workerConfig, options.bootstrap, options.pluginPath);
