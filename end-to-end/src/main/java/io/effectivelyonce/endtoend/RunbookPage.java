@@ -20,9 +20,25 @@ public record RunbookPage(Path file) {
                 checkout.root().resolve("docs").resolve("runbook").resolve(name + ".md"));
     }
 
+    private Path byRest() {
+        return file.resolveSibling("../operating/by-rest.md");
+    }
+
+    /** The page, followed by the procedure by REST that has its title. */
+    private String text() throws IOException {
+        String page = Files.readString(file);
+        String heading = "#" + page.lines().findFirst().orElseThrow() + "\n";
+        return page
+                + Pattern.compile("(?m)^(?=## )")
+                        .splitAsStream(Files.readString(byRest()))
+                        .filter(section -> section.startsWith(heading))
+                        .findFirst()
+                        .orElse("");
+    }
+
     /** The code blocks in this language, in their order. */
     public List<String> blocks(String language) throws IOException {
-        return BLOCK.matcher(Files.readString(file))
+        return BLOCK.matcher(text())
                 .results()
                 .filter(block -> block.group(1).equals(language))
                 .map(block -> block.group(2))
@@ -37,8 +53,7 @@ public record RunbookPage(Path file) {
      * @throws IOException if the block has closed the shell
      */
     public ProgramOutput paste(String block, Map<String, String> variables) throws IOException, InterruptedException {
-        String functions =
-                new RunbookPage(file.resolveSibling("README.md")).blocks("sh").get(1);
+        String functions = new RunbookPage(byRest()).blocks("sh").get(1);
         Path typed = Files.createTempFile("runbook", ".sh");
         try {
             Files.writeString(typed, functions + block + "\ncode=$?\nfalse\necho \"block ended with $code\"\n");
