@@ -5,6 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.effectivelyonce.localstack.ConnectRest;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -12,14 +16,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Gives each test one name for its connector, topic and table. In commands and SQL, {@code NAME} stands for it. */
-@Tag("command")
 abstract class AbstractCommandIT {
     static final Duration LIMIT = Duration.ofSeconds(Long.getLong("command.limit", 120));
     private static final AtomicInteger TESTS = new AtomicInteger();
@@ -29,8 +32,19 @@ abstract class AbstractCommandIT {
     SecuredStack stack;
 
     @RegisterExtension
-    final BeforeEachCallback shared = context -> stack =
-            context.getRoot().getStore(ExtensionContext.Namespace.GLOBAL).getOrComputeIfAbsent(SecuredStack.class);
+    final BeforeEachCallback shared = context -> {
+        stack = context.getRoot().getStore(ExtensionContext.Namespace.GLOBAL).getOrComputeIfAbsent(SecuredStack.class);
+        if (context.getTags().contains("slow")) {
+            stack.startSecondWorker();
+        }
+    };
+
+    @AfterEach
+    void deleteConnector() {
+        if (connect().connectors().contains(name)) {
+            connect().delete(name);
+        }
+    }
 
     @BeforeEach
     void createTopic() {
@@ -60,6 +74,39 @@ abstract class AbstractCommandIT {
                 "event.id.from=topic,partition,offset",
                 "statements=pay",
                 "statements.pay.sql=insert into NAME values (:amount)");
+    }
+
+    void httpSink(Service service) {
+        useDatabase("delivery.connection.");
+        set(
+                "connector.class=IdempotentHttpSinkConnector",
+                "http.api.url=" + service.url() + stack.secret("token"),
+                "delivery.table=deliveries",
+                "delivery.consumer=NAME",
+                "event.id.from=header.id",
+                "event.id.type=text",
+                "connection.validate=false");
+    }
+
+    void searchSink() {
+        set(
+                "connector.class=VersionedElasticsearchSinkConnector",
+                "connection.url=" + stack.servers.elasticsearch().url(),
+                "index.name.format=NAME",
+                "document.id.from=key",
+                "version.from=value.v",
+                "behavior.on.null.values=delete");
+    }
+
+    /** The search server's answer. */
+    String get(String path) throws Exception {
+        return HttpClient.newHttpClient()
+                .send(
+                        HttpRequest.newBuilder(
+                                        URI.create(stack.servers.elasticsearch().url() + "/" + path))
+                                .build(),
+                        HttpResponse.BodyHandlers.ofString())
+                .body();
     }
 
     void useQueue() {
@@ -102,15 +149,29 @@ abstract class AbstractCommandIT {
         return stack.database.rows("select amount from " + name + " order by 1");
     }
 
+    /** With {@code -Dcommand.unpacked=true}, every command runs from the archive. */
     Run run(String line) {
-        return stack.run(line.replace("NAME", name));
+        return Boolean.getBoolean("command.unpacked") ? runUnpacked(line) : stack.run(line.replace("NAME", name));
+    }
+
+    Run runUnpacked(String line) {
+        return stack.runUnpacked(line.replace("NAME", name));
+    }
+
+    /** The line with the options that its plan asks for. */
+    String confirmed(String reapply) {
+        String plan = run(reapply + " --execute")
+                .exits(2)
+                .prints("insert into " + name)
+                .out();
+        return reapply + " " + plan.substring(plan.indexOf("--applied-before")).strip();
     }
 
     void awaitStatus(String... texts) {
         await().atMost(LIMIT)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(300))
-                .untilAsserted(() -> run("status NAME").prints(texts));
+                .untilAsserted(() -> stack.run("status " + name).prints(texts));
     }
 
     List<String> trace(String choice) {

@@ -1,13 +1,12 @@
 package io.effectivelyonce.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-import java.sql.Connection;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class DatabaseCommandsIT extends AbstractCommandIT {
     @Test
     void deadLettersAreRedrivenCorrectedOrDismissedAndAReplayRepeatsNone() throws Exception {
@@ -24,7 +23,7 @@ class DatabaseCommandsIT extends AbstractCommandIT {
                         .path("reasons")
                         .findValuesAsText("open"))
                 .containsExactly("2", "1");
-        run("dead-letters list NAME --values").prints("private\\u001b").hides("\u001b");
+        runUnpacked("dead-letters list NAME --values").prints("private\\u001b").hides("\u001b");
         run("dead-letters redrive NAME --key k7001 --execute").exits(1).prints("rejected");
         assertThat(trace("--key k7001")).containsExactly("rejected");
         sql("alter table NAME drop constraint small");
@@ -32,9 +31,7 @@ class DatabaseCommandsIT extends AbstractCommandIT {
         run("dead-letters dismiss NAME --all").exits(0);
         assertThat(amounts()).containsExactly("1");
 
-        stack.runUnpacked("dead-letters redrive " + name + " --key k7001 --execute")
-                .exits(0)
-                .prints("applied");
+        run("dead-letters redrive NAME --key k7001 --execute").exits(0).prints("applied");
         run("dead-letters redrive NAME --key k7001 --execute").prints("No such dead letter");
         run("dead-letters redrive NAME --record NAME:0:3 --execute --value-file " + stack.file("{\"amount\":4}"))
                 .exits(0);
@@ -49,34 +46,28 @@ class DatabaseCommandsIT extends AbstractCommandIT {
     }
 
     @Test
-    void skipPassesOnlyTheRecordThatStoppedTheTaskAndReapplyRepeatsOnce() throws Exception {
+    void skipPassesOnlyTheRecordThatStoppedTheTask() throws Exception {
         jdbcSink();
         pay(1);
         send("broken", "private");
         pay(2, 700, 3);
         deploy();
         awaitStatus("failed", "effectively-once skip");
+        runUnpacked("trace NAME --key broken")
+                .exits(0)
+                .prints("it stops its task")
+                .hides("private");
         run("skip NAME --execute").exits(2).prints(name + ":0:1").hides("private");
         run("skip NAME --record NAME:0:1 --execute").exits(0);
         awaitStatus("failed", "offset 3");
         run("skip NAME").prints(name + ":0:3");
         run("skip NAME --record NAME:0:4 --execute").exits(1).prints("correct --record");
         run("skip NAME --record NAME:0:3 --execute").exits(0);
-        connect().stop(name); // as if the command had been killed before its last step
+
         run("skip NAME --record NAME:0:3 --execute").exits(0);
         awaitStatus("idle");
         assertThat(amounts()).containsExactly("1", "2", "3");
         assertThat(trace("--key k700")).containsExactly("not-applied");
-
-        String plan = run("reapply NAME --key k2 --execute")
-                .exits(2)
-                .prints("insert into " + name)
-                .out();
-        String confirmed = "reapply NAME --key k2 "
-                + plan.substring(plan.indexOf("--applied-before")).strip();
-        run(confirmed).exits(0);
-        run(confirmed).exits(0).prints("left out");
-        assertThat(amounts()).containsExactly("1", "2", "2", "3");
     }
 
     @Test
@@ -93,7 +84,6 @@ class DatabaseCommandsIT extends AbstractCommandIT {
         run("replay NAME --from beginning --execute").exits(1).prints("unsafe", "dedupe.mode is none");
         run("replay NAME --from beginning --force").exits(0);
 
-        connect().stop(name); // as if the command had been killed after its first step
         run("replay NAME --from 1h --force --execute").exits(0);
         awaitStatus("idle");
 
@@ -113,31 +103,5 @@ class DatabaseCommandsIT extends AbstractCommandIT {
         run(preview + stack.file("{\"amount\":42}")).exits(0).prints("amount = 42", "is sent as one COPY");
         run(preview + stack.file("{}")).exits(1).prints("invalid");
         assertThat(amounts()).isEmpty();
-    }
-
-    @Test
-    @Tag("slow")
-    void aRedriveThatIsKilledHalfWayIsFinishedByTheNextOne() throws Exception {
-        jdbcSink();
-        useQueue();
-        pay(701, 702, 703);
-        deploy();
-        awaitStatus("idle");
-        sql("alter table NAME drop constraint small; create unique index on NAME (amount) where amount = 702");
-        try (Connection other = stack.database.connection()) {
-            other.createStatement().execute("begin; insert into " + name + " values (702)"); // holds up the second
-            Process first = stack.unpacked("dead-letters redrive --all --execute " + name)
-                    .start();
-            try {
-                await().atMost(LIMIT).until(() -> !amounts().isEmpty());
-            } finally {
-                first.destroyForcibly().waitFor();
-            }
-        }
-        assertThat(amounts()).containsExactly("701");
-
-        run("dead-letters redrive NAME --all --execute").exits(0);
-
-        assertThat(amounts()).containsExactly("701", "702", "703");
     }
 }

@@ -2,22 +2,14 @@ package io.effectivelyonce.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class SearchCommandsIT extends AbstractCommandIT {
     @Test
     void anIndexMovesWithItsVersionsAndTheOldOneStaysUntilItsRemovalIsAskedFor() throws Exception {
-        set(
-                "connector.class=VersionedElasticsearchSinkConnector",
-                "connection.url=" + stack.servers.elasticsearch().url(),
-                "index.name.format=NAME",
-                "document.id.from=key",
-                "version.from=value.v",
-                "behavior.on.null.values=delete");
+        searchSink();
         send("a", "{\"v\":5,\"title\":\"old\"}");
         send("a", "{\"v\":7,\"title\":\"new\"}");
         deploy();
@@ -48,15 +40,5 @@ class SearchCommandsIT extends AbstractCommandIT {
 
         set("index.name.format=NAME-empty");
         run("reapply " + configFile() + " --record NAME:0:0 --execute").exits(1).prints("may undo a later event");
-    }
-
-    private String get(String path) throws Exception {
-        return HttpClient.newHttpClient()
-                .send(
-                        HttpRequest.newBuilder(
-                                        URI.create(stack.servers.elasticsearch().url() + "/" + path))
-                                .build(),
-                        HttpResponse.BodyHandlers.ofString())
-                .body();
     }
 }

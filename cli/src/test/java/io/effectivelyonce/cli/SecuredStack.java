@@ -3,7 +3,6 @@ package io.effectivelyonce.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.effectivelyonce.cli.command.EffectivelyOnce;
 import io.effectivelyonce.localstack.Database;
 import io.effectivelyonce.localstack.ElasticsearchVersion;
 import io.effectivelyonce.localstack.LocalStack;
@@ -11,8 +10,6 @@ import io.effectivelyonce.localstack.ManagedServer;
 import io.effectivelyonce.localstack.TestCertificates;
 import io.effectivelyonce.localstack.WorkerSettings;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,19 +28,21 @@ import javax.net.ssl.TrustManagerFactory;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** The servers of all tests: two workers behind TLS and passwords, and a broker that the command reaches with TLS and SASL. */
+/** The servers of all tests: workers behind TLS and passwords, and a broker that the command reaches with TLS and SASL. */
 final class SecuredStack implements AutoCloseable {
     static final String USER = "operator";
     static final String PASSWORD = "kept-in-a-file";
-    private static final Path ROOT = Path.of(System.getProperty("project.root"));
+    static final Path ROOT = Path.of(System.getProperty("project.root"));
 
     final LocalStack servers;
     final Database database;
     final KafkaProducer<String, String> producer;
     private final Path folder = Files.createTempDirectory("effectively-once");
     private final Map<String, String> worker = new HashMap<>();
-    private final TestCertificates certificates = new TestCertificates(folder);
+    final SSLContext trust = SSLContext.getInstance("TLS");
+    final TestCertificates certificates = new TestCertificates(folder);
     private final Path secrets = folder.resolve("secrets.properties");
+    private int asked;
 
     SecuredStack() throws Exception {
         Path keys = certificates.signed("server", "ip:127.0.0.1");
@@ -72,7 +71,7 @@ final class SecuredStack implements AutoCloseable {
                 // the newer servers of the tests lack the module for _reindex
                 .elasticsearch(node -> node.line(ElasticsearchVersion.ELASTICSEARCH_7))
                 .connect(settings)
-                .connect(settings)
+                .connect(settings.andThen(WorkerSettings::later))
                 .start();
         database = servers.postgres().database("command");
         Files.writeString(secrets, "database=" + servers.postgres().password() + "\ntoken=" + PASSWORD);
@@ -89,7 +88,6 @@ final class SecuredStack implements AutoCloseable {
     private Consumer<WorkerSettings> workerSettings() throws IOException, GeneralSecurityException {
         TrustManagerFactory managers = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         managers.init(TestCertificates.load(certificates.trustStore()));
-        SSLContext trust = SSLContext.getInstance("TLS");
         trust.init(null, managers.getTrustManagers(), null);
         String jaas = file(Files.readString(ROOT.resolve("connect-configs/rest-jaas.conf"))
                 .replace("/etc/kafka-connect/secrets/rest-users.properties", file(USER + "=" + PASSWORD)));
@@ -139,16 +137,21 @@ final class SecuredStack implements AutoCloseable {
         return file(all.entrySet().stream().map(Object::toString).collect(Collectors.joining("\n")));
     }
 
-    /** Runs a command in this JVM, which saves seconds; with {@code -Dcommand.unpacked=true} from the archive. */
+    /** Runs a command in this JVM, which saves seconds. */
     Run run(String line) {
-        if (Boolean.getBoolean("command.unpacked")) {
-            return runUnpacked(line);
+        return logged(line, Run.of(arguments(line).toArray(String[]::new)));
+    }
+
+    /** From now on, commands ask a worker that is not the leader. */
+    void startSecondWorker() {
+        if (asked == 0) {
+            servers.workers().get(1).start();
+            asked = 1;
         }
-        StringWriter out = new StringWriter();
-        StringWriter err = new StringWriter();
-        int exitCode = EffectivelyOnce.run(
-                new PrintWriter(out), new PrintWriter(err), arguments(line).toArray(String[]::new));
-        return logged(line, new Run(exitCode, out.toString(), err.toString()));
+    }
+
+    String connectUrl() {
+        return servers.workers().get(asked).url();
     }
 
     ProcessBuilder unpacked(String line) {
@@ -179,7 +182,7 @@ final class SecuredStack implements AutoCloseable {
         List<String> arguments = new ArrayList<>(List.of(line.split(" ")));
         Map.of(
                         "--connect",
-                        servers.workers().get(1).url(),
+                        connectUrl(),
                         "--user",
                         USER,
                         "--password-file",

@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.effectivelyonce.localstack.TcpProxy;
+import java.net.URI;
 import java.sql.Connection;
+import java.time.Instant;
 import java.util.Map;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class StatusIT extends AbstractCommandIT {
     @Test
+    @Tag("slow")
     void tellsTheReasonsOfARunningSinkApart() throws Exception {
         jdbcSink();
         sql("create role NAME superuser login password '" + SecuredStack.PASSWORD
@@ -49,8 +53,31 @@ class StatusIT extends AbstractCommandIT {
                     .isEqualTo(1);
             sql("alter role NAME login");
             awaitStatus("idle");
-            connect().delete(name);
         }
+    }
+
+    @Test
+    @Tag("slow")
+    void outlastsAFirstHandshakeThatTimesOutButReportsAClosedPortSoon() throws Exception {
+        jdbcSink();
+        Instant recovery = Instant.now().plusSeconds(11);
+        try (TcpProxy slow = new TcpProxy(
+                URI.create("//" + stack.servers.kafka().saslServers()).getPort(), client -> {
+                    await().atMost(LIMIT).until(() -> Instant.now().isAfter(recovery));
+                    return new TcpProxy.Filter() {};
+                })) {
+            String status = "status " + configFile() + " --bootstrap-server 127.0.0.1:" + slow.port();
+            run(status).exits(0);
+
+            slow.disconnect();
+            assertThat(run(status).exits(3).err()).hasLineCount(1).contains("can't be reached");
+        }
+    }
+
+    @Test
+    void trustsConnectByTheAuthorityInAFile() {
+        run("status nobody --worker-config " + stack.file("") + " --ca-file " + stack.certificates.authorityPem())
+                .prints("there is no connector");
     }
 
     @Test

@@ -1,0 +1,100 @@
+package io.effectivelyonce.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import org.junit.jupiter.api.Test;
+
+/** Runs each command once: as the runbook prints it, but with the test's names. */
+class RunbookCommandsIT extends AbstractCommandIT {
+    @Test
+    void deadLettersAreRedrivenOrDismissedAndAReplayRepeatsNone() throws Exception {
+        jdbcSink();
+        useQueue();
+        pay(1, 701, 702);
+        deploy();
+        awaitStatus("idle");
+        runUnpacked(printed("README", "status")).exits(0).prints("idle");
+        run(printed("redrive", "list")).exits(1).prints("23514");
+        sql("alter table NAME drop constraint small");
+
+        run(printed("redrive", "dismiss")).exits(0);
+        run(printed("redrive", "redrive")).exits(0);
+        run(printed("replay", "replay") + " --execute").exits(0).prints("verdict: safe");
+
+        awaitStatus("idle");
+        assertThat(amounts()).containsExactly("1", "702");
+    }
+
+    @Test
+    void theRecordThatStoppedATaskIsSkippedAndAppliedLater() throws Exception {
+        jdbcSink();
+        pay(1, 701, 2);
+        deploy();
+        awaitStatus("failed");
+        run(printed("README", "trace")).exits(0).prints("failed", "it stops its task", "23514");
+
+        String plan = run(printed("reset-one-partition", "skip")).exits(0).out();
+        run(plan.substring(plan.indexOf("skip ")).strip()).exits(0);
+        awaitStatus("idle");
+        assertThat(amounts()).containsExactly("1", "2");
+
+        sql("alter table NAME drop constraint small");
+        run(printed("reset-one-partition", "reapply")).exits(0);
+        String again = confirmed("reapply NAME --key k2");
+        run(again).exits(0);
+        run(again).exits(0).prints("left out");
+        assertThat(amounts()).containsExactly("1", "2", "2", "701");
+    }
+
+    @Test
+    void aRequestInDoubtIsListedWithoutItsSecretAndDecided() throws Exception {
+        try (Service service = new Service(Service.NO_ANSWER)) {
+            httpSink(service);
+            set(
+                    "idempotency.key.header=",
+                    "behavior.on.unknown=fail",
+                    "request.body.format=form",
+                    "request.body=amount=${amount}&key=" + stack.secret("token"));
+            pay(701);
+            deploy();
+            awaitStatus("failed");
+            run("unknown list NAME").exits(1).hides("amount");
+            run(printed("unknown-requests", "list")).exits(1).prints("amount=701&key=" + stack.secret("token"));
+
+            run(printed("unknown-requests", "decide")).exits(0);
+
+            awaitStatus("idle");
+            assertThat(service.received).containsExactly("amount=701&key=" + SecuredStack.PASSWORD);
+        }
+    }
+
+    @Test
+    void thePreviewedDocumentMovesWithItsVersion() throws Exception {
+        searchSink();
+        send("a", "{\"v\":7}");
+        deploy();
+        awaitStatus("idle");
+        String previewed =
+                run("preview NAME --json").exits(0).json().at("/effects/0/body").asText();
+        String changes = stack.file("{\"mappings\":{\"properties\":{\"price\":{\"type\":\"double\"}}}}");
+
+        run(printed("move-index", "move-index").replace("changes.json", changes))
+                .exits(0);
+
+        assertThat(get(name + "-2/_doc/a")).contains("\"_version\":7", "\"_source\":" + previewed);
+        assertThat(get(name + "-2/_mapping")).contains("double");
+    }
+
+    private static String printed(String page, String command) throws IOException {
+        return Files.readAllLines(SecuredStack.ROOT.resolve("docs/runbook/" + page + ".md")).stream()
+                .filter(line -> line.startsWith("effectively-once ") && line.contains(" " + command))
+                .findFirst()
+                .orElseThrow()
+                .replaceAll("^effectively-once | +#.*", "")
+                .replaceAll("sink-\\w+|products", "NAME")
+                .replace("order-17", "k701")
+                .replace("ID", "NAME-k701");
+    }
+}
