@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import javax.net.SocketFactory;
 
 /**
  * A TCP proxy in front of a server on this machine. It forwards everything. It can also close connections, be unreachable for a while, add
@@ -56,6 +57,15 @@ public final class TcpProxy implements AutoCloseable {
     /** Forwards data that the filters allow. Each connection gets its own filter, which is created for the client's socket. */
     public TcpProxy(int serverPort, Function<Socket, Filter> filters) {
         this(serverPort, (client, port) -> new Socket(InetAddress.getLoopbackAddress(), port), filters);
+    }
+
+    /** Reaches the server with these sockets, so that clients and filters see plain text of a server that speaks TLS. */
+    public static TcpProxy through(SocketFactory sockets, int serverPort, Function<Socket, Filter> filters) {
+        return new TcpProxy(
+                serverPort,
+                (client, port) ->
+                        sockets.createSocket(InetAddress.getLoopbackAddress().getHostAddress(), port),
+                filters);
     }
 
     TcpProxy(int serverPort, Route route, Function<Socket, Filter> filters) {
