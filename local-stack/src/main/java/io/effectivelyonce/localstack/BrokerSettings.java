@@ -8,7 +8,7 @@ public final class BrokerSettings extends BaseSettings<BrokerSettings> {
     private OptionalInt saslPort = OptionalInt.empty();
 
     BrokerSettings() {
-        super("-Xms256m", "-Xmx1g", NO_VERIFICATION);
+        super("-Xms256m", "-Xmx1g", "-XX:+UnlockDiagnosticVMOptions", NO_VERIFICATION);
     }
 
     @Override

@@ -10,7 +10,7 @@ public final class ElasticsearchSettings extends BaseSettings<ElasticsearchSetti
     private Optional<ElasticsearchSecurity> security = Optional.empty();
 
     ElasticsearchSettings() {
-        super("-Xms512m", "-Xmx512m", NO_VERIFICATION);
+        super("-Xms512m", "-Xmx512m", "-XX:+UnlockDiagnosticVMOptions", NO_VERIFICATION);
     }
 
     /** Uses the newest version that runs on JDK 17, even if there is a newer JDK. */
