@@ -149,16 +149,34 @@ abstract class AbstractMySqlKeysIT extends TableModePart {
         // only from the last row to the first do the keys allow these
         IntStream.range(0, 300).forEach(n -> log.add(row(300 + n, 299 - n, fields("v", 300 - n))));
         IntStream.range(0, 299).forEach(n -> log.add(tombstone(600 + n, 299 - n)));
-        long before = statementsSoFar();
+        long before = counted("Com_(insert|update|delete)");
         try (SinkTaskHarness task = upserts().start()) {
             task.write(log);
         }
         assertThat(orders()).containsExactly("0 1");
-        assertThat(statementsSoFar() - before).isLessThan(40);
+        assertThat(counted("Com_(insert|update|delete)") - before).isLessThan(40);
     }
 
-    private long statementsSoFar() {
-        return db.rows("SHOW GLOBAL STATUS WHERE variable_name IN ('Com_insert', 'Com_update', 'Com_delete')").stream()
+    @Test
+    void rowsAreFoundWithoutReadingTheWholeTable() {
+        db.run(
+                "CREATE TABLE orders (a varchar(9) CHARACTER SET latin1, b int, v int UNIQUE, version bigint, PRIMARY KEY (a, b))");
+        try (SinkTaskHarness task = guarded("hard").set("pk.fields", "a,b").start()) {
+            task.write(IntStream.range(0, 4000)
+                    .mapToObj(n -> versionedRow(n, 1, fields("a", n, "b", n), n < 2000 ? fields("v", n) : null))
+                    .toList());
+            long before = counted("Handler_read_(rnd_)?next");
+            task.write(IntStream.range(0, 100)
+                    .mapToObj(n -> versionedRow(4000 + n, 2, fields("a", n, "b", n), n < 50 ? fields("v", -n) : null))
+                    .toList());
+            assertThat(counted("Handler_read_(rnd_)?next") - before).isLessThan(2000);
+        }
+        assertThat(db.rows("SELECT count(*), min(v) FROM orders")).containsExactly("1950 -49");
+    }
+
+    /** The sum of the server's counters that match a pattern. */
+    private long counted(String names) {
+        return db.rows("SHOW GLOBAL STATUS WHERE variable_name RLIKE '^" + names + "$'").stream()
                 .mapToLong(row -> Long.parseLong(row.substring(row.indexOf(' ') + 1)))
                 .sum();
     }
