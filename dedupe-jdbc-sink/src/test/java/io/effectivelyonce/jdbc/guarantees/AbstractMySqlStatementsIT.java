@@ -5,8 +5,10 @@ import static io.effectivelyonce.sink.testing.SinkRecords.id;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
+import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -166,5 +168,37 @@ abstract class AbstractMySqlStatementsIT extends SuitePart {
             assertThat(task.awaitOutcomes().deadLetters()).isEmpty();
         }
         assertThat(db.count("t")).isEqualTo(3);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            UPDATE t s SET s.n = s.n + 1 WHERE s.sku = :v                       | 7     | 0 | 11
+            UPDATE accounts a JOIN t ON sku = :v SET n = 6 WHERE a.id = 1       | 7     | 0 | 11
+            INSERT INTO t SET n = :v                                            | 1.5   | 1 | 10
+            UPDATE t s SET s.sku = 'x', s.n = :v                                | 1.5   | 1 | 10
+            UPDATE t SET n = n + :v                                             | 1.5   | 1 | 10
+            UPDATE t SET n = n + :v                                             | -1    | 0 | 8
+            UPDATE t SET n = coalesce(9007199254740993) + :v - 9007199254740993 | "1"   | 0 | 2
+            UPDATE t SET n = 0 WHERE price = :v                                 | 1.004 | 0 | 10
+            UPDATE t SET n = 0 WHERE n > :v                                     | -0.5  | 0 | 0
+            UPDATE t SET n = 0 WHERE at < :v                 | "2026-01-01T00:00:00.5Z" | 0 | 0
+            """)
+    void onlyAStoredValueHasToFitItsColumn(String sql, String value, int rejected, String sum) {
+        db.run(
+                "CREATE TABLE t (sku varchar(9), n int unsigned, price decimal(5, 2) DEFAULT 1, at datetime DEFAULT '2026-01-01');"
+                        + " INSERT INTO t (sku, n) VALUES ('7', 5), ('007', 5)");
+
+        assertThat(write(
+                        server.statement(sql),
+                        value.startsWith("\"") ? value.replace("\"", "") : new BigDecimal(value)))
+                .hasSize(rejected);
+        assertThat(db.rows("SELECT sum(n) FROM t")).containsExactly(sum);
+    }
+
+    @Test
+    void theLogNamesParametersWithoutAColumn() {
+        assertThat(LogCapture.during(
+                        () -> write(server.statement("UPDATE accounts SET trail = trim(:v) WHERE id = :n"), "x")))
+                .contains("No column gives a type to :value.v, so");
     }
 }

@@ -55,6 +55,8 @@ abstract class AbstractMySqlTablesIT extends SuitePart {
             statements.one.sql  | INSERT IGNORE INTO payments VALUES (1, 1)     | ON DUPLICATE KEY UPDATE id = id
             statements.one.sql  | REPLACE INTO payments VALUES (1, 1)           | counts a changed row twice
             statements.one.sql  | INSERT Old SELECT :amount                     | InnoDB
+            statements.one.sql  | UPDATE accounts a JOIN Old o SET o.n = 1      | InnoDB
+            statements.one.sql  | UPDATE (accounts AS a, `Old`) SET n = 1       | InnoDB
             statements.one.sql  | UPDATE accounts SET missing = :amount         | missing
             statements.one.sql  | INSERT /*! IGNORE */ INTO payments VALUES (1) | plain SQL
             statements.one.sql  | UPDATE accounts SET balance = 1--:amount      | write a space

@@ -1,6 +1,5 @@
 package io.effectivelyonce.jdbc.mysql.statement;
 
-import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.mysql.value.MySqlType;
 import io.effectivelyonce.jdbc.mysql.value.MySqlValues;
@@ -8,23 +7,23 @@ import io.effectivelyonce.jdbc.mysql.value.PacketLimit;
 import io.effectivelyonce.jdbc.sql.Expression;
 import io.effectivelyonce.jdbc.sql.NamedParameter;
 import io.effectivelyonce.jdbc.sql.NotCombinableException;
-import io.effectivelyonce.jdbc.sql.TableStatement;
 import io.effectivelyonce.jdbc.statement.StatementExplanation;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** A configured statement on one connection. */
 final class MySqlStatement {
     private final Connection connection;
     private final StatementConfig config;
     private final String sql;
-    private final Optional<TableStatement> parsed;
+
     private final List<MySqlType> types;
     private Optional<MultiRowInsert> insert = Optional.empty();
     private List<String> limits = List.of();
@@ -33,8 +32,8 @@ final class MySqlStatement {
         this.connection = connection;
         this.config = config;
         this.sql = MultiRowInsert.text(new Expression(config.sql().tokens()));
-        this.parsed = TableStatement.find(config.sql());
-        this.types = readTypes();
+
+        this.types = ParameterTypes.of(connection, config.sql());
         try {
             insert = Optional.of(MultiRowInsert.of(config.sql()));
         } catch (NotCombinableException e) {
@@ -42,15 +41,8 @@ final class MySqlStatement {
         }
     }
 
-    private List<MySqlType> readTypes() throws SQLException {
-        Optional<TableName> table = StatementCheck.target(config.sql());
-        return parsed.isPresent() && table.isPresent()
-                ? ParameterTypes.of(connection, parsed.get(), table.get())
-                : Collections.nCopies(config.sql().parameters().size(), MySqlType.UNKNOWN);
-    }
-
     boolean altered() throws SQLException {
-        return !readTypes().equals(types);
+        return !ParameterTypes.of(connection, config.sql()).equals(types);
     }
 
     /**
@@ -106,11 +98,23 @@ final class MySqlStatement {
     }
 
     StatementExplanation explanation() {
+        String untyped = IntStream.range(0, types.size())
+                .filter(i -> types.get(i).equals(MySqlType.UNKNOWN))
+                .mapToObj(i -> ":" + config.sql().parameters().get(i))
+                .distinct()
+                .collect(Collectors.joining(", "));
         return new StatementExplanation(
-                config.name(),
-                insert.isPresent() ? StatementExplanation.Method.MANY_ROWS : StatementExplanation.Method.ROW_BY_ROW,
-                false,
-                limits);
+                        config.name(),
+                        insert.isPresent()
+                                ? StatementExplanation.Method.MANY_ROWS
+                                : StatementExplanation.Method.ROW_BY_ROW,
+                        false,
+                        limits)
+                .with(
+                        untyped.isEmpty()
+                                ? List.of()
+                                : List.of("No column gives a type to " + untyped
+                                        + ", so the record's type applies; use CAST for another."));
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.effectivelyonce.jdbc.mysql.statement;
 
-import io.effectivelyonce.database.IdentifierSyntax;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.config.StatementOptions;
@@ -9,9 +8,7 @@ import io.effectivelyonce.jdbc.sql.ParsedSql;
 import io.effectivelyonce.mysql.MySqlCatalog;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Finds what keeps a statement from running with the guarantees. */
 public final class StatementCheck {
@@ -35,8 +32,13 @@ public final class StatementCheck {
                             + " a changed row twice, and an unchanged one like a new one. Remove the option, or use INSERT or UPDATE");
         }
         MySqlCatalog.check(connection, MultiRowInsert.text(all));
-        Optional<TableName> table = target(statement.sql());
-        return table.isPresent() ? MySqlCatalog.engineProblem(connection, table.get()) : Optional.empty();
+        for (NamedTable table : NamedTable.in(all)) {
+            Optional<String> problem = MySqlCatalog.engineProblem(connection, table.name());
+            if (problem.isPresent()) {
+                return problem;
+            }
+        }
+        return Optional.empty();
     }
 
     /** The first table that a statement changes, if it names one. */
@@ -48,15 +50,10 @@ public final class StatementCheck {
                 || !all.tokens().get(at).isName()) {
             return Optional.empty();
         }
-        List<String> parts = (all.has(at + 1, ".") ? Stream.of(at, at + 2) : Stream.of(at))
-                .map(all.tokens()::get)
-                // the case of a table's name matters
-                .map(token -> token.source().startsWith("`") ? token.name() : token.source())
-                .toList();
-        return Optional.of(new TableName(parts, IdentifierSyntax.MYSQL));
+        return Optional.of(NamedTable.at(all, at).name());
     }
 
-    private static int afterVerb(Expression all) {
+    static int afterVerb(Expression all) {
         int at = all.find("INSERT", "REPLACE", "UPDATE", "DELETE") + 1;
         while (all.has(at, BEFORE_TABLE)) {
             at++;

@@ -1,0 +1,62 @@
+package io.effectivelyonce.jdbc.mysql.statement;
+
+import io.effectivelyonce.database.IdentifierSyntax;
+import io.effectivelyonce.database.TableName;
+import io.effectivelyonce.jdbc.sql.Expression;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A name at a place where a statement names tables. The catalog shows whether it is one.
+ *
+ * @param alias the word after it, which may be an alias
+ */
+record NamedTable(TableName name, String alias) {
+    /** The names in all clauses and subqueries, in order. */
+    static List<NamedTable> in(Expression all) {
+        List<NamedTable> tables = new ArrayList<>();
+        int target = StatementCheck.afterVerb(all);
+        // for each depth of parentheses, whether a list of tables is open
+        BitSet listing = new BitSet();
+        int depth = 0;
+        boolean expected = false;
+        for (int i = 0; i < all.size(); i++) {
+            expected |= i == target;
+            if (all.has(i, "(")) {
+                listing.set(++depth, expected);
+                continue;
+            }
+            if (all.has(i, ")")) {
+                depth = Math.max(0, depth - 1);
+            } else if (all.has(i, "SET", "WHERE", "SELECT", "VALUES", "GROUP", "ORDER", "DUPLICATE")) {
+                listing.clear(depth);
+            } else if (expected && all.tokens().get(i).isName()) {
+                listing.set(depth);
+                tables.add(at(all, i));
+            }
+            expected = all.has(i, "FROM", "JOIN", "STRAIGHT_JOIN", "USING") || (listing.get(depth) && all.has(i, ","));
+        }
+        return tables;
+    }
+
+    static NamedTable at(Expression all, int first) {
+        int last = all.has(first + 1, ".") ? first + 2 : first;
+        List<String> parts = Stream.of(first, last)
+                .distinct()
+                .map(all.tokens()::get)
+                // the case of a table's name matters
+                .map(token -> Character.isJavaIdentifierStart(token.source().charAt(0)) ? token.source() : token.name())
+                .toList();
+        int next = last + (all.has(last + 1, "AS") ? 2 : 1);
+        return new NamedTable(
+                new TableName(parts, IdentifierSyntax.MYSQL),
+                next < all.size() ? all.tokens().get(next).name() : "");
+    }
+
+    boolean isCalled(String qualifier) {
+        return qualifier.equalsIgnoreCase(alias)
+                || qualifier.equalsIgnoreCase(name.parts().get(name.parts().size() - 1));
+    }
+}
