@@ -2,7 +2,7 @@ package io.effectivelyonce.jdbc.sql;
 
 import java.util.List;
 
-/** Finds the named parameters of a MySQL statement. The sink's sessions have neither ANSI_QUOTES nor NO_BACKSLASH_ESCAPES. */
+/** Finds the named parameters of a MySQL statement. The sink's sessions never have NO_BACKSLASH_ESCAPES, and what is in double quotes is skipped, be it text or a name. */
 final class MySqlLexer extends SqlLexer {
     MySqlLexer(String sql) {
         super(sql, List.of("INSERT", "REPLACE", "UPDATE", "DELETE", "SELECT", "WITH", "CALL"));

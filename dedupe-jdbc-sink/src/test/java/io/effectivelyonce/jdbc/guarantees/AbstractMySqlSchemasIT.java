@@ -27,6 +27,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tables are created, altered, checked and previewed. */
 abstract class AbstractMySqlSchemasIT extends TableModePart {
@@ -88,8 +89,9 @@ abstract class AbstractMySqlSchemasIT extends TableModePart {
         assertThat(db.rows("SELECT id, v, paid + 0 FROM orders")).containsExactly("1 a 1");
     }
 
-    @Test
-    void theColumnsOfACopyAreWidenedAndKeepTheirAttributes() {
+    @ParameterizedTest
+    @ValueSource(strings = {"TRADITIONAL", "ANSI"})
+    void theColumnsOfACopyAreWidenedAndKeepTheirAttributes(String mode) {
         db.run(
                 "CREATE TABLE orders (id int PRIMARY KEY, n int NOT NULL DEFAULT 5 COMMENT 'kept', d decimal(3,1),"
                         + " v varchar(2) COLLATE utf8mb4_bin UNIQUE, at datetime DEFAULT now(), e enum('a'), kafka_offset bigint)");
@@ -112,7 +114,9 @@ abstract class AbstractMySqlSchemasIT extends TableModePart {
             task.put(wide).awaitWaiting();
             Waiting.await().until(() -> log.text().contains("MODIFY `n` bigint NOT NULL"));
         }
-        try (SinkTaskHarness task = copy("orders").start()) {
+        try (SinkTaskHarness task = copy("orders")
+                .set("connection.sessionVariables", "sql_mode=" + mode)
+                .start()) {
             task.write(wide);
         }
         assertThat(db.rows("SELECT n, d, v, microsecond(at), e FROM orders"))

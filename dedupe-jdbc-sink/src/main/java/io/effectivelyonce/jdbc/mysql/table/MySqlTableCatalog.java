@@ -12,6 +12,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,7 +72,7 @@ final class MySqlTableCatalog implements TableCatalog {
                         table
                                 + " is a view, whose keys and engine the server doesn't show; name its table, or write to it with statements")
                 : MySqlCatalog.engineProblem(connection, table);
-        List<String> lines = view ? List.of() : createTable(table).lines().toList();
+        List<String> lines = view ? List.of() : fullCreateTable(table).lines().toList();
         List<MySqlColumns.Column> all = MySqlColumns.inOrder(connection, table);
         Map<String, ColumnShape> columns = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         all.forEach(column -> columns.put(
@@ -128,6 +129,19 @@ final class MySqlTableCatalog implements TableCatalog {
             digests.put(table, NEXT_NUMBER.matcher(createTable(table)).replaceAll(""));
         }
         return digests;
+    }
+
+    /** Modes such as ANSI change the quotes and leave out attributes. The session keeps them for the user's statements. */
+    private String fullCreateTable(TableName table) throws SQLException {
+        try (Statement modes = connection.createStatement()) {
+            modes.execute(
+                    "SET @effectively_once_modes = @@sql_mode, sql_mode = 'STRICT_ALL_TABLES', sql_quote_show_create = 1");
+            try {
+                return createTable(table);
+            } finally {
+                modes.execute("SET sql_mode = @effectively_once_modes");
+            }
+        }
     }
 
     private String createTable(TableName table) throws SQLException {
