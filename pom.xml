@@ -101,6 +101,8 @@
     <!-- Tests and tools. -->
     <!-- bin/compatibility runs the tests with this tag -->
     <excluded.tags>slow</excluded.tags>
+    <!-- bin/compatibility builds and tests the Javadoc jars -->
+    <maven.javadoc.skip>true</maven.javadoc.skip>
     <short-lived.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+UseTransparentHugePages -XX:MetaspaceSize=256m</short-lived.jvm>
     <slf4j.version>2.0.17</slf4j.version>
     <junit.version>5.14.4</junit.version>
@@ -437,12 +439,11 @@
     </plugins>
   </build>
   <profiles>
-    <!-- Builds the archives without tests, static analysis, Javadoc and sources. -->
+    <!-- Builds the archives without tests, static analysis and sources. -->
     <profile>
       <id>quick</id>
       <properties>
         <maven.test.skip>true</maven.test.skip>
-        <maven.javadoc.skip>true</maven.javadoc.skip>
         <maven.source.skip>true</maven.source.skip>
         <error-prone.options>-XepDisableAllChecks</error-prone.options>
       </properties>

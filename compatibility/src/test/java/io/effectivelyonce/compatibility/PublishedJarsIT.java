@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import java.util.jar.JarFile;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Tests the source and Javadoc jars that a public repository requires. The build checks the required contents of the POM (enforcer, root
  * POM).
  */
+@Tag("slow")
 class PublishedJarsIT {
     @ParameterizedTest
     @MethodSource("io.effectivelyonce.localstack.ShippedModules#all")
