@@ -3,7 +3,7 @@ package io.effectivelyonce.compatibility;
 import java.util.EnumSet;
 import java.util.List;
 
-/** The versions that a run tests: the oldest and the newest by default, and all of them with {@code -Dcompatibility.lines=all}. */
+/** The versions that a run tests: the oldest and newest worker and the newest server, or all of them with {@code -Dcompatibility.lines=all}. */
 public final class VersionMatrix {
     private static final boolean ALL = "all".equals(System.getProperty("compatibility.lines"));
 
@@ -22,6 +22,6 @@ public final class VersionMatrix {
     }
 
     static EnumSet<PostgresVersion> servers() {
-        return ALL ? EnumSet.allOf(PostgresVersion.class) : EnumSet.of(PostgresVersion.V13, PostgresVersion.V18);
+        return ALL ? EnumSet.allOf(PostgresVersion.class) : EnumSet.of(PostgresVersion.V18);
     }
 }
