@@ -51,7 +51,7 @@ abstract class AbstractMySqlSourceIT extends AbstractSourceIT {
             binary(16)      | x'ff275c00'            | x'fe275c00'
             char(36)        | uuid()                 | uuid()
             varchar(9)      | 'a,\\n''%🙂'           | ''
-            bigint unsigned | 18446744073709551614   | 18446744073709551615
+            bigint unsigned | 9223372036854775806    | 9223372036854775807
             decimal(20)     | 9007199254740992       | 9007199254740993
             datetime(6)     | '2026-01-02 03:04:05'  | '2026-01-02 03:04:05.000001'
             """)
@@ -101,7 +101,7 @@ abstract class AbstractMySqlSourceIT extends AbstractSourceIT {
                             ByteBuffer.wrap(new byte[] {-1, 0}),
                             "ü🙂",
                             true,
-                            (short) 1,
+                            (byte) 1,
                             4294967295L,
                             1.2345678f,
                             2,
@@ -111,6 +111,16 @@ abstract class AbstractMySqlSourceIT extends AbstractSourceIT {
                             "{\"a\":[1,\"b, c\"]}",
                             null);
         }
+    }
+
+    @Test
+    void anUnsignedNumberThatWouldBecomeNegativeStopsTheTask() {
+        database.run("alter table outbox_event add total bigint unsigned default 9223372036854775808");
+        insert("a");
+        try (SourceHarness source = start()) {
+            assertThatThrownBy(source::poll).hasMessageContainingAll("column total", "decimal(20)");
+        }
+        assertThat(unpublished()).containsExactly("a");
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.HexFormat;
 import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.errors.ConnectException;
 
 /**
  * A column of an outbox in MySQL. Values are read as the server's text, because drivers and their options differ in what they make of
@@ -71,7 +72,7 @@ record MySqlColumn(String name, String declared, MySqlType type, boolean nullabl
     Object keyArgument(String text) {
         return switch (type) {
             case BYTES -> HexFormat.of().parseHex(text);
-            case INT16, INT32, INT64, DECIMAL -> new BigDecimal(text);
+            case INT8, INT16, INT32, INT64, DECIMAL -> new BigDecimal(text);
             default -> text;
         };
     }
@@ -94,9 +95,10 @@ record MySqlColumn(String name, String declared, MySqlType type, boolean nullabl
     private Object parse(String text) {
         return switch (type) {
             case BIT -> !text.equals("0");
+            case INT8 -> Byte.valueOf(text);
             case INT16 -> Short.valueOf(text);
             case INT32 -> Integer.valueOf(text);
-            case INT64 -> new BigDecimal(text).longValue();
+            case INT64 -> int64(text);
             case FLOAT -> Float.valueOf(text);
             case DOUBLE -> Double.valueOf(text);
             case JSON -> compact(text);
@@ -106,6 +108,16 @@ record MySqlColumn(String name, String declared, MySqlType type, boolean nullabl
             case TIMESTAMP -> time(text).toLocalDate() + "T" + text.substring(text.indexOf(' ') + 1) + "Z";
             default -> text;
         };
+    }
+
+    private Long int64(String text) {
+        try {
+            return Long.valueOf(text);
+        } catch (NumberFormatException e) {
+            throw new ConnectException(
+                    "An unpublished row has a number above " + Long.MAX_VALUE + " in column " + name
+                            + ", which Connect's int64 can't hold. Make the column decimal(20), which is published as text; then restart the task");
+        }
     }
 
     private static LocalDateTime time(String text) {

@@ -7,6 +7,7 @@ import org.apache.kafka.connect.data.SchemaBuilder;
 /** The types of columns, as far as they are read differently. */
 enum MySqlType {
     BIT,
+    INT8,
     INT16,
     INT32,
     INT64,
@@ -28,7 +29,7 @@ enum MySqlType {
         boolean unsigned = declared.contains(" unsigned");
         return switch (declared.split("\\W", 2)[0]) {
             case "bit" -> declared.equals("bit(1)") ? BIT : BYTES;
-            case "tinyint" -> INT16;
+            case "tinyint" -> unsigned ? INT16 : INT8;
             case "smallint" -> unsigned ? INT32 : INT16;
             case "mediumint" -> INT32;
             case "int" -> unsigned ? INT64 : INT32;
@@ -49,6 +50,7 @@ enum MySqlType {
     SchemaBuilder schema() {
         return switch (this) {
             case BIT -> SchemaBuilder.bool();
+            case INT8 -> SchemaBuilder.int8();
             case INT16 -> SchemaBuilder.int16();
             case INT32 -> SchemaBuilder.int32();
             case INT64 -> SchemaBuilder.int64();
