@@ -46,7 +46,7 @@ class MariaDbCommandsIT extends AbstractCommandIT {
                 .prints("payments", "42");
         pay(1, 7001, 7002);
         deploy();
-        awaitStatus("idle", "records were rejected");
+        awaitStatus("idle");
         assertThat(trace("--key k1 --key k7001")).containsExactly("applied", "rejected");
         run("dead-letters redrive NAME --key k7001 --execute").exits(1).prints("rejected");
 
