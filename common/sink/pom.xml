@@ -96,6 +96,7 @@
               <!-- Maven resolves this jar even if no test is compiled -->
               <skip>false</skip>
               <includes>
+                <include>io/effectivelyonce/sink/config/ForeignOptionsSection*</include>
                 <include>io/effectivelyonce/sink/config/Option*</include>
                 <include>io/effectivelyonce/sink/testing/**</include>
               </includes>
