@@ -17,7 +17,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** However many records wait in Kafka, a task with default settings keeps few of them in memory. */
 class JdbcTaskMemoryTest {
@@ -55,14 +55,21 @@ class JdbcTaskMemoryTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {10, 500, 20_000, 500_000})
-    void aTaskUsesLittleMemoryDuringAnOutageWhateverTheSizeOfTheRecords(int characters) {
+    @CsvSource({
+        "postgresql, 10",
+        "postgresql, 500",
+        "postgresql, 20000",
+        "postgresql, 500000",
+        "mysql, 10",
+        "mysql, 20000"
+    })
+    void aTaskUsesLittleMemoryDuringAnOutageWhateverTheSizeOfTheRecords(String database, int characters) {
         long before = used();
         try (SinkTaskHarness task = SinkTaskHarness.start(
                 DedupeJdbcSinkTask::new,
                 Map.of(
                         "name", "orders",
-                        "connection.url", "jdbc:postgresql://127.0.0.1:" + away.getLocalPort() + "/away",
+                        "connection.url", "jdbc:" + database + "://127.0.0.1:" + away.getLocalPort() + "/away",
                         "statements", "one",
                         "statements.one.sql",
                                 "INSERT INTO orders (id, customer, note) VALUES (:event.id, :customer, :note)"))) {
