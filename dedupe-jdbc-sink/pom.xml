@@ -113,7 +113,7 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <!-- each class starts a server of its own, and mostly waits for it -->
-          <forkCount>2</forkCount>
+          <forkCount>3</forkCount>
         </configuration>
       </plugin>
       <plugin>

@@ -26,6 +26,7 @@ public final class PostgresServer extends DatabaseServer {
 
     private static final String USER = "postgres";
     private static final String SERVICE_DATABASE = "postgres";
+    private static final int FIRST_WITH_STRATEGIES = 15;
     private static final String DUPLICATE_DATABASE = "42P04";
 
     private final BuildLayout layout;
@@ -68,7 +69,10 @@ public final class PostgresServer extends DatabaseServer {
     void create(String name) {
         try (Connection connection = connect(SERVICE_DATABASE);
                 Statement statement = connection.createStatement()) {
-            statement.execute("create database " + statement.enquoteIdentifier(name, true));
+            // copying the files is half the work, unless its checkpoints have to wait for the disk
+            boolean copy = programs.major() >= FIRST_WITH_STRATEGIES && "off".equals(settings.get("fsync"));
+            statement.execute(
+                    "create database " + statement.enquoteIdentifier(name, true) + (copy ? " strategy file_copy" : ""));
         } catch (SQLException e) {
             if (!DUPLICATE_DATABASE.equals(e.getSQLState())) {
                 throw new ServerFailedException("Database " + name + " could not be created", log(), e);

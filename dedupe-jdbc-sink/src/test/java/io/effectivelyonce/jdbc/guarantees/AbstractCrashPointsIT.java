@@ -27,6 +27,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -203,11 +204,13 @@ abstract class AbstractCrashPointsIT extends SuitePart {
     }
 
     static Stream<Kind> kinds() {
+        return Stream.of(new Statements("payment,stock", "statement", 1), new Rows("hard"));
+    }
+
+    static Stream<Kind> furtherKinds() {
         return Stream.of(
-                new Statements("payment,stock", "statement", 1),
                 new Statements("payment,stock", "statement", 2),
                 new Statements("payment,balance", "event", 1),
-                new Rows("hard"),
                 new Rows("soft"));
     }
 
@@ -260,6 +263,13 @@ abstract class AbstractCrashPointsIT extends SuitePart {
         for (Future<?> each : all) {
             each.get();
         }
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @MethodSource("furtherKinds")
+    void aCrashChangesNothingWithSeveralWritersEventOrderOrSoftDeletes(Kind kind) throws Exception {
+        aCrashBetweenAnyTwoCallsHasTheSameResultAsNoCrash(kind);
     }
 
     /** Runs the crash points of one thread, one after the other. */

@@ -6,10 +6,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Where PostgreSQL's programs come from in a fresh checkout. */
+@Tag("slow")
 class PostgresProgramsIT {
     private static final Map<String, String> SYSTEM_ONLY = Map.of("PATH", "/usr/sbin:/usr/bin:/sbin:/bin");
 
