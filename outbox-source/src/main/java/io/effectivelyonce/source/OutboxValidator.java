@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.config.Config;
 import org.apache.kafka.common.config.ConfigValue;
+import org.apache.kafka.connect.data.Schema;
 
 /** Checks a configuration against the database. It runs the task's own statements for no rows, and rolls them back. */
 final class OutboxValidator {
@@ -84,8 +85,8 @@ final class OutboxValidator {
             return Optional.empty();
         }
         try {
-            column(table, prefix + "table.field.event.id", "id");
-            column(table, prefix + "table.field.event.key", "aggregateid");
+            requireTextOrMode(column(table, prefix + "table.field.event.id", "id"), prefix);
+            requireTextOrMode(column(table, prefix + "table.field.event.key", "aggregateid"), prefix);
             if (props.getOrDefault(prefix + "route.topic.replacement", "$").contains("$")) {
                 column(table, prefix + "route.by.field", "aggregatetype");
             }
@@ -95,6 +96,17 @@ final class OutboxValidator {
                             + " has only the number of a large object; remove @Lob and make the column text or jsonb");
         } catch (OptionException e) {
             return Optional.of(e.getMessage());
+        }
+    }
+
+    /** The usual converters make bytes unreadable, and that shows only when the rows are marked already. */
+    private void requireTextOrMode(Column column, String prefix) {
+        String option = prefix + "binary.id.handling.mode";
+        if (column.schema().type() == Schema.Type.BYTES && !props.containsKey(option)) {
+            throw new OptionException(
+                    option,
+                    "column " + column.name()
+                            + " is binary; choose text, which makes 16 bytes a UUID, or bytes if your converters take them");
         }
     }
 

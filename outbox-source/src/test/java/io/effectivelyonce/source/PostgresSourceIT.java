@@ -166,4 +166,14 @@ class PostgresSourceIT extends AbstractSourceIT {
         postgres.run("alter table outbox_event drop constraint outbox_event_pkey");
         assertThat(tableProblem()).contains("no primary key");
     }
+
+    @Test
+    void aBinaryIdOrKeyNeedsAChoiceOfItsForm() {
+        String router = "io.effectivelyonce.outbox.OutboxEventRouter";
+        String mode = "transforms.outbox.binary.id.handling.mode";
+        postgres.run("alter table outbox_event add aggregateid bytea, add aggregatetype text");
+        assertThat(tableProblem("transforms.outbox.type", router)).contains(mode, "column aggregateid is binary");
+        postgres.run("alter table outbox_event alter id drop default, alter id type bytea using uuid_send(id)");
+        assertThat(tableProblem("transforms.outbox.type", router)).contains(mode, "column id is binary");
+    }
 }
