@@ -79,6 +79,7 @@ class HttpCommandsIT extends AbstractCommandIT {
         service.status = 200;
         run("dead-letters dismiss NAME --id NAME-k1 --execute").exits(0);
         run("dead-letters redrive NAME --all --execute").exits(0);
+        run("status NAME").exits(0);
         run("replay NAME --from beginning --execute").exits(0);
         awaitStatus("idle");
         assertThat(service.received).containsExactly(previewed);

@@ -1,5 +1,7 @@
 package io.effectivelyonce.cli.status;
 
+import io.effectivelyonce.cli.deadletters.DeadLetterQueue;
+import io.effectivelyonce.cli.deadletters.Resolutions;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.Place;
 import io.effectivelyonce.cli.output.CommandException;
@@ -17,12 +19,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 
 /** Finds out whether a sink moves, from Connect's state, its offsets and the notes of its tasks, and at last from its server. */
 public final class SinkHealth {
     /** A note's time is rounded down to minutes. */
     private static final Duration NOTE_AGE = Duration.ofMinutes(1);
+
+    private static final int MOST_DEAD_LETTERS = 1_000;
 
     private final Sink sink;
     private final Map<TopicPartition, OffsetAndMetadata> commits;
@@ -179,7 +184,7 @@ public final class SinkHealth {
                             "check when.in with: effectively-once preview " + sink.name())
                     .beginning(notes.get(0).orElseThrow().since());
         }
-        if (allSay(notes, TaskNote.State.ALL_REJECTED)) {
+        if (allSay(notes, TaskNote.State.ALL_REJECTED) && !deadLettersAreResolved()) {
             return Health.of(
                             state,
                             "records were rejected, and none applied, since the tasks started",
@@ -187,6 +192,27 @@ public final class SinkHealth {
                     .beginning(notes.get(0).orElseThrow().since());
         }
         return Health.of(state, "", "");
+    }
+
+    /** A task knows nothing of what the command has sent again or dismissed. False if that can't be found out quickly. */
+    private boolean deadLettersAreResolved() {
+        try {
+            long queued = sink
+                    .reader()
+                    .ranges(DeadLetterQueue.topic(sink).stream().toList())
+                    .stream()
+                    .mapToLong(OffsetRange::size)
+                    .sum();
+            if (queued > MOST_DEAD_LETTERS) {
+                return false;
+            }
+            DeadLetterQueue queue = new DeadLetterQueue(sink, Instant.EPOCH, original -> true);
+            try (Resolutions resolutions = new Resolutions(sink)) {
+                return !queue.originals().isEmpty() && queue.open(resolutions).isEmpty();
+            }
+        } catch (CommandException | KafkaException e) {
+            return false;
+        }
     }
 
     private static boolean allSay(List<Optional<TaskNote>> notes, TaskNote.State state) {
