@@ -67,6 +67,8 @@ public final class OptionPage extends OptionFile {
         for (String word : words(key)) {
             text = text.replaceFirst("(?:^|(?<=\\.) )(" + Pattern.quote(word) + "): ", "\n\n`$1`: ");
         }
+        // booleans and some other options name values without listing them as choices
+        text = text.replaceAll("(?:^|(?<=\\.) )([a-z]+): ", "\n\n`$1`: ");
         // what follows the last value's sentence is often about all values
         return text.replaceFirst("(\n`.*?\\.) (.*)$", "$1\n\n$2").strip();
     }
