@@ -49,6 +49,9 @@ if (typeof document !== 'undefined') {
   const list = search.querySelector('ol');
   const show = () => list.replaceChildren(...find(input.value, globalThis.passages ?? []).map((each) => entry(each, root)));
   search.hidden = false;
+  // the menu is longer than the window, and would otherwise hide the entries of the last pages
+  const menu = document.querySelector('nav');
+  menu.scrollTop = (menu.querySelector('[aria-current]')?.offsetTop ?? 0) - menu.clientHeight / 2;
   input.addEventListener('input', show);
   input.addEventListener('focus', () => {
     // loaded as a script, because browsers refuse requests for data to pages that are opened from a folder
