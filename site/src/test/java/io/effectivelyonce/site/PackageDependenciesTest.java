@@ -1,5 +1,9 @@
 package io.effectivelyonce.site;
 
+import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.targetOwner;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static java.util.stream.Collectors.counting;
@@ -10,6 +14,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.effectivelyonce.localstack.ShippedModules;
+import java.sql.SQLException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -55,6 +60,28 @@ class PackageDependenciesTest {
         slices().matching("io.effectivelyonce..(postgres|mysql)..")
                 .should()
                 .notDependOnEachOther()
+                .check(SHIPPED);
+    }
+
+    /** Other classes decide by the cause that the table of codes gives. */
+    @Test
+    void onlyTheTablesOfCodesAndTheirParsersReadTheCodeOfADatabaseError() {
+        noClasses()
+                .that()
+                .haveNameNotMatching(".*\\.(PostgresCodes|ServerFailure|MySqlCodes|MySqlError)")
+                .should()
+                .accessTargetWhere(target(nameMatching("getSQLState|getErrorCode"))
+                        .and(targetOwner(assignableTo(SQLException.class))))
+                .check(SHIPPED);
+    }
+
+    @Test
+    void theCodeOfADatabaseErrorIsReadOnlyForLogsMetricsAndHints() {
+        noClasses()
+                .that()
+                .haveNameNotMatching(".*\\.(SqlStateHints|BatchWriter|WriterMetrics|DeliveryTableThread|OutboxPoller)")
+                .should()
+                .accessTargetWhere(target(nameMatching("sqlState")))
                 .check(SHIPPED);
     }
 

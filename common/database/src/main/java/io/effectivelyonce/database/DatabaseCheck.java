@@ -58,7 +58,9 @@ public final class DatabaseCheck {
             check.problem().ifPresent(problem -> problems.put(key, problem));
         } catch (SQLException e) {
             DatabaseException error = SqlStateClassifier.beforeAnyRecord(doing, e);
-            problems.put(key, error.getMessage() + (error.reason() == FailureCause.TIMEOUT ? ServerCheck.REMEDY : ""));
+            boolean slow =
+                    error.reason() == FailureCause.LOCK_TIMEOUT || error.reason() == FailureCause.STATEMENT_TIMEOUT;
+            problems.put(key, error.getMessage() + (slow ? ServerCheck.REMEDY : ""));
         } finally {
             if (!connection.isClosed()) {
                 connection.rollback();

@@ -116,9 +116,8 @@ public final class DatabaseException extends Exception {
         return switch (reason()) {
             case UNAVAILABLE -> WaitCause.UNAVAILABLE;
             case LOGIN_REFUSED -> WaitCause.CREDENTIALS;
-            case DEADLOCK, TIMEOUT, CONFLICT, LASTING_CONFLICT -> WaitCause.LOCK;
-            case MISCONFIGURED, COLUMN_TOO_NARROW, UNKNOWN_SETTING -> WaitCause.TARGET;
-            default -> WaitCause.RECORD;
+            case DEADLOCK, LOCK_TIMEOUT, STATEMENT_TIMEOUT, CONFLICT, LASTING_CONFLICT -> WaitCause.LOCK;
+            default -> kind() == Kind.CONFIGURATION ? WaitCause.TARGET : WaitCause.RECORD;
         };
     }
 }

@@ -1,5 +1,6 @@
 package io.effectivelyonce.mysql;
 
+import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.TableName;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -65,7 +66,7 @@ public final class MySqlCatalog {
             check(connection, statement);
             return true;
         } catch (SQLException e) {
-            if (MySqlCodes.NO_PRIVILEGE.contains(e.getErrorCode())) {
+            if (MySqlError.of(e).cause() == FailureCause.NO_PRIVILEGE) {
                 return false;
             }
             throw e;

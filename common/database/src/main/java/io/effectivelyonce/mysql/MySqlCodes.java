@@ -1,5 +1,6 @@
 package io.effectivelyonce.mysql;
 
+import io.effectivelyonce.database.DatabaseError.LoginProblem;
 import io.effectivelyonce.database.FailureCause;
 import java.sql.SQLException;
 import java.util.List;
@@ -22,7 +23,6 @@ final class MySqlCodes {
     static final int AUTO_INCREMENT = 1467;
     static final int SIGNAL = 1644;
     static final int TLS_REQUIRED = 3159;
-    static final List<Integer> NO_PRIVILEGE = List.of(1044, 1142, 1143, 1227, 1370);
 
     // The drivers' own errors have no numbers, and get those of MySQL's client library.
     static final int OF_DRIVER = 2000;
@@ -37,15 +37,16 @@ final class MySqlCodes {
             new Row(List.of(1048, 1263), FailureCause.MISSING_VALUE, "null in a NOT NULL column", ""),
             new Row(List.of(DUPLICATE, 1586), FailureCause.DUPLICATE_KEY, "duplicate key", ""),
             new Row(List.of(1216, 1217, 1451, 1452), FailureCause.MISSING_REFERENCE, "foreign key violation", ""),
-            new Row(List.of(1264, 1441, 1690), FailureCause.INVALID_DATA, "value out of range", ""),
+            new Row(List.of(1264, 1441, 1690), FailureCause.OUT_OF_RANGE, "value out of range", ""),
             new Row(
-                    List.of(1265, 1292, 1366, 1367, 1411, 1416, 1525),
+                    List.of(1265, 1366, 1367, 1411, 1416, 1525),
                     FailureCause.INVALID_DATA,
                     "invalid value for the type",
                     ""),
+            new Row(List.of(1292), FailureCause.MISREAD_VALUE, "invalid number or time", ""),
             new Row(List.of(1406), FailureCause.INVALID_DATA, "value too long", ""),
             new Row(List.of(1365), FailureCause.INVALID_DATA, "division by zero", ""),
-            new Row(List.of(1172, 1242), FailureCause.INVALID_DATA, "more than one row", ""),
+            new Row(List.of(1172, 1242), FailureCause.TOO_MANY_ROWS, "more than one row", ""),
             new Row(List.of(1369, 3819, 4025), FailureCause.INVALID_DATA, "check violation", ""),
             new Row(
                     List.of(3140, 3141, 3156, 3157, 4035, 4036, 4037, 4038, 4039, 4040),
@@ -65,7 +66,7 @@ final class MySqlCodes {
                     "raise max_allowed_packet on the server"),
             new Row(
                     List.of(1364),
-                    FailureCause.RECORD_OR_TABLE,
+                    FailureCause.NO_DEFAULT,
                     "no value and no default",
                     "give the column a default, or the record a value"),
             new Row(
@@ -90,12 +91,12 @@ final class MySqlCodes {
                     "if this continues, find out which one"),
             new Row(
                     List.of(LOCK_TIMEOUT, 3572),
-                    FailureCause.TIMEOUT,
+                    FailureCause.LOCK_TIMEOUT,
                     "lock not available",
                     "find the session that holds the lock (information_schema.innodb_trx, SHOW PROCESSLIST)"),
             new Row(
                     List.of(INTERRUPTED, 1969, 3024),
-                    FailureCause.TIMEOUT,
+                    FailureCause.STATEMENT_TIMEOUT,
                     "statement cancelled or timed out",
                     "find out what the statement waits for (SHOW PROCESSLIST)"),
             new Row(
@@ -154,8 +155,8 @@ final class MySqlCodes {
                     "check that the server has a certificate for its host name,"
                             + " and name its authority in {url} with serverSslCert or trustCertificateKeyStoreUrl"),
             new Row(
-                    NO_PRIVILEGE,
-                    FailureCause.MISCONFIGURED,
+                    List.of(1044, 1142, 1143, 1227, 1370),
+                    FailureCause.NO_PRIVILEGE,
                     "insufficient privilege",
                     "grant the user the missing privilege"),
             new Row(List.of(1049), FailureCause.MISCONFIGURED, "no such database", ""),
@@ -182,7 +183,7 @@ final class MySqlCodes {
                     "set binlog_format to ROW"),
             new Row(
                     List.of(1196, 1785),
-                    FailureCause.MISCONFIGURED,
+                    FailureCause.NO_ROLLBACK,
                     "a table has no transactions",
                     "change its engine to InnoDB"));
 
@@ -199,6 +200,15 @@ final class MySqlCodes {
     /** An unknown error never rejects a record. */
     static FailureCause causeOf(int number) {
         return row(number).map(Row::cause).orElse(FailureCause.MISCONFIGURED);
+    }
+
+    static Optional<LoginProblem> loginProblem(int number) {
+        if (List.of(PASSWORD_UNPROTECTED, TLS_REQUIRED, TLS_FAILED, READ_ONLY).contains(number)) {
+            return Optional.of(LoginProblem.SETTING);
+        }
+        return causeOf(number) == FailureCause.LOGIN_REFUSED
+                ? Optional.of(LoginProblem.WRONG_CREDENTIALS)
+                : Optional.empty();
     }
 
     /** Another session has claimed the id since this one looked. */

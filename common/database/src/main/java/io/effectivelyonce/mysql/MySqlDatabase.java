@@ -59,7 +59,7 @@ public final class MySqlDatabase implements Database {
 
     @Override
     public boolean hasThrown(SQLException thrown) {
-        return thrown.getErrorCode() != 0 || MySqlDriver.hasThrown(thrown);
+        return MySqlError.fits(thrown);
     }
 
     @Override

@@ -50,6 +50,10 @@ record MySqlError(int number, Optional<TableName> tableName, Optional<String> co
                 names(CONSTRAINT, text).stream().findFirst());
     }
 
+    static boolean fits(SQLException thrown) {
+        return thrown.getErrorCode() != 0 || MySqlDriver.hasThrown(thrown);
+    }
+
     /** The settings allow no attempt to connect. */
     static SQLException ofSettings(String problem) {
         return new SQLException(problem, "HY000", MySqlCodes.OF_DRIVER);
@@ -116,14 +120,7 @@ record MySqlError(int number, Optional<TableName> tableName, Optional<String> co
 
     @Override
     public Optional<LoginProblem> loginProblem() {
-        return switch (number) {
-            case MySqlCodes.PASSWORD_UNPROTECTED,
-                    MySqlCodes.TLS_REQUIRED,
-                    MySqlCodes.TLS_FAILED,
-                    MySqlCodes.READ_ONLY -> Optional.of(LoginProblem.SETTING);
-            default ->
-                cause() == FailureCause.LOGIN_REFUSED ? Optional.of(LoginProblem.WRONG_CREDENTIALS) : Optional.empty();
-        };
+        return MySqlCodes.loginProblem(number);
     }
 
     @Override

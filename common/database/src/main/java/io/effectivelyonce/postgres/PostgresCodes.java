@@ -1,5 +1,6 @@
 package io.effectivelyonce.postgres;
 
+import io.effectivelyonce.database.DatabaseError.LoginProblem;
 import io.effectivelyonce.database.FailureCause;
 import java.util.Arrays;
 import java.util.List;
@@ -74,9 +75,10 @@ final class PostgresCodes {
             row("23514", Clue.RAISED, FailureCause.INVALID_DATA, "check violation"),
             row("23514", Clue.ANYTHING, FailureCause.RECORD_OR_TABLE, "there is no partition for the row"),
             row("42501", Clue.ROW_SECURITY, FailureCause.RECORD_OR_TABLE, "the row is not allowed"),
+            row("21000", Clue.ANYTHING, FailureCause.TOO_MANY_ROWS, "more than one row, or the same row twice"),
             row("XX000", Clue.ANYTHING, FailureCause.RECORD_OR_TABLE, "an error inside the server or an extension"),
             row(
-                    "22 21000 23001 23503 23505 23P01 27000 44000 54000 54001 P0001 P0002 P0003 P0004",
+                    "22 23001 23503 23505 23P01 27000 44000 54000 54001 P0001 P0002 P0003 P0004",
                     Clue.ANYTHING,
                     FailureCause.INVALID_DATA,
                     "the data breaks a rule"),
@@ -90,13 +92,16 @@ final class PostgresCodes {
             row("", Clue.OWN_CLASS, FailureCause.INVALID_DATA, "a function of your own refuses the data"),
             row("40P01", Clue.ANYTHING, FailureCause.DEADLOCK, "deadlock"),
             row("40001", Clue.ANYTHING, FailureCause.LASTING_CONFLICT, "another session changed the same rows"),
-            row("55P03 57014", Clue.ANYTHING, FailureCause.TIMEOUT, "a lock or a statement took too long"),
+            row("55P03", Clue.ANYTHING, FailureCause.LOCK_TIMEOUT, "a lock took too long"),
+            row("57014", Clue.ANYTHING, FailureCause.STATEMENT_TIMEOUT, "a statement took too long"),
             row(
                     "08 40 53 57 58 HV 25001 25006 25P01 25P02 25P03 25P04 55006",
                     Clue.ANYTHING,
                     FailureCause.UNAVAILABLE,
                     "connection, resources, shutdown, disk, read-only"),
-            row("", Clue.ANYTHING, FailureCause.MISCONFIGURED, "a wrong statement, a missing table or privilege"));
+            row("42501", Clue.ANYTHING, FailureCause.NO_PRIVILEGE, "a missing privilege"),
+            row("42P10", Clue.ANYTHING, FailureCause.NO_CONFLICT_KEY, "no unique index matches ON CONFLICT"),
+            row("", Clue.ANYTHING, FailureCause.MISCONFIGURED, "a wrong statement or a missing table"));
 
     private PostgresCodes() {}
 
@@ -110,6 +115,14 @@ final class PostgresCodes {
                 .findFirst()
                 .orElseThrow()
                 .cause();
+    }
+
+    static Optional<LoginProblem> loginProblem(String state) {
+        return switch (state) {
+            case "08004" -> Optional.of(LoginProblem.MISSING_CREDENTIALS);
+            case "08P01" -> Optional.of(LoginProblem.SETTING);
+            default -> state.startsWith("28") ? Optional.of(LoginProblem.WRONG_CREDENTIALS) : Optional.empty();
+        };
     }
 
     /** A claim contains only the record's id, which fails only if the encoding of the database lacks its characters. */

@@ -128,11 +128,7 @@ record PostgresError(ServerFailure failure) implements DatabaseError {
 
     @Override
     public Optional<LoginProblem> loginProblem() {
-        return switch (code()) {
-            case "08004" -> Optional.of(LoginProblem.MISSING_CREDENTIALS);
-            case "08P01" -> Optional.of(LoginProblem.SETTING);
-            default -> code().startsWith("28") ? Optional.of(LoginProblem.WRONG_CREDENTIALS) : Optional.empty();
-        };
+        return PostgresCodes.loginProblem(code());
     }
 
     @Override

@@ -149,15 +149,15 @@ abstract class AbstractMySqlDatabaseIT {
             INSERT INTO items (id, name) VALUES (2, 'Private') | DUPLICATE_KEY | constraint name
             UPDATE items SET parent = 5 | MISSING_REFERENCE | constraint has_parent, table test1.items
             DELETE FROM items WHERE id = 1 | MISSING_REFERENCE | 1451
-            UPDATE items SET amount = 300 | INVALID_DATA | 1264
-            SELECT 9223372036854775807 + id FROM items | INVALID_DATA | 1690
+            UPDATE items SET amount = 300 | OUT_OF_RANGE | 1264
+            SELECT 9223372036854775807 + id FROM items | OUT_OF_RANGE | 1690
             UPDATE items SET kind = 'Private' | INVALID_DATA | column kind
-            UPDATE items SET day = '0000-00-00' | INVALID_DATA | 1292
+            UPDATE items SET day = '0000-00-00' | MISREAD_VALUE | 1292
             UPDATE items SET amount = 'x'' for column ''Private'' at row 1' | INVALID_DATA | column amount
             UPDATE items SET day = str_to_date('Private', '%Y') | INVALID_DATA | 1411
             UPDATE items SET name = 'Private and long' | INVALID_DATA | column name
             UPDATE items SET parent = 1 / 0 | INVALID_DATA | 1365
-            SELECT (SELECT id FROM items) | INVALID_DATA | 1242
+            SELECT (SELECT id FROM items) | TOO_MANY_ROWS | 1242
             UPDATE items SET amount = -1 | INVALID_DATA | constraint positive
             UPDATE items SET doc = 'Private' | INVALID_DATA | error
             UPDATE items SET name = json_extract('{', '$.a') | INVALID_DATA | invalid JSON
@@ -165,14 +165,14 @@ abstract class AbstractMySqlDatabaseIT {
             SIGNAL SQLSTATE '45000' SET MESSAGE_TEXT = 'Column ''Private'' cannot be null' | INVALID_DATA | 1644
             SIGNAL SQLSTATE '45000' SET MYSQL_ERRNO = 30001 | INVALID_DATA | 1644
             SIGNAL SQLSTATE '45000' SET MYSQL_ERRNO = 50001 | INVALID_DATA | 1644
-            SIGNAL SQLSTATE '45000' SET MYSQL_ERRNO = 1205 | TIMEOUT | 1205
-            INSERT INTO items (name) VALUES ('a') | RECORD_OR_TABLE | column id
+            SIGNAL SQLSTATE '45000' SET MYSQL_ERRNO = 1205 | LOCK_TIMEOUT | 1205
+            INSERT INTO items (name) VALUES ('a') | NO_DEFAULT | column id
             INSERT INTO parts VALUES (2) | RECORD_OR_TABLE | 1526
             SELECT 'a' COLLATE utf8mb4_bin = 'a' COLLATE utf8mb4_general_ci | RECORD_OR_TABLE | 1267
             INSERT INTO counted VALUES (NULL) | UNAVAILABLE | auto_increment used up
             START TRANSACTION READ ONLY; DELETE FROM parts | UNAVAILABLE | 1792
-            SELECT * FROM mysql.user | MISCONFIGURED | 1142
-            CALL mysql.other() | MISCONFIGURED | 1370
+            SELECT * FROM mysql.user | NO_PRIVILEGE | 1142
+            CALL mysql.other() | NO_PRIVILEGE | 1370
             SELECT missing FROM items | MISCONFIGURED | column missing
             SELECT * FROM missing | MISCONFIGURED | table test1.missing
             CALL missing() | MISCONFIGURED | 1305
@@ -349,7 +349,7 @@ abstract class AbstractMySqlDatabaseIT {
             limited.setQueryTimeout(1);
             assertThat(failure(() -> limited.execute(update))).hasMessageContaining("timed out");
             assertThat(failure(waiting, "SELECT * FROM items FOR UPDATE NOWAIT").reason())
-                    .isEqualTo(FailureCause.TIMEOUT);
+                    .isEqualTo(FailureCause.LOCK_TIMEOUT);
             MySqlSessions.limit(waiting, Duration.ofMillis(1), Duration.ZERO);
             assertThat(failure(waiting, update).sqlState()).isEqualTo("1205");
 

@@ -41,9 +41,12 @@ class FailureTableTest {
         "UE001, Rexec_stmt_raise,       INVALID_DATA",
         "40P01, '',                     DEADLOCK",
         "40001, '',                     LASTING_CONFLICT",
-        "55P03, '',                     TIMEOUT",
+        "55P03, '',                     LOCK_TIMEOUT",
+        "57014, '',                     STATEMENT_TIMEOUT",
+        "21000, '',                     TOO_MANY_ROWS",
+        "42P10, '',                     NO_CONFLICT_KEY",
         "08P01, Mserver out of reach,   UNAVAILABLE",
-        "42501, Raclcheck_error,        MISCONFIGURED",
+        "42501, Raclcheck_error,        NO_PRIVILEGE",
         "42601, qSELEC 1,               MISCONFIGURED",
     })
     void eachErrorHasItsCause(String state, String field, FailureCause cause) {

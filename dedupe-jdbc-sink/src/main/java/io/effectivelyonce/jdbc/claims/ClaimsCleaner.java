@@ -26,9 +26,4 @@ public interface ClaimsCleaner {
     default Optional<LocalDate> oldestDay() {
         return Optional.empty();
     }
-
-    /** Whether a failure is normal, and not worth a warning. */
-    default boolean expects(SQLException failure) {
-        return false;
-    }
 }

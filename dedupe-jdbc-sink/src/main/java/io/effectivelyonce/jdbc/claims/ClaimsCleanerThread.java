@@ -3,6 +3,7 @@ package io.effectivelyonce.jdbc.claims;
 import io.effectivelyonce.core.TaskThread;
 import io.effectivelyonce.core.TimedWait;
 import io.effectivelyonce.database.ConnectionFactory;
+import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.SqlStateClassifier;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -68,7 +69,8 @@ public final class ClaimsCleanerThread implements AutoCloseable {
         } catch (SQLException e) {
             String problem =
                     SqlStateClassifier.ofStatement("Cleaning up old claims", e).getMessage();
-            if (!problem.equals(lastProblem) && !cleaner.expects(e)) {
+            // it is normal that the claims table is locked for a moment
+            if (!problem.equals(lastProblem) && SqlStateClassifier.causeOf(e) != FailureCause.LOCK_TIMEOUT) {
                 LOG.warn(
                         "{}. It is retried every {} seconds; until then old claims are"
                                 + " not deleted. The role needs DELETE on the claims"

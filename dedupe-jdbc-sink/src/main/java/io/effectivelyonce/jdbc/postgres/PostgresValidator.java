@@ -1,6 +1,8 @@
 package io.effectivelyonce.jdbc.postgres;
 
 import io.effectivelyonce.database.DatabaseCheck;
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.StatementConfig;
@@ -24,9 +26,9 @@ final class PostgresValidator {
     private static final Logger LOG = LoggerFactory.getLogger(PostgresValidator.class);
 
     /** Errors that only planning a statement shows, whatever its parameters are, and their remedies. */
-    private static final Map<String, String> PLANNED = Map.of(
-            "42501", "grant it to the role",
-            "42P10", "create the unique index, or name the columns of an existing one");
+    private static final Map<FailureCause, String> PLANNED = Map.of(
+            FailureCause.NO_PRIVILEGE, "grant it to the role",
+            FailureCause.NO_CONFLICT_KEY, "create the unique index, or name the columns of an existing one");
 
     private final JdbcSinkConfig config;
     private final DatabaseCheck database;
@@ -100,11 +102,9 @@ final class PostgresValidator {
             explain.execute();
             return Optional.empty();
         } catch (SQLException e) {
-            return Optional.ofNullable(e.getSQLState())
-                    .map(PLANNED::get)
-                    .map(remedy -> SqlStateClassifier.beforeAnyRecord("statement '" + statement + "'", e)
-                                    .getMessage()
-                            + "; " + remedy);
+            DatabaseException failure = SqlStateClassifier.beforeAnyRecord("statement '" + statement + "'", e);
+            return Optional.ofNullable(PLANNED.get(failure.reason()))
+                    .map(remedy -> failure.getMessage() + "; " + remedy);
         }
     }
 }

@@ -1,9 +1,10 @@
 package io.effectivelyonce.jdbc.mysql.claims;
 
+import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.jdbc.mysql.statement.Commands;
+import io.effectivelyonce.jdbc.mysql.value.ServerWarnings;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.util.Optional;
 import java.util.UUID;
@@ -16,8 +17,6 @@ import org.apache.kafka.connect.errors.ConnectException;
  * transactions, in which the server refuses that. They are committed in one phase, and none outlives its connection.
  */
 public final class Transactions {
-    private static final int INCOMPLETE_ROLLBACK = 1196;
-
     private final Connection connection;
     private final boolean callsProcedures;
     private Optional<String> xid = Optional.empty();
@@ -55,13 +54,11 @@ public final class Transactions {
         try (Statement statement = connection.createStatement()) {
             statement.execute(xid.map(name -> "XA ROLLBACK " + name).orElse("ROLLBACK"));
             xid = Optional.empty();
-            for (SQLWarning warning = statement.getWarnings(); warning != null; warning = warning.getNextWarning()) {
-                if (warning.getErrorCode() == INCOMPLETE_ROLLBACK) {
-                    throw new ConnectException(
-                            "A rollback has left changes behind (warning 1196): a statement, trigger or procedure writes to a table"
-                                    + " without transactions. Convert it with ALTER TABLE ... ENGINE=InnoDB, remove its changes by events without a claim,"
-                                    + " and restart the task");
-                }
+            if (ServerWarnings.find(statement, FailureCause.NO_ROLLBACK).isPresent()) {
+                throw new ConnectException(
+                        "A rollback has left changes behind (warning 1196): a statement, trigger or procedure writes to a table"
+                                + " without transactions. Convert it with ALTER TABLE ... ENGINE=InnoDB, remove its changes by events without a claim,"
+                                + " and restart the task");
             }
         }
     }

@@ -1,12 +1,15 @@
 package io.effectivelyonce.jdbc.mysql.statement;
 
+import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.jdbc.mysql.value.ServerWarnings;
 import io.effectivelyonce.jdbc.statement.AffectedRows;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Executes statements so that they end: after a time limit, or when another thread cancels them. Thread-safe. */
@@ -17,7 +20,11 @@ public final class RunningStatements {
     int execute(Connection connection, String sql, Object[] arguments) throws SQLException {
         return run(connection, sql, arguments, statement -> {
             int affected = AffectedRows.of(statement, statement.execute());
-            ServerWarnings.check(statement);
+            // MariaDB deletes the row 7 for the text 7x, and only warns
+            Optional<SQLWarning> misread = ServerWarnings.find(statement, FailureCause.MISREAD_VALUE);
+            if (misread.isPresent()) {
+                throw misread.get();
+            }
             return affected;
         });
     }

@@ -1,5 +1,7 @@
 package io.effectivelyonce.jdbc.mysql.table;
 
+import io.effectivelyonce.database.FailureCause;
+import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.mysql.value.MySqlType;
 import io.effectivelyonce.jdbc.mysql.value.MySqlValues;
 import io.effectivelyonce.jdbc.table.TableDefinition;
@@ -19,7 +21,6 @@ final class KeyedStatements {
     static final int MOST_KEYS = 64;
 
     private static final String LARGEST = "18446744073709551615";
-    private static final int OUT_OF_RANGE = 1690;
 
     /** Room for a name and the keywords around a comparison. */
     private static final int COMPARISON = 220;
@@ -91,7 +92,7 @@ final class KeyedStatements {
     }
 
     static boolean foundHigherVersion(SQLException error) {
-        return error.getErrorCode() == OUT_OF_RANGE
+        return SqlStateClassifier.causeOf(error) == FailureCause.OUT_OF_RANGE
                 && String.valueOf(error.getMessage()).contains(LARGEST);
     }
 

@@ -34,7 +34,6 @@ import java.util.stream.IntStream;
  */
 final class MySqlRows implements RowStore {
     private static final int MOST_INSERTS = 5_000;
-    private static final int NO_DEFAULT = 1364;
 
     private final SqlRunner runner;
     private final TableConfig config;
@@ -108,7 +107,7 @@ final class MySqlRows implements RowStore {
                 if (KeyedStatements.foundHigherVersion(e) || wasInsertedMeanwhile(e, form, part)) {
                     throw conflict();
                 }
-                if (e.getErrorCode() == NO_DEFAULT) {
+                if (SqlStateClassifier.causeOf(e) == FailureCause.NO_DEFAULT) {
                     rejectIfOthersHaveColumn(form);
                 }
                 throw e;
@@ -165,8 +164,8 @@ final class MySqlRows implements RowStore {
         Set<String> given = MySqlTableCatalog.inAnyCase(form.columns());
         for (String column : form.definition().required()) {
             if (!given.contains(column) && hasNamed(form.definition(), column)) {
-                throw new RecordException("a new row of " + target + " needs a value for column " + column + " (error "
-                        + NO_DEFAULT + "); send the whole row, or give the column a default");
+                throw new RecordException("a new row of " + target + " needs a value for column " + column
+                        + " (error 1364); send the whole row, or give the column a default");
             }
         }
     }

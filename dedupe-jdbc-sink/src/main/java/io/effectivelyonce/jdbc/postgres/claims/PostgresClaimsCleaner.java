@@ -187,10 +187,4 @@ final class PostgresClaimsCleaner implements ClaimsCleaner {
             }
         }
     }
-
-    /** The claims table is locked for a moment. */
-    @Override
-    public boolean expects(SQLException failure) {
-        return "55P03".equals(failure.getSQLState());
-    }
 }

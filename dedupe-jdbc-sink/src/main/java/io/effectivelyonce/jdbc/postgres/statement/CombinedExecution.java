@@ -1,6 +1,8 @@
 package io.effectivelyonce.jdbc.postgres.statement;
 
 import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.FailureCause;
+import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.sql.Expression;
 import io.effectivelyonce.jdbc.sql.TableStatement;
 import io.effectivelyonce.jdbc.statement.DistinctKeyBatches;
@@ -18,9 +20,6 @@ import org.slf4j.LoggerFactory;
 /** Sends adjacent executions of a statement in the fastest way that its plan and their arguments allow. */
 final class CombinedExecution {
     private static final Logger LOG = LoggerFactory.getLogger(CombinedExecution.class);
-
-    /** One statement would change a row twice. */
-    private static final String CARDINALITY_VIOLATION = "21000";
 
     private final Connection connection;
     private final StatementExecutor executor;
@@ -99,7 +98,7 @@ final class CombinedExecution {
         try {
             return arrays.run(batches);
         } catch (SQLException e) {
-            if (!CARDINALITY_VIOLATION.equals(e.getSQLState())) {
+            if (SqlStateClassifier.causeOf(e) != FailureCause.TOO_MANY_ROWS) {
                 throw e;
             }
             ambiguousKeys = true;

@@ -2,6 +2,8 @@ package io.effectivelyonce.jdbc.postgres.statement;
 
 import static io.effectivelyonce.jdbc.sql.NotCombinableException.refuseIf;
 
+import io.effectivelyonce.database.DatabaseException.Kind;
+import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
 import io.effectivelyonce.jdbc.postgres.encoding.ValueEncoder;
 import io.effectivelyonce.jdbc.sql.NotCombinableException;
@@ -18,8 +20,6 @@ import java.util.function.IntFunction;
 
 /** Executes an INSERT many times with one statement, which takes an array for each parameter and inserts in the order of the elements. */
 final class UnnestInsert {
-    private static final String SYNTAX_ERROR_CLASS = "42";
-
     private final Connection connection;
     private final String sql;
     private final int parameters;
@@ -59,7 +59,7 @@ final class UnnestInsert {
             described.getParameterMetaData();
         } catch (SQLException e) {
             refuseIf(
-                    String.valueOf(e.getSQLState()).startsWith(SYNTAX_ERROR_CLASS),
+                    SqlStateClassifier.causeOf(e).kind() != Kind.ENVIRONMENT,
                     "one of its values, such as DEFAULT, needs VALUES");
             throw e;
         }
