@@ -57,7 +57,14 @@ public interface Database {
     /** Runs a {@code CREATE TABLE IF NOT EXISTS} and commits. Several tasks may do so at the same time. */
     void create(Connection connection, TableName table, String definition) throws SQLException;
 
-    /** Why the user can't create a table that the message calls {@code kind}; empty if it can. */
-    Optional<String> creationProblem(Connection connection, TableName table, String kind, String definition)
-            throws SQLException;
+    /** Why the user can't create the table, as the end of a sentence; empty if it can. */
+    Optional<String> reasonNotCreatable(Connection connection, TableName table) throws SQLException;
+
+    /** The same with the remedy, for a table that the message calls {@code kind}. */
+    default Optional<String> creationProblem(Connection connection, TableName table, String kind, String definition)
+            throws SQLException {
+        return reasonNotCreatable(connection, table)
+                .map(reason ->
+                        kind + " " + table + " does not exist and " + reason + "; create it with: " + definition);
+    }
 }

@@ -48,14 +48,7 @@ public final class OnDemandConnection implements AutoCloseable {
 
     @Override
     public void close() {
-        try {
-            if (connection != null) {
-                connection.close();
-            }
-        } catch (SQLException e) {
-            // the server rolls back what a lost connection has left open
-        } finally {
-            connection = null;
-        }
+        Sql.closeQuietly(connection);
+        connection = null;
     }
 }

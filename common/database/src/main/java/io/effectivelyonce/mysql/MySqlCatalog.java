@@ -1,10 +1,9 @@
 package io.effectivelyonce.mysql;
 
 import io.effectivelyonce.database.FailureCause;
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
@@ -53,8 +52,19 @@ public final class MySqlCatalog {
     }
 
     private static Optional<String> engine(Connection connection, TableName table) throws SQLException {
+        return about(connection, table, ENGINE).stream().findFirst();
+    }
+
+    /** The first column of a query about the table. */
+    public static List<String> about(Connection connection, TableName table, String sql) throws SQLException {
+        return about(connection, table, sql, row -> row.getString(1));
+    }
+
+    /** Runs a query whose parameters are the database, which may be null, and the name of the table. */
+    public static <T> List<T> about(Connection connection, TableName table, String sql, Sql.RowReader<T> reader)
+            throws SQLException {
         List<String> parts = table.parts();
-        return text(connection, ENGINE, parts.size() == 2 ? parts.get(0) : null, parts.get(parts.size() - 1));
+        return Sql.query(connection, sql, reader, parts.size() == 2 ? parts.get(0) : null, parts.get(parts.size() - 1));
     }
 
     /**
@@ -75,18 +85,15 @@ public final class MySqlCatalog {
 
     /** Lets the server check the syntax, tables, columns and privileges of a statement, which a driver's prepareStatement doesn't. */
     public static void check(Connection connection, String statement) throws SQLException {
-        try (PreparedStatement text = connection.prepareStatement("SET @effectively_once = ?")) {
-            text.setString(1, statement);
-            text.execute();
-            MySqlSessions.execute(connection, "PREPARE effectively_once FROM @effectively_once");
-            MySqlSessions.execute(connection, "DEALLOCATE PREPARE effectively_once");
-        }
+        Sql.execute(connection, "SET @effectively_once = ?", statement);
+        Sql.run(connection, "PREPARE effectively_once FROM @effectively_once");
+        Sql.run(connection, "DEALLOCATE PREPARE effectively_once");
     }
 
     /** Why the user can't create the table, as the end of a sentence; empty if it can. */
     public static Optional<String> reasonNotCreatable(Connection connection, TableName table) throws SQLException {
         if (table.parts().size() == 2
-                && text(
+                && Sql.text(
                                 connection,
                                 "SELECT 1 FROM information_schema.schemata WHERE schema_name = ?",
                                 table.parts().get(0))
@@ -96,17 +103,5 @@ public final class MySqlCatalog {
         return permits(connection, "CREATE TABLE " + table.sql() + " (id int PRIMARY KEY)")
                 ? Optional.empty()
                 : Optional.of("the user may not create it there");
-    }
-
-    /** The first value that a query returns; empty for NULL and if there is no row. */
-    public static Optional<String> text(Connection connection, String query, String... arguments) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(query)) {
-            for (int i = 0; i < arguments.length; i++) {
-                statement.setString(i + 1, arguments[i]);
-            }
-            try (ResultSet rows = statement.executeQuery()) {
-                return rows.next() ? Optional.ofNullable(rows.getString(1)) : Optional.empty();
-            }
-        }
     }
 }

@@ -7,6 +7,7 @@ import io.effectivelyonce.database.DatabaseCheck;
 import io.effectivelyonce.database.DatabaseError;
 import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.database.IdentifierSyntax;
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -80,14 +81,11 @@ public final class MySqlDatabase implements Database {
     /** The server makes tasks wait for each other, and commits what the connection has open. */
     @Override
     public void create(Connection connection, TableName table, String definition) throws SQLException {
-        MySqlSessions.execute(connection, definition);
+        Sql.run(connection, definition);
     }
 
     @Override
-    public Optional<String> creationProblem(Connection connection, TableName table, String kind, String definition)
-            throws SQLException {
-        return MySqlCatalog.reasonNotCreatable(connection, table)
-                .map(reason ->
-                        kind + " " + table + " does not exist and " + reason + "; create it with: " + definition);
+    public Optional<String> reasonNotCreatable(Connection connection, TableName table) throws SQLException {
+        return MySqlCatalog.reasonNotCreatable(connection, table);
     }
 }

@@ -1,8 +1,8 @@
 package io.effectivelyonce.mysql;
 
+import io.effectivelyonce.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -45,8 +45,8 @@ public final class MySqlSessions {
     /** The default, REPEATABLE READ, would hide what others have committed, and lock gaps. Names of zones need the server's zone tables. */
     static void begin(Connection connection) throws SQLException {
         connection.setAutoCommit(true);
-        execute(connection, "SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED");
-        execute(connection, "SET time_zone = '+00:00'");
+        Sql.run(connection, "SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED");
+        Sql.run(connection, "SET time_zone = '+00:00'");
         limit(connection, LOCK_WAIT, IDLE);
     }
 
@@ -57,7 +57,7 @@ public final class MySqlSessions {
      * @param idle when the server ends a silent session and frees its locks; MySQL, unlike MariaDB, does so outside of transactions too
      */
     public static void limit(Connection connection, Duration lock, Duration idle) throws SQLException {
-        execute(
+        Sql.run(
                 connection,
                 "SET innodb_lock_wait_timeout = " + seconds(lock) + ", lock_wait_timeout = " + seconds(lock) + ", "
                         + (isMariaDb(connection) ? "idle_transaction_timeout" : "wait_timeout") + " = "
@@ -83,12 +83,6 @@ public final class MySqlSessions {
     }
 
     static String value(Connection connection, String expression) throws SQLException {
-        return MySqlCatalog.text(connection, "SELECT " + expression).orElse("");
-    }
-
-    static void execute(Connection connection, String sql) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute(sql);
-        }
+        return Sql.text(connection, "SELECT " + expression).orElse("");
     }
 }

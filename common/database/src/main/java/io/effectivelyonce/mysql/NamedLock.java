@@ -1,5 +1,6 @@
 package io.effectivelyonce.mysql;
 
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
@@ -38,7 +39,7 @@ public final class NamedLock {
         // the names are shared by all databases of a server, and have at most 64 characters
         String qualified = (table.parts().size() == 1 ? connection.getCatalog() + "." : "") + table;
         String name = "effectively once: " + UUID.nameUUIDFromBytes(qualified.getBytes(StandardCharsets.UTF_8));
-        if (!MySqlCatalog.text(connection, "SELECT get_lock(?, " + seconds + ")", name)
+        if (!Sql.text(connection, "SELECT get_lock(?, " + seconds + ")", name)
                 .orElse("")
                 .equals("1")) {
             return false;
@@ -48,7 +49,7 @@ public final class NamedLock {
             return true;
         } finally {
             if (!connection.isClosed()) {
-                MySqlCatalog.text(connection, "SELECT release_lock(?)", name);
+                Sql.text(connection, "SELECT release_lock(?)", name);
             }
         }
     }

@@ -1,11 +1,10 @@
 package io.effectivelyonce.postgres;
 
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
+import java.util.List;
 import java.util.Optional;
 
 /** Queries the server's catalog and creates a plugin's own tables. */
@@ -26,15 +25,8 @@ public final class Catalog {
      *
      * @param arguments the value of each parameter
      */
-    public static boolean isTrue(Connection connection, String query, String... arguments) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(query)) {
-            for (int i = 0; i < arguments.length; i++) {
-                statement.setString(i + 1, arguments[i]);
-            }
-            try (ResultSet rows = statement.executeQuery()) {
-                return rows.next() && rows.getBoolean(1);
-            }
-        }
+    public static boolean isTrue(Connection connection, String query, Object... arguments) throws SQLException {
+        return Sql.query(connection, query, row -> row.getBoolean(1), arguments).contains(true);
     }
 
     /**
@@ -42,33 +34,17 @@ public final class Catalog {
      * {@code IF NOT EXISTS} alone one of them could fail with a conflict in the server's catalog.
      */
     public static void create(Connection connection, TableName table, String definition) throws SQLException {
-        new AdvisoryLock(table).run(connection, () -> {
-            try (Statement create = connection.createStatement()) {
-                create.execute(definition);
-            }
-        });
-    }
-
-    /** Why the role can't create a table that the message calls {@code kind}; empty if it can. */
-    public static Optional<String> creationProblem(
-            Connection connection, TableName table, String kind, String definition) throws SQLException {
-        return reasonNotCreatable(connection, table)
-                .map(reason ->
-                        kind + " " + table + " does not exist and " + reason + "; create it with: " + definition);
+        new AdvisoryLock(table).run(connection, () -> Sql.run(connection, definition));
     }
 
     /** Why the role can't create a table of this name, as the end of a sentence; empty if it can. */
     public static Optional<String> reasonNotCreatable(Connection connection, TableName table) throws SQLException {
         String schema = table.parts().size() == 2 ? table.parts().get(0) : null;
-        try (PreparedStatement statement = connection.prepareStatement(MAY_CREATE)) {
-            statement.setString(1, schema);
-            try (ResultSet rows = statement.executeQuery()) {
-                if (!rows.next()) {
-                    return Optional.of(
-                            schema == null ? "no schema of the search path exists" : "its schema doesn't exist either");
-                }
-                return rows.getBoolean(1) ? Optional.empty() : Optional.of("the role may not create it there");
-            }
+        List<Boolean> allowed = Sql.query(connection, MAY_CREATE, row -> row.getBoolean(1), schema);
+        if (allowed.isEmpty()) {
+            return Optional.of(
+                    schema == null ? "no schema of the search path exists" : "its schema doesn't exist either");
         }
+        return allowed.get(0) ? Optional.empty() : Optional.of("the role may not create it there");
     }
 }

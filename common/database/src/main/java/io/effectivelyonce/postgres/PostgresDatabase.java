@@ -6,11 +6,10 @@ import io.effectivelyonce.database.DatabaseCheck;
 import io.effectivelyonce.database.DatabaseError;
 import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.database.IdentifierSyntax;
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,9 +68,7 @@ public final class PostgresDatabase implements Database {
 
     @Override
     public void limitForValidation(Connection connection) throws SQLException {
-        try (Statement bounds = connection.createStatement()) {
-            bounds.execute(BOUNDS);
-        }
+        Sql.run(connection, BOUNDS);
     }
 
     @Override
@@ -86,13 +83,10 @@ public final class PostgresDatabase implements Database {
     }
 
     private static Optional<String> readOnlyProblem(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery(READ_ONLY)) {
-            return rows.next() && rows.getBoolean(1)
-                    ? Optional.of("the server accepts no writes: it is a standby, or its transactions are read-only;"
-                            + " name the primary, or several hosts with targetServerType=primary")
-                    : Optional.empty();
-        }
+        return Catalog.isTrue(connection, READ_ONLY)
+                ? Optional.of("the server accepts no writes: it is a standby, or its transactions are read-only;"
+                        + " name the primary, or several hosts with targetServerType=primary")
+                : Optional.empty();
     }
 
     @Override
@@ -121,8 +115,7 @@ public final class PostgresDatabase implements Database {
     }
 
     @Override
-    public Optional<String> creationProblem(Connection connection, TableName table, String kind, String definition)
-            throws SQLException {
-        return Catalog.creationProblem(connection, table, kind, definition);
+    public Optional<String> reasonNotCreatable(Connection connection, TableName table) throws SQLException {
+        return Catalog.reasonNotCreatable(connection, table);
     }
 }

@@ -10,6 +10,7 @@ import io.effectivelyonce.database.DatabaseCheck;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.database.FailureCause;
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.localstack.MySqlExtension;
@@ -131,14 +132,14 @@ abstract class AbstractMySqlDatabaseIT {
     private static DatabaseException failure(Connection connection, String statements) {
         return failure(() -> {
             for (String sql : statements.split(";", -1)) {
-                MySqlSessions.execute(connection, sql);
+                Sql.run(connection, sql);
             }
         });
     }
 
     private static boolean isEncrypted(ConnectionConfig config) throws SQLException {
         try (Connection connection = ConnectionFactory.connect(config)) {
-            return MySqlCatalog.text(connection, "SHOW STATUS WHERE variable_name = 'Ssl_cipher' AND value <> ''")
+            return Sql.text(connection, "SHOW STATUS WHERE variable_name = 'Ssl_cipher' AND value <> ''")
                     .isPresent();
         }
     }
@@ -204,8 +205,8 @@ abstract class AbstractMySqlDatabaseIT {
             assertThat(MySqlSessions.value(
                             connection, "concat_ws(' ', @@time_zone, @@lock_wait_timeout, @@div_precision_increment)"))
                     .isEqualTo("+00:00 10 7");
-            assertThat(MySqlCatalog.text(connection, "SELECT ?", "😀\\'\\n\\")).hasValue("😀\\'\\n\\");
-            assertThat(failure(() -> MySqlSessions.execute(connection, "DO 1; COMMIT"))
+            assertThat(Sql.text(connection, "SELECT ?", "😀\\'\\n\\")).hasValue("😀\\'\\n\\");
+            assertThat(failure(() -> Sql.run(connection, "DO 1; COMMIT"))
                             .sqlState())
                     .isEqualTo("1064");
 
@@ -345,7 +346,7 @@ abstract class AbstractMySqlDatabaseIT {
                 Connection waiting = connect();
                 Statement limited = waiting.createStatement()) {
             silent.setAutoCommit(false);
-            MySqlSessions.execute(silent, update);
+            Sql.run(silent, update);
             limited.setQueryTimeout(1);
             assertThat(failure(() -> limited.execute(update))).hasMessageContaining("timed out");
             assertThat(failure(waiting, "SELECT * FROM items FOR UPDATE NOWAIT").reason())
@@ -365,12 +366,12 @@ abstract class AbstractMySqlDatabaseIT {
                 Connection winner = connect()) {
             loser.setAutoCommit(false);
             winner.setAutoCommit(false);
-            MySqlSessions.execute(loser, "SELECT * FROM items WHERE id = 1 FOR UPDATE");
+            Sql.run(loser, "SELECT * FROM items WHERE id = 1 FOR UPDATE");
             // the server rolls back the transaction with fewer changes
-            MySqlSessions.execute(winner, "INSERT INTO items (id) VALUES (2), (3), (4), (5), (6), (7)");
+            Sql.run(winner, "INSERT INTO items (id) VALUES (2), (3), (4), (5), (6), (7)");
             CompletableFuture<DatabaseException> lost =
                     CompletableFuture.supplyAsync(() -> failure(loser, "DELETE FROM items WHERE id = 2"));
-            MySqlSessions.execute(winner, "SELECT * FROM items WHERE id = 1 FOR UPDATE");
+            Sql.run(winner, "SELECT * FROM items WHERE id = 1 FOR UPDATE");
 
             assertThat(lost.join().reason()).isEqualTo(FailureCause.DEADLOCK);
         }

@@ -3,6 +3,7 @@ package io.effectivelyonce.mysql;
 import io.effectivelyonce.core.connector.ServerCheck;
 import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.ConnectionFactory;
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.SqlStateClassifier;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -54,7 +55,7 @@ public record ShippedDriverProbe(String url, String user, String password) imple
         ConnectionConfig config =
                 new ConnectionConfig(url, Optional.of(user), Optional.of(new Password(password)), Map.of(), "test");
         try (Connection connection = ConnectionFactory.connect(config)) {
-            MySqlSessions.execute(connection, "INSERT INTO items (id, name) VALUES (2, 'Private')");
+            Sql.run(connection, "INSERT INTO items (id, name) VALUES (2, 'Private')");
             return "inserted";
         } catch (SQLException e) {
             return SqlStateClassifier.ofStatement("inserting", e).getMessage();

@@ -1,6 +1,7 @@
 package io.effectivelyonce.jdbc.dialect;
 
 import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.claims.TransactionStart;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
@@ -135,16 +136,6 @@ public abstract class WriteSession implements AutoCloseable {
 
     @Override
     public void close() {
-        closeQuietly(connection);
-    }
-
-    public static void closeQuietly(Connection connection) {
-        try {
-            if (connection != null) {
-                connection.close();
-            }
-        } catch (SQLException e) {
-            // nothing else can be done to close it
-        }
+        Sql.closeQuietly(connection);
     }
 }

@@ -1,6 +1,7 @@
 package io.effectivelyonce.jdbc.mysql;
 
 import io.effectivelyonce.database.IdentifierSyntax;
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.mysql.statement.StatementCheck;
 import io.effectivelyonce.jdbc.mysql.value.MySqlColumns;
@@ -45,6 +46,6 @@ final class AutoIncrement {
         String query = "SELECT 1 FROM " + table.sql() + " WHERE " + IdentifierSyntax.MYSQL.quoted(column.name()) + " > "
                 + (1L << bits) + " - 1 - @@auto_increment_increment";
         return !MySqlCatalog.permits(connection, query)
-                || MySqlCatalog.text(connection, query).isPresent();
+                || Sql.text(connection, query).isPresent();
     }
 }

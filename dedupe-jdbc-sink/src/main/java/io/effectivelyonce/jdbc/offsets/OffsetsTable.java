@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc.offsets;
 
 import io.effectivelyonce.database.Database;
 import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.config.OffsetsConfig;
 import java.sql.Connection;
@@ -98,14 +99,9 @@ public abstract class OffsetsTable {
 
     /** The sum of the consumer's offsets and markers. */
     public String sum(Connection connection) throws SQLException {
-        try (PreparedStatement query = connection.prepareStatement(
-                "SELECT coalesce(sum(next_offset), 0) FROM " + config.table().sql() + " WHERE consumer = ?")) {
-            query.setString(1, config.consumer());
-            try (ResultSet row = query.executeQuery()) {
-                row.next();
-                return row.getString(1);
-            }
-        }
+        String sum =
+                "SELECT coalesce(sum(next_offset), 0) FROM " + config.table().sql() + " WHERE consumer = ?";
+        return Sql.text(connection, sum, config.consumer()).orElseThrow();
     }
 
     /** Whether the offsets table shows that the consumer has written before; false without such a table. */
@@ -115,14 +111,9 @@ public abstract class OffsetsTable {
 
     /** Whether the table contains an offset of this consumer. */
     private boolean knowsConsumer(Connection connection) throws SQLException {
-        if (!exists(connection)) {
-            return false;
-        }
-        try (PreparedStatement query = connection.prepareStatement(
-                "SELECT 1 FROM " + config.table().sql() + " WHERE consumer = ? AND topic NOT LIKE '% (%' LIMIT 1")) {
-            query.setString(1, config.consumer());
-            return query.executeQuery().next();
-        }
+        String any = "SELECT 1 FROM " + config.table().sql() + " WHERE consumer = ? AND topic NOT LIKE '% (%' LIMIT 1";
+        return exists(connection)
+                && Sql.text(connection, any, config.consumer()).isPresent();
     }
 
     /**

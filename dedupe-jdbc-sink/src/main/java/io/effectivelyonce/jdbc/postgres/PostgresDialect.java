@@ -4,6 +4,7 @@ import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseCheck;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.RefreshableConnectionConfig;
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.claims.ClaimsTable;
 import io.effectivelyonce.jdbc.claims.TransactionStart;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
@@ -15,7 +16,6 @@ import io.effectivelyonce.jdbc.postgres.claims.PostgresClaimsTable;
 import io.effectivelyonce.jdbc.postgres.claims.PostgresOffsetsTable;
 import io.effectivelyonce.jdbc.postgres.claims.SharedConsumerCheck;
 import io.effectivelyonce.jdbc.postgres.statement.PreparedStatements;
-import io.effectivelyonce.jdbc.postgres.statement.SqlFragments;
 import io.effectivelyonce.jdbc.postgres.table.PostgresTables;
 import io.effectivelyonce.jdbc.statement.Statements;
 import io.effectivelyonce.jdbc.table.TableAccess;
@@ -75,7 +75,7 @@ public final class PostgresDialect implements Dialect {
 
     @Override
     public void limitWaits(Connection connection) throws SQLException {
-        SqlFragments.run(connection, "SET LOCAL lock_timeout = '5s'; SET LOCAL statement_timeout = '10s'");
+        Sql.run(connection, "SET LOCAL lock_timeout = '5s'; SET LOCAL statement_timeout = '10s'");
     }
 
     @Override

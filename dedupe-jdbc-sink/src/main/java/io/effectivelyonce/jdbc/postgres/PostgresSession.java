@@ -3,6 +3,7 @@ package io.effectivelyonce.jdbc.postgres;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.RefreshableConnectionConfig;
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.claims.TransactionStart;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.TableConfig;
@@ -11,7 +12,6 @@ import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.jdbc.postgres.claims.BeginStatement;
 import io.effectivelyonce.jdbc.postgres.claims.SharedConsumerCheck;
 import io.effectivelyonce.jdbc.postgres.statement.PreparedStatements;
-import io.effectivelyonce.jdbc.postgres.statement.SqlFragments;
 import io.effectivelyonce.jdbc.postgres.table.BlockedRows;
 import io.effectivelyonce.jdbc.postgres.table.CopyRules;
 import io.effectivelyonce.jdbc.postgres.table.PostgresTables;
@@ -145,7 +145,7 @@ final class PostgresSession extends WriteSession {
 
     @Override
     protected void beginLookUp() throws SQLException {
-        SqlFragments.run(connection, beginStatement.settings());
+        Sql.run(connection, beginStatement.settings());
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc.table;
 
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.IdentifierSyntax;
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.row.ColumnValue;
@@ -9,7 +10,6 @@ import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,7 +64,7 @@ public abstract class SchemaEvolver {
 
     /** Runs a statement that may convert times. */
     protected void executeInUtc(Connection connection, String sql) throws SQLException {
-        execute(connection, sql);
+        Sql.run(connection, sql);
     }
 
     /** Creates the table with the columns of this row. */
@@ -156,13 +156,7 @@ public abstract class SchemaEvolver {
     }
 
     private static void executeAndLog(Connection connection, TableName table, String sql) throws SQLException {
-        execute(connection, sql);
+        Sql.run(connection, sql);
         LOG.info("Created or altered table {}: {}", table, sql);
-    }
-
-    private static void execute(Connection connection, String sql) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute(sql);
-        }
     }
 }

@@ -4,6 +4,7 @@ import io.effectivelyonce.core.TaskThread;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.RefreshableConnectionConfig;
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.dialect.Dialect;
 import io.effectivelyonce.jdbc.dialect.WriteSession;
@@ -90,7 +91,7 @@ final class SessionProvider {
             throw SqlStateClassifier.beforeAnyRecord("connecting to the database", e);
         } finally {
             if (ready == null) {
-                WriteSession.closeQuietly(opened);
+                Sql.closeQuietly(opened);
             }
         }
     }
@@ -102,7 +103,7 @@ final class SessionProvider {
     private void connected(Connection opened) {
         connection = opened;
         if (stopped) {
-            inBackground(SessionProvider::abort);
+            inBackground(Sql::abortQuietly);
         }
     }
 
@@ -129,7 +130,7 @@ final class SessionProvider {
     void stop(boolean finishStatement) {
         stopped = true;
         interruptConnecting();
-        inBackground(finishStatement ? SessionProvider::abort : this::cancelAndAbort);
+        inBackground(finishStatement ? Sql::abortQuietly : this::cancelAndAbort);
     }
 
     /** While it connects to a server that doesn't answer, the driver reacts only to an interrupt. */
@@ -160,16 +161,7 @@ final class SessionProvider {
         } catch (SQLException e) {
             // the connection is closed even if the server doesn't respond
         } finally {
-            abort(running);
-        }
-    }
-
-    /** Closes only this side of the connection, so the server may finish the running statement. */
-    private static void abort(Connection running) {
-        try {
-            running.abort(Runnable::run);
-        } catch (SQLException e) {
-            // nothing else can be done to close it
+            Sql.abortQuietly(running);
         }
     }
 }

@@ -2,6 +2,7 @@ package io.effectivelyonce.http.table;
 
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.FailureCause;
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.database.TableName;
 import java.sql.Connection;
@@ -10,7 +11,6 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -72,13 +72,16 @@ final class MySqlRows {
             // a scan, which the server prefers in a small table, would wait for the rows of other tasks
             String sql = "SELECT " + COLUMNS + " FROM " + this.table + " FORCE INDEX (PRIMARY) WHERE "
                     + keys.condition() + " FOR UPDATE";
-            Statements.query(connection, sql, keys.arguments(), row -> Map.entry(Statements.text(row, 1), read(row)))
+            Sql.query(
+                            connection,
+                            sql,
+                            row -> Map.entry(Statements.text(row, 1), read(row)),
+                            keys.arguments().toArray())
                     .forEach(each -> stored.put(each.getKey(), each.getValue()));
         }
-        this.now = Statements.query(
+        this.now = Sql.query(
                         connection,
                         "SELECT now(6)",
-                        List.of(),
                         row -> Statements.time(row, 1).orElseThrow())
                 .get(0);
     }
@@ -111,7 +114,7 @@ final class MySqlRows {
 
     Optional<byte[]> storedRequest(String eventId) throws SQLException {
         String sql = "SELECT request FROM " + table + " WHERE consumer = ? AND event_id = ? AND request IS NOT NULL";
-        return Statements.query(connection, sql, List.of(consumer, eventId), row -> row.getBytes(1)).stream()
+        return Sql.query(connection, sql, row -> row.getBytes(1), consumer, eventId).stream()
                 .findFirst();
     }
 
@@ -119,7 +122,7 @@ final class MySqlRows {
     Optional<String> sentEvent() throws SQLException {
         String sql = "SELECT event_id FROM " + table
                 + " WHERE consumer = ? AND status = 'sent' ORDER BY event_id DESC LIMIT 1";
-        return Statements.query(connection, sql, List.of(consumer), row -> Statements.text(row, 1)).stream()
+        return Sql.query(connection, sql, row -> Statements.text(row, 1), consumer).stream()
                 .findFirst();
     }
 
@@ -153,12 +156,12 @@ final class MySqlRows {
     }
 
     private void insert(List<Change> part, String ending) throws SQLException {
-        String rows = String.join(", ", Collections.nCopies(part.size(), ROW));
-        Statements.update(
+        String rows = Sql.repeated(part.size(), ROW);
+        Sql.execute(
                 connection,
                 "INSERT INTO " + table + " (consumer, " + COLUMNS + ", request, response) VALUES " + rows + " "
                         + ending,
-                part.stream().flatMap(this::values).toList());
+                part.stream().flatMap(this::values).toArray());
     }
 
     private Stream<Object> values(Change change) {

@@ -1,6 +1,7 @@
 package io.effectivelyonce.http.table;
 
 import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.http.config.DeliveryTableConfig;
 import io.effectivelyonce.mysql.MySqlCatalog;
@@ -66,15 +67,13 @@ final class MySqlTable implements TableDialect {
     }
 
     private boolean keepsRequestsApart(Connection connection) throws SQLException {
-        List<String> columns = Statements.query(
+        List<String> columns = Sql.query(
                 connection,
                 "SHOW COLUMNS FROM " + name.sql(),
-                List.of(),
                 row -> row.getString("Field") + " " + row.getString("Type").replaceFirst("\\(.*", ""));
-        List<String> unique = Statements.query(
+        List<String> unique = Sql.query(
                 connection,
                 "SHOW INDEX FROM " + name.sql() + " WHERE Non_unique = 0",
-                List.of(),
                 row -> row.getString("Key_name") + " " + row.getString("Column_name")
                         + Objects.toString(row.getString("Sub_part"), ""));
         return columns.containsAll(EXACT_COLUMNS) && Set.copyOf(unique).equals(KEY);
@@ -150,18 +149,20 @@ final class MySqlTable implements TableDialect {
     @Override
     public boolean forget(Connection connection, Duration retention, String cutoffConsumer) throws SQLException {
         String expired = " FROM " + name.sql() + " WHERE " + EXPIRED.formatted(retention.toSeconds()) + " AND ";
-        List<String> ids = Statements.query(
+        List<String> ids = Sql.query(
                 connection,
                 "SELECT event_id" + expired + "consumer = ? LIMIT 10000",
-                List.of(config.consumer()),
-                row -> Statements.text(row, 1));
+                row -> Statements.text(row, 1),
+                config.consumer());
         if (ids.isEmpty()) {
             return false;
         }
-        Statements.update(
-                connection, MOVE_CUTOFF.formatted(name.sql()), List.of(cutoffConsumer, retention.toSeconds()));
+        Sql.execute(connection, MOVE_CUTOFF.formatted(name.sql()), cutoffConsumer, retention.toSeconds());
         for (Statements.Keys keys : Statements.keys(config.consumer(), ids.stream())) {
-            Statements.update(connection, "DELETE" + expired + keys.condition(), keys.arguments());
+            Sql.execute(
+                    connection,
+                    "DELETE" + expired + keys.condition(),
+                    keys.arguments().toArray());
         }
         return true;
     }

@@ -1,6 +1,7 @@
 package io.effectivelyonce.http.table;
 
 import io.effectivelyonce.database.ConnectionFactory;
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.http.config.DeliveryOptions;
 import io.effectivelyonce.http.config.DeliveryTableConfig;
@@ -9,7 +10,6 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -113,15 +113,12 @@ final class PostgresTable implements TableDialect {
 
     @Override
     public boolean forget(Connection connection, Duration retention, String cutoffConsumer) throws SQLException {
-        return Statements.update(
-                        connection,
-                        FORGET.formatted(name.sql()),
-                        List.of(retention.toMillis(), config.consumer(), cutoffConsumer))
-                > 0;
+        String sql = FORGET.formatted(name.sql());
+        return Sql.execute(connection, sql, retention.toMillis(), config.consumer(), cutoffConsumer) > 0;
     }
 
     @Override
     public boolean dismiss(Connection connection, String eventId) throws SQLException {
-        return Statements.update(connection, DISMISS.formatted(name.sql()), List.of(config.consumer(), eventId)) > 0;
+        return Sql.execute(connection, DISMISS.formatted(name.sql()), config.consumer(), eventId) > 0;
     }
 }

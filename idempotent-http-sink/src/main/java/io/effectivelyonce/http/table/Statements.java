@@ -1,8 +1,6 @@
 package io.effectivelyonce.http.table;
 
 import java.nio.charset.StandardCharsets;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -15,42 +13,11 @@ import java.util.Optional;
 import java.util.TimeZone;
 import java.util.stream.Stream;
 
-/** Binds and reads the values of the delivery table, in the same way for every database. */
+/** Finds rows and reads the values of the delivery table, in the same way for every database. */
 final class Statements {
     private static final int IDS_IN_A_STATEMENT = 500;
 
     private Statements() {}
-
-    /** Reads the current row. */
-    interface RowReader<T> {
-        T read(ResultSet row) throws SQLException;
-    }
-
-    static <T> List<T> query(Connection connection, String sql, List<?> arguments, RowReader<T> reader)
-            throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            bind(statement, arguments);
-            List<T> found = new ArrayList<>();
-            ResultSet rows = statement.executeQuery();
-            while (rows.next()) {
-                found.add(reader.read(rows));
-            }
-            return found;
-        }
-    }
-
-    static int update(Connection connection, String sql, List<?> arguments) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            bind(statement, arguments);
-            return statement.executeUpdate();
-        }
-    }
-
-    private static void bind(PreparedStatement statement, List<?> arguments) throws SQLException {
-        for (int i = 0; i < arguments.size(); i++) {
-            statement.setObject(i + 1, arguments.get(i));
-        }
-    }
 
     /** A condition that finds some events of a consumer. */
     record Keys(String condition, List<String> arguments) {}

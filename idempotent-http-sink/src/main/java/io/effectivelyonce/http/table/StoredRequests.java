@@ -1,6 +1,7 @@
 package io.effectivelyonce.http.table;
 
 import io.effectivelyonce.database.OnDemandConnection;
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.http.config.AgeLimits;
 import io.effectivelyonce.http.config.DeliveryTableConfig;
 import io.effectivelyonce.sink.inspect.EventTable;
@@ -94,12 +95,12 @@ public final class StoredRequests implements EventTable, RequestsInDoubt, AutoCl
     public boolean decide(Request request, boolean done) {
         String sql = withTable(done ? SENT : NOT_DONE);
         List<Object> key = List.of(config.consumer(), request.eventId(), request.attempt());
-        return database.run("using " + config, connection -> Statements.update(connection, sql, key)) > 0;
+        return database.run("using " + config, connection -> Sql.execute(connection, sql, key.toArray())) > 0;
     }
 
-    private <T> List<T> query(String sql, List<String> arguments, Statements.RowReader<T> reader) {
+    private <T> List<T> query(String sql, List<String> arguments, Sql.RowReader<T> reader) {
         return database.run(
-                "using " + config, connection -> Statements.query(connection, withTable(sql), arguments, reader));
+                "using " + config, connection -> Sql.query(connection, withTable(sql), reader, arguments.toArray()));
     }
 
     private String withTable(String sql) {

@@ -3,6 +3,7 @@ package io.effectivelyonce.http.table;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.RefreshableConnectionConfig;
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.http.config.DeliveryTableConfig;
 import io.effectivelyonce.http.config.HttpSinkConfig;
@@ -149,24 +150,11 @@ final class TableSession {
     void close() {
         Connection open = connection;
         connection = null;
-        if (open != null) {
-            try {
-                open.close();
-            } catch (SQLException e) {
-                // it can't be used any more in any case
-            }
-        }
+        Sql.closeQuietly(open);
     }
 
     /** Closes the connection immediately, even during a transaction. May be called on any thread. */
     void cut() {
-        Connection open = connection;
-        if (open != null) {
-            try {
-                open.abort(Runnable::run);
-            } catch (SQLException e) {
-                // it is already closed
-            }
-        }
+        Sql.abortQuietly(connection);
     }
 }

@@ -52,21 +52,6 @@ public final class TooOldRecords {
         return behavior;
     }
 
-    /**
-     * Reports the record and decides about it.
-     *
-     * @return true if it is to have its effect, false if it is filtered
-     * @throws RecordException if it is rejected or stops the task
-     */
-    public boolean admits(SinkRecord record, String reason) {
-        report(record, reason);
-        Optional<RecordException> error = error(reason);
-        if (error.isPresent()) {
-            throw error.get();
-        }
-        return behavior == TooOldBehavior.APPLY;
-    }
-
     /** The error with which such a record is rejected or stops the task; empty if it is skipped or applied. Reports nothing. */
     public Optional<RecordException> error(String reason) {
         return switch (behavior) {

@@ -1,7 +1,7 @@
 package io.effectivelyonce.jdbc.mysql.claims;
 
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.config.ClaimsConfig;
-import io.effectivelyonce.jdbc.mysql.statement.Commands;
 import io.effectivelyonce.jdbc.mysql.value.PacketLimit;
 import io.effectivelyonce.sink.event.EventId;
 import io.effectivelyonce.sink.event.EventIdType;
@@ -61,7 +61,7 @@ final class ClaimRows {
     Map<EventId, Optional<Instant>> find(Collection<EventId> ids) throws SQLException {
         Map<EventId, Optional<Instant>> found = new HashMap<>();
         for (String from : fromIds(ids)) {
-            Commands.query(
+            Sql.query(
                             connection,
                             "SELECT event_id, " + OwnTable.micros("processed_at") + from,
                             row -> Map.entry(id(row), Instant.EPOCH.plus(row.getLong(2), ChronoUnit.MICROS)))
@@ -72,7 +72,7 @@ final class ClaimRows {
 
     /** The next ids whose claims fulfil a condition, in order. It takes no locks. */
     List<EventId> next(Optional<EventId> after, String condition) throws SQLException {
-        return Commands.query(
+        return Sql.query(
                 connection,
                 "SELECT event_id" + from()
                         + after.map(id -> " AND event_id > " + literal(id)).orElse("") + " AND " + condition
@@ -84,8 +84,8 @@ final class ClaimRows {
     int delete(List<EventId> ids, String condition, Object... arguments) throws SQLException {
         int deleted = 0;
         for (String from : fromIds(ids)) {
-            deleted += Commands.update(
-                    connection, "DELETE " + config.table().sql() + from + " AND " + condition, arguments);
+            deleted +=
+                    Sql.execute(connection, "DELETE " + config.table().sql() + from + " AND " + condition, arguments);
         }
         return deleted;
     }

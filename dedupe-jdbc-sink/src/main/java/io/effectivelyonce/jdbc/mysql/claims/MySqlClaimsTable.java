@@ -1,10 +1,10 @@
 package io.effectivelyonce.jdbc.mysql.claims;
 
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.claims.ClaimsCleaner;
 import io.effectivelyonce.jdbc.claims.ClaimsTable;
 import io.effectivelyonce.jdbc.config.ClaimsConfig;
 import io.effectivelyonce.jdbc.config.RetentionConfig;
-import io.effectivelyonce.jdbc.mysql.statement.Commands;
 import io.effectivelyonce.mysql.NamedLock;
 import io.effectivelyonce.sink.event.EventId;
 import io.effectivelyonce.sink.event.EventIdType;
@@ -103,7 +103,7 @@ public final class MySqlClaimsTable extends ClaimsTable {
 
     private void storeCutoff(Connection connection, String ifStored) throws SQLException {
         if (keep.isPresent()) {
-            Commands.update(
+            Sql.execute(
                     connection,
                     "INSERT INTO " + horizon.sql()
                             + " (consumer, forgotten_before) VALUES (?, date(now() - INTERVAL ? SECOND))"
@@ -119,7 +119,7 @@ public final class MySqlClaimsTable extends ClaimsTable {
             return Optional.empty();
         }
         String query = "SELECT forgotten_before FROM " + horizon.sql() + " WHERE consumer = ?";
-        return Commands.query(connection, query, row -> LocalDate.parse(row.getString(1)), config.consumer()).stream()
+        return Sql.query(connection, query, row -> LocalDate.parse(row.getString(1)), config.consumer()).stream()
                 .findFirst();
     }
 

@@ -1,7 +1,7 @@
 package io.effectivelyonce.jdbc.mysql.claims;
 
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.config.OffsetsConfig;
-import io.effectivelyonce.jdbc.mysql.statement.Commands;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable.Start;
@@ -48,7 +48,7 @@ public final class MySqlOffsetsTable extends OffsetsTable {
                 offset -> Collections.addAll(values, config.consumer(), row.topic(), row.partition(), offset)));
         if (!values.isEmpty()) {
             // the time comes first, because an assignment sees the earlier ones
-            Commands.update(
+            Sql.execute(
                     connection,
                     upsert(values.size() / 4)
                             + "updated_at = if(next_offset < VALUES(next_offset), now(6), updated_at),"
@@ -64,15 +64,15 @@ public final class MySqlOffsetsTable extends OffsetsTable {
         try (PreparedStatement query = connection.prepareStatement(
                 "SELECT " + TOPIC + ", `partition`, next_offset, round(" + OwnTable.micros("updated_at")
                         + " / 1000000) FROM " + table.sql() + " WHERE consumer = ? AND (topic, `partition`) IN ("
-                        + Commands.repeated(rows.size(), "(?, ?)") + ")")) {
-            Commands.bind(query, keys.toArray());
+                        + Sql.repeated(rows.size(), "(?, ?)") + ")")) {
+            Sql.bind(query, keys.toArray());
             offsets.read(query.executeQuery());
         }
     }
 
     private String upsert(int rows) {
         return "INSERT INTO " + table.sql() + " (consumer, topic, `partition`, next_offset) VALUES "
-                + Commands.repeated(rows, "(?, ?, ?, ?)") + " ON DUPLICATE KEY UPDATE ";
+                + Sql.repeated(rows, "(?, ?, ?, ?)") + " ON DUPLICATE KEY UPDATE ";
     }
 
     @Override
@@ -90,7 +90,7 @@ public final class MySqlOffsetsTable extends OffsetsTable {
     @Override
     protected void store(Connection connection, TopicPartition partition, String kind, Start start)
             throws SQLException {
-        Commands.update(
+        Sql.execute(
                 connection,
                 "INSERT INTO " + table.sql()
                         + " (consumer, topic, `partition`, next_offset, updated_at) VALUES (?, ?, ?, ?, "

@@ -2,7 +2,6 @@ package io.effectivelyonce.jdbc.mysql.claims;
 
 import io.effectivelyonce.database.Database;
 import io.effectivelyonce.database.TableName;
-import io.effectivelyonce.jdbc.mysql.statement.Commands;
 import io.effectivelyonce.jdbc.mysql.value.MySqlColumns;
 import io.effectivelyonce.mysql.MySqlCatalog;
 import io.effectivelyonce.mysql.MySqlDatabase;
@@ -72,15 +71,15 @@ record OwnTable(TableName name, List<Column> columns, List<String> key) {
         }
         List<String> missing = new ArrayList<>();
         columns.forEach(column -> missing.add(column.name() + " " + column.declaration()));
-        missing.removeAll(Commands.about(connection, name, COLUMNS));
+        missing.removeAll(MySqlCatalog.about(connection, name, COLUMNS));
         if (!missing.isEmpty()) {
             return Optional.of("has no column " + String.join(", ", missing));
         }
-        if (!Set.copyOf(Commands.about(connection, name, KEYS))
+        if (!Set.copyOf(MySqlCatalog.about(connection, name, KEYS))
                 .equals(key.stream().map(column -> "PRIMARY " + column).collect(Collectors.toSet()))) {
             return Optional.of("must have the whole columns " + key + " as its primary key, and no other unique key");
         }
-        return Commands.about(connection, name, TRIGGERS).stream()
+        return MySqlCatalog.about(connection, name, TRIGGERS).stream()
                 .findFirst()
                 .map(trigger -> "has the trigger " + trigger + ", which may change its rows");
     }

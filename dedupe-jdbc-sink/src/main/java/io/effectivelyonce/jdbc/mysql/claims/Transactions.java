@@ -1,7 +1,7 @@
 package io.effectivelyonce.jdbc.mysql.claims;
 
 import io.effectivelyonce.database.FailureCause;
-import io.effectivelyonce.jdbc.mysql.statement.Commands;
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.mysql.value.ServerWarnings;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -29,7 +29,7 @@ public final class Transactions {
     void begin() throws SQLException {
         if (callsProcedures) {
             String name = "'" + UUID.randomUUID() + "'";
-            Commands.update(connection, "XA START " + name);
+            Sql.execute(connection, "XA START " + name);
             xid = Optional.of(name);
         }
     }
@@ -39,8 +39,8 @@ public final class Transactions {
             connection.commit();
             return;
         }
-        Commands.update(connection, "XA END " + xid.get());
-        Commands.update(connection, "XA COMMIT " + xid.get() + " ONE PHASE");
+        Sql.execute(connection, "XA END " + xid.get());
+        Sql.execute(connection, "XA COMMIT " + xid.get() + " ONE PHASE");
         xid = Optional.empty();
     }
 
@@ -65,7 +65,7 @@ public final class Transactions {
 
     private void endFailed(String name) {
         try {
-            Commands.update(connection, "XA END " + name);
+            Sql.execute(connection, "XA END " + name);
         } catch (SQLException e) {
             // after a deadlock the server accepts only the rollback
         }

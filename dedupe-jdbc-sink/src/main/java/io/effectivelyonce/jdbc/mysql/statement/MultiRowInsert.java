@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc.mysql.statement;
 
 import static io.effectivelyonce.jdbc.sql.NotCombinableException.refuseIf;
 
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.sql.Expression;
 import io.effectivelyonce.jdbc.sql.NotCombinableException;
 import io.effectivelyonce.jdbc.sql.ParsedSql;
@@ -45,6 +46,6 @@ record MultiRowInsert(String head, String row, String tail) {
     }
 
     String sql(int rows) {
-        return head + Commands.repeated(rows, row) + tail;
+        return head + Sql.repeated(rows, row) + tail;
     }
 }

@@ -6,6 +6,7 @@ import io.effectivelyonce.jdbc.mysql.value.MySqlType;
 import io.effectivelyonce.jdbc.sql.Expression;
 import io.effectivelyonce.jdbc.sql.ParsedSql;
 import io.effectivelyonce.jdbc.sql.TableStatement;
+import io.effectivelyonce.mysql.MySqlCatalog;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -64,7 +65,7 @@ final class ParameterTypes {
     }
 
     private static List<String> visibleColumns(Connection connection, TableName table) throws SQLException {
-        return Commands.about(
+        return MySqlCatalog.about(
                 connection,
                 table,
                 "SELECT column_name FROM information_schema.columns" + MySqlColumns.OF_TABLE

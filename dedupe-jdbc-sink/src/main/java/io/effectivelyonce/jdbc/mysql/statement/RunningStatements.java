@@ -1,6 +1,7 @@
 package io.effectivelyonce.jdbc.mysql.statement;
 
 import io.effectivelyonce.database.FailureCause;
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.mysql.value.ServerWarnings;
 import io.effectivelyonce.jdbc.statement.AffectedRows;
 import java.sql.Connection;
@@ -39,7 +40,7 @@ public final class RunningStatements {
             // two thirds of the socket timeout, so that the server ends the statement and frees its locks before the
             // sink gives up
             statement.setQueryTimeout(connection.getNetworkTimeout() / 1_500);
-            Commands.bind(statement, arguments);
+            Sql.bind(statement, arguments);
             running.put(connection, statement);
             return execution.of(statement);
         } finally {

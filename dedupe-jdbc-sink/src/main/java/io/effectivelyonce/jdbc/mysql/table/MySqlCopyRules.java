@@ -1,10 +1,11 @@
 package io.effectivelyonce.jdbc.mysql.table;
 
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.config.TableModeOptions;
-import io.effectivelyonce.jdbc.mysql.statement.Commands;
 import io.effectivelyonce.jdbc.table.TableValidator;
+import io.effectivelyonce.mysql.MySqlCatalog;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -24,14 +25,14 @@ public final class MySqlCopyRules {
     /** Switches foreign keys off for the session of a declared copy, and returns a warning of the rules that the user sees still acting. */
     public static Optional<String> apply(Connection connection, TableConfig config) throws SQLException {
         if (config.replica()) {
-            Commands.update(connection, "SET SESSION foreign_key_checks = 0");
+            Sql.execute(connection, "SET SESSION foreign_key_checks = 0");
         } else if (config.deletes().isEmpty()) {
             return Optional.empty();
         }
         List<String> rules = new ArrayList<>();
         for (TableName table : TableValidator.tables(config)) {
             for (String sql : config.replica() ? List.of(TRIGGERS) : List.of(TRIGGERS, CASCADES)) {
-                Commands.about(connection, table, sql).forEach(rule -> rules.add(rule + " of " + table));
+                MySqlCatalog.about(connection, table, sql).forEach(rule -> rules.add(rule + " of " + table));
             }
         }
         return rules.isEmpty()

@@ -2,9 +2,9 @@ package io.effectivelyonce.jdbc.mysql.table;
 
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.IdentifierSyntax;
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.TableConfig;
-import io.effectivelyonce.jdbc.mysql.statement.Commands;
 import io.effectivelyonce.jdbc.mysql.value.MySqlType;
 import io.effectivelyonce.jdbc.table.ColumnRules;
 import io.effectivelyonce.jdbc.table.SchemaEvolver;
@@ -27,7 +27,7 @@ final class MySqlEvolver extends SchemaEvolver {
 
     @Override
     protected void exclusively(Connection connection, TableName table, SchemaEvolver.Work work) throws SQLException {
-        Commands.update(connection, "SET SESSION lock_wait_timeout = ?", LOCK_TIMEOUT.toSeconds());
+        Sql.execute(connection, "SET SESSION lock_wait_timeout = ?", LOCK_TIMEOUT.toSeconds());
         new NamedLock(table).run(connection, work::run);
     }
 

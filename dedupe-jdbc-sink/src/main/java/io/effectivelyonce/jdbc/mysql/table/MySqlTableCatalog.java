@@ -1,7 +1,7 @@
 package io.effectivelyonce.jdbc.mysql.table;
 
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
-import io.effectivelyonce.jdbc.mysql.statement.Commands;
 import io.effectivelyonce.jdbc.mysql.value.MySqlColumns;
 import io.effectivelyonce.jdbc.table.TableCatalog;
 import io.effectivelyonce.jdbc.table.TableDefinition;
@@ -9,8 +9,6 @@ import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
 import io.effectivelyonce.mysql.MySqlCatalog;
 import io.effectivelyonce.mysql.MySqlDatabase;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.HashMap;
@@ -55,15 +53,9 @@ final class MySqlTableCatalog implements TableCatalog {
 
     @Override
     public Optional<TableDefinition> read(TableName table) throws SQLException {
-        try (PreparedStatement query = MySqlColumns.query(connection, TABLE, table);
-                ResultSet row = query.executeQuery()) {
-            return row.next()
-                    ? Optional.of(read(
-                            table,
-                            BoundSql.quoted(row.getString(1)) + "." + BoundSql.quoted(row.getString(2)),
-                            row.getBoolean(3)))
-                    : Optional.empty();
-        }
+        Sql.RowReader<TableDefinition> definition = row -> read(
+                table, BoundSql.quoted(row.getString(1)) + "." + BoundSql.quoted(row.getString(2)), row.getBoolean(3));
+        return MySqlCatalog.about(connection, table, TABLE, definition).stream().findFirst();
     }
 
     private TableDefinition read(TableName table, String sql, boolean view) throws SQLException {
@@ -112,12 +104,9 @@ final class MySqlTableCatalog implements TableCatalog {
 
     private List<Set<String>> keys(TableName table) throws SQLException {
         Map<String, Set<String>> keys = new TreeMap<>();
-        try (PreparedStatement query = MySqlColumns.query(connection, KEYS, table);
-                ResultSet rows = query.executeQuery()) {
-            while (rows.next()) {
-                keys.computeIfAbsent(rows.getString(1), index -> inAnyCase(List.of()))
-                        .add(rows.getString(2));
-            }
+        for (Map.Entry<String, String> column :
+                MySqlCatalog.about(connection, table, KEYS, row -> Map.entry(row.getString(1), row.getString(2)))) {
+            keys.computeIfAbsent(column.getKey(), index -> inAnyCase(List.of())).add(column.getValue());
         }
         return List.copyOf(keys.values());
     }
@@ -172,7 +161,7 @@ final class MySqlTableCatalog implements TableCatalog {
             case "SELECT" -> "SELECT 1 FROM " + table.sql();
             case "INSERT" ->
                 "INSERT INTO " + table.sql() + " (" + String.join(", ", columns) + ") VALUES ("
-                        + Commands.repeated(columns.size(), "?") + ")";
+                        + Sql.repeated(columns.size(), "?") + ")";
             case "DELETE" -> "DELETE FROM " + table.sql();
             default -> "UPDATE " + table.sql() + " SET " + String.join(" = ?, ", columns) + " = ?";
         };
@@ -187,6 +176,6 @@ final class MySqlTableCatalog implements TableCatalog {
     }
 
     private String text(String sql, int column) throws SQLException {
-        return Commands.query(connection, sql, row -> row.getString(column)).get(0);
+        return Sql.query(connection, sql, row -> row.getString(column)).get(0);
     }
 }

@@ -1,18 +1,16 @@
 package io.effectivelyonce.jdbc.mysql.value;
 
 import io.effectivelyonce.database.TableName;
+import io.effectivelyonce.mysql.MySqlCatalog;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** Reads the columns of a table from the server's catalog. */
 public final class MySqlColumns {
-    /** The condition for one table of {@code information_schema}, whose parameters {@link #query} sets. */
+    /** The condition for one table of {@code information_schema}, whose parameters {@link MySqlCatalog#about} sets. */
     public static final String OF_TABLE = " WHERE TABLE_SCHEMA = coalesce(?, database()) AND TABLE_NAME = ?";
 
     private static final String COLUMNS =
@@ -37,30 +35,16 @@ public final class MySqlColumns {
     }
 
     public static List<Column> inOrder(Connection connection, TableName table) throws SQLException {
-        List<Column> columns = new ArrayList<>();
-        try (PreparedStatement query = query(connection, COLUMNS, table);
-                ResultSet rows = query.executeQuery()) {
-            while (rows.next()) {
-                boolean notNull = rows.getBoolean(4);
-                boolean generated = rows.getString(6).contains(" generated");
-                boolean numbered = rows.getString(6).contains("auto_increment");
-                columns.add(new Column(
-                        rows.getString(1),
-                        MySqlType.of(rows.getString(2), rows.getString(3), notNull),
-                        notNull && rows.getBoolean(5) && !generated && !numbered,
-                        generated,
-                        numbered));
-            }
-        }
-        return columns;
-    }
-
-    /** Prepares a query whose parameters are the database, which may be null, and the name of a table. */
-    public static PreparedStatement query(Connection connection, String sql, TableName table) throws SQLException {
-        List<String> parts = table.parts();
-        PreparedStatement query = connection.prepareStatement(sql);
-        query.setString(1, parts.size() > 1 ? parts.get(0) : null);
-        query.setString(2, parts.get(parts.size() - 1));
-        return query;
+        return MySqlCatalog.about(connection, table, COLUMNS, row -> {
+            boolean notNull = row.getBoolean(4);
+            boolean generated = row.getString(6).contains(" generated");
+            boolean numbered = row.getString(6).contains("auto_increment");
+            return new Column(
+                    row.getString(1),
+                    MySqlType.of(row.getString(2), row.getString(3), notNull),
+                    notNull && row.getBoolean(5) && !generated && !numbered,
+                    generated,
+                    numbered);
+        });
     }
 }

@@ -1,10 +1,9 @@
 package io.effectivelyonce.jdbc.mysql.value;
 
+import io.effectivelyonce.mysql.MySqlSessions;
 import io.effectivelyonce.sink.RecordException;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToLongFunction;
@@ -22,11 +21,7 @@ public record PacketLimit(long bytes) {
     private static final long TEXT = 1 << 16;
 
     public static PacketLimit read(Connection connection) throws SQLException {
-        try (Statement query = connection.createStatement();
-                ResultSet row = query.executeQuery("SELECT @@max_allowed_packet")) {
-            row.next();
-            return new PacketLimit(row.getLong(1));
-        }
+        return new PacketLimit(MySqlSessions.maxPacketBytes(connection));
     }
 
     /**

@@ -1,11 +1,10 @@
 package io.effectivelyonce.jdbc.postgres.claims;
 
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.config.ClaimsConfig;
 import io.effectivelyonce.jdbc.config.DedupeOptions;
 import io.effectivelyonce.jdbc.config.RetentionOptions;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -120,12 +119,12 @@ final class ClaimsTableValidator {
 
     private Optional<String> columnProblem(Connection connection) throws SQLException {
         Map<String, String> types = new HashMap<>();
-        try (PreparedStatement statement = prepare(connection, COLUMNS);
-                ResultSet columns = statement.executeQuery()) {
-            while (columns.next()) {
-                types.put(columns.getString(1), columns.getString(2));
-            }
-        }
+        Sql.query(
+                        connection,
+                        COLUMNS,
+                        row -> Map.entry(row.getString(1), row.getString(2)),
+                        config.table().sql())
+                .forEach(column -> types.put(column.getKey(), column.getValue()));
         String idType = types.get("event_id");
         String consumerType = types.get("consumer");
         if (idType == null || consumerType == null) {
@@ -187,19 +186,6 @@ final class ClaimsTableValidator {
     }
 
     private List<String> queryNames(Connection connection, String sql) throws SQLException {
-        List<String> names = new ArrayList<>();
-        try (PreparedStatement statement = prepare(connection, sql);
-                ResultSet rows = statement.executeQuery()) {
-            while (rows.next()) {
-                names.add(rows.getString(1));
-            }
-        }
-        return names;
-    }
-
-    private PreparedStatement prepare(Connection connection, String sql) throws SQLException {
-        PreparedStatement statement = connection.prepareStatement(sql);
-        statement.setString(1, config.table().sql());
-        return statement;
+        return Sql.texts(connection, sql, config.table().sql());
     }
 }

@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.postgres.claims;
 
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.claims.ClaimsCleaner;
 import io.effectivelyonce.jdbc.config.RetentionConfig;
@@ -123,15 +124,9 @@ final class PostgresClaimsCleaner implements ClaimsCleaner {
 
     /** Locks only this partition. The lock waits for claims in progress, so that none is missed. */
     private static void drop(Connection connection, DailyPartitions.Partition day) throws SQLException {
-        execute(connection, "LOCK TABLE " + day.name() + " IN SHARE MODE");
+        Sql.run(connection, "LOCK TABLE " + day.name() + " IN SHARE MODE");
         if (!Catalog.isTrue(connection, "SELECT EXISTS (SELECT FROM " + day.name() + " WHERE " + RECENT + ")")) {
-            execute(connection, "DROP TABLE " + day.name());
-        }
-    }
-
-    private static void execute(Connection connection, String sql) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            statement.execute();
+            Sql.run(connection, "DROP TABLE " + day.name());
         }
     }
 
@@ -156,7 +151,7 @@ final class PostgresClaimsCleaner implements ClaimsCleaner {
         }
 
         void delete(Connection connection, String from, LocalDate before) throws SQLException {
-            execute(connection, "SET LOCAL synchronize_seqscans = off");
+            Sql.run(connection, "SET LOCAL synchronize_seqscans = off");
             try (PreparedStatement delete = connection.prepareStatement("WITH old AS (SELECT ctid FROM " + claims.sql()
                     + " WHERE ctid > ?::tid AND consumer = ? AND event_day < ?::date AND NOT (" + RECENT + ") LIMIT "
                     + CLAIMS_AT_ONCE + "), gone AS (DELETE FROM " + claims.sql()
@@ -177,14 +172,7 @@ final class PostgresClaimsCleaner implements ClaimsCleaner {
         }
     }
 
-    static Optional<LocalDate> date(Connection connection, String sql, String... parameters) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            for (int i = 0; i < parameters.length; i++) {
-                statement.setString(i + 1, parameters[i]);
-            }
-            try (ResultSet rows = statement.executeQuery()) {
-                return rows.next() ? Optional.ofNullable(rows.getString(1)).map(LocalDate::parse) : Optional.empty();
-            }
-        }
+    static Optional<LocalDate> date(Connection connection, String sql, Object... parameters) throws SQLException {
+        return Sql.text(connection, sql, parameters).map(LocalDate::parse);
     }
 }

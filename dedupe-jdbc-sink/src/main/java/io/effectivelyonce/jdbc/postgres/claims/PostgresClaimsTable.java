@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.postgres.claims;
 
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.claims.ClaimsCleaner;
 import io.effectivelyonce.jdbc.claims.ClaimsTable;
 import io.effectivelyonce.jdbc.config.ClaimsConfig;
@@ -93,17 +94,10 @@ public final class PostgresClaimsTable extends ClaimsTable {
 
     private static Optional<String> lacking(Connection connection, String table, String privileges, String name)
             throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(LACKING)) {
-            statement.setString(1, privileges);
-            statement.setString(2, table);
-            try (ResultSet rows = statement.executeQuery()) {
-                rows.next();
-                String role = connection.getMetaData().getUserName();
-                return Optional.ofNullable(rows.getString(1))
-                        .map(lacking -> "the role lacks " + lacking + " on " + name + "; run GRANT " + lacking + " ON "
-                                + table + " TO " + SqlIdentifier.quoted(role));
-            }
-        }
+        String role = connection.getMetaData().getUserName();
+        return Sql.text(connection, LACKING, privileges, table)
+                .map(lacking -> "the role lacks " + lacking + " on " + name + "; run GRANT " + lacking + " ON " + table
+                        + " TO " + SqlIdentifier.quoted(role));
     }
 
     /** Claims many events: returns the new ones and leaves existing claims alone. */

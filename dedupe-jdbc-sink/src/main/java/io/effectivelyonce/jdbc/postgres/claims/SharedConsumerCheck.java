@@ -1,10 +1,9 @@
 package io.effectivelyonce.jdbc.postgres.claims;
 
 import io.effectivelyonce.database.ConnectionConfig;
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.Set;
@@ -36,17 +35,7 @@ public final class SharedConsumerCheck {
 
     /** Returns a warning if it finds connectors that it didn't find the last time. Must be called between transactions. */
     public Optional<String> warning(Connection connection) throws SQLException {
-        Set<String> others = new TreeSet<>();
-        try (PreparedStatement statement = connection.prepareStatement(OTHERS)) {
-            statement.setString(1, name);
-            statement.setString(2, shared);
-            statement.setString(3, shared);
-            try (ResultSet rows = statement.executeQuery()) {
-                while (rows.next()) {
-                    others.add(rows.getString(1));
-                }
-            }
-        }
+        Set<String> others = new TreeSet<>(Sql.texts(connection, OTHERS, name, shared, shared));
         boolean known = lastFound.containsAll(others);
         lastFound = others;
         return known

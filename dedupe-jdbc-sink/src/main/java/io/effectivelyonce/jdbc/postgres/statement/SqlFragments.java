@@ -1,9 +1,7 @@
 package io.effectivelyonce.jdbc.postgres.statement;
 
-import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -46,12 +44,6 @@ public final class SqlFragments {
         }
         for (int i = 0; i < columns; i++) {
             target.setArray(first + i, target.getConnection().createArrayOf("text", values[i]));
-        }
-    }
-
-    public static void run(Connection connection, String sql) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute(sql);
         }
     }
 }

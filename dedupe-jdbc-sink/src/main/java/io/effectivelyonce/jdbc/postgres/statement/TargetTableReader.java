@@ -2,12 +2,11 @@ package io.effectivelyonce.jdbc.postgres.statement;
 
 import static io.effectivelyonce.jdbc.sql.NotCombinableException.refuseIf;
 
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.sql.NotCombinableException;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,10 +70,6 @@ final class TargetTableReader {
         this.table = table;
     }
 
-    private interface RowReader<T> {
-        T read(ResultSet row) throws SQLException;
-    }
-
     TargetTable read() throws SQLException, NotCombinableException {
         for (String obstacle :
                 rows("SELECT " + RowOrder.OBSTACLE + RowOrder.FROM_TABLE + OF_TABLE, row -> row.getString(1))) {
@@ -111,17 +106,8 @@ final class TargetTableReader {
                 row.getString(6));
     }
 
-    private <T> List<T> rows(String query, RowReader<T> reader) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(query)) {
-            statement.setString(1, table);
-            List<T> rows = new ArrayList<>();
-            try (ResultSet row = statement.executeQuery()) {
-                while (row.next()) {
-                    rows.add(reader.read(row));
-                }
-            }
-            return rows;
-        }
+    private <T> List<T> rows(String query, Sql.RowReader<T> reader) throws SQLException {
+        return Sql.query(connection, query, reader, table);
     }
 
     private static List<String> list(ResultSet row, int column) throws SQLException {

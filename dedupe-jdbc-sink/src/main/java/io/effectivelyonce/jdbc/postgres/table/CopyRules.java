@@ -1,9 +1,9 @@
 package io.effectivelyonce.jdbc.postgres.table;
 
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.config.TableModeOptions;
-import io.effectivelyonce.jdbc.postgres.statement.SqlFragments;
 import io.effectivelyonce.jdbc.table.TableValidator;
 import io.effectivelyonce.postgres.Catalog;
 import io.effectivelyonce.postgres.SqlIdentifier;
@@ -81,7 +81,7 @@ public final class CopyRules {
         role = SqlIdentifier.quoted(connection.getMetaData().getUserName());
         off = Catalog.isTrue(connection, isReplica);
         if (config.replica() && !off) {
-            SqlFragments.run(connection, TRY_REPLICA);
+            Sql.run(connection, TRY_REPLICA);
             switchesOff = Catalog.isTrue(connection, isReplica);
             off = switchesOff;
         }

@@ -1,6 +1,7 @@
 package io.effectivelyonce.jdbc.postgres.table;
 
 import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.table.DeletedRowsTable;
@@ -8,8 +9,6 @@ import io.effectivelyonce.jdbc.table.EncodedChange;
 import io.effectivelyonce.jdbc.table.TableDefinition;
 import io.effectivelyonce.jdbc.table.WritePlanner;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,24 +72,12 @@ final class OutdatedRows {
 
     /** Read each time, because the copy may have got a column of its own since the definition was read. */
     private List<String> storedColumns(TableDefinition table) throws SQLException {
-        try (PreparedStatement query = connection.prepareStatement("""
-                SELECT array_agg(attname::text) FROM pg_attribute
-                WHERE attrelid = to_regclass(?) AND attnum > 0 AND NOT attisdropped AND attgenerated = '' AND attname <> ?""")) {
-            query.setString(1, table.sql());
-            query.setString(2, guard.column());
-            try (ResultSet rows = query.executeQuery()) {
-                rows.next();
-                return List.of((String[]) rows.getArray(1).getArray());
-            }
-        }
+        return Sql.texts(connection, """
+                SELECT attname FROM pg_attribute
+                WHERE attrelid = to_regclass(?) AND attnum > 0 AND NOT attisdropped AND attgenerated = '' AND attname <> ?""", table.sql(), guard.column());
     }
 
     private boolean deleteHasEffects(TableDefinition table) throws SQLException {
-        try (PreparedStatement query = connection.prepareStatement(DELETE_HAS_EFFECTS)) {
-            query.setString(1, table.sql());
-            try (ResultSet rows = query.executeQuery()) {
-                return rows.next();
-            }
-        }
+        return !Sql.texts(connection, DELETE_HAS_EFFECTS, table.sql()).isEmpty();
     }
 }

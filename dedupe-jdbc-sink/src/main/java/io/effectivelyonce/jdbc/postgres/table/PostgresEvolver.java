@@ -2,9 +2,9 @@ package io.effectivelyonce.jdbc.postgres.table;
 
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.IdentifierSyntax;
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.TableConfig;
-import io.effectivelyonce.jdbc.postgres.statement.SqlFragments;
 import io.effectivelyonce.jdbc.table.ColumnRules;
 import io.effectivelyonce.jdbc.table.SchemaEvolver;
 import io.effectivelyonce.jdbc.table.TableCatalog;
@@ -47,6 +47,6 @@ final class PostgresEvolver extends SchemaEvolver {
 
     @Override
     protected void executeInUtc(Connection connection, String sql) throws SQLException {
-        SqlFragments.run(connection, "SET LOCAL TimeZone = 'UTC'; " + sql);
+        Sql.run(connection, "SET LOCAL TimeZone = 'UTC'; " + sql);
     }
 }

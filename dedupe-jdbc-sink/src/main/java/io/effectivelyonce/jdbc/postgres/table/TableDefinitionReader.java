@@ -1,16 +1,15 @@
 package io.effectivelyonce.jdbc.postgres.table;
 
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
 import io.effectivelyonce.jdbc.postgres.statement.CatalogVersion;
 import io.effectivelyonce.jdbc.postgres.statement.RowOrder;
-import io.effectivelyonce.jdbc.postgres.statement.SqlFragments;
 import io.effectivelyonce.jdbc.table.TableCatalog;
 import io.effectivelyonce.jdbc.table.TableDefinition;
 import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
 import io.effectivelyonce.postgres.Catalog;
 import io.effectivelyonce.postgres.SqlIdentifier;
-import java.sql.Array;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -178,7 +177,7 @@ final class TableDefinitionReader implements TableCatalog {
                 .collect(Collectors.joining(", "));
         Savepoint before = connection.setSavepoint();
         try {
-            SqlFragments.run(
+            Sql.run(
                     connection,
                     "EXPLAIN INSERT INTO " + definition.sql() + " (" + names + ") VALUES (" + values + ") ON CONFLICT ("
                             + names + ") DO NOTHING");
@@ -196,15 +195,8 @@ final class TableDefinitionReader implements TableCatalog {
     }
 
     private List<Set<String>> keys(TableName table) throws SQLException {
-        List<Set<String>> keys = new ArrayList<>();
-        try (PreparedStatement statement = prepare(KEYS, table);
-                ResultSet key = statement.executeQuery()) {
-            while (key.next()) {
-                Array names = key.getArray(1);
-                keys.add(Set.of((String[]) names.getArray()));
-            }
-        }
-        return keys;
+        return Sql.query(
+                connection, KEYS, key -> Set.of((String[]) key.getArray(1).getArray()), table.sql());
     }
 
     private PreparedStatement prepare(String sql, TableName table) throws SQLException {
