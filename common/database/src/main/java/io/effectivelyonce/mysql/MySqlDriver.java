@@ -12,7 +12,6 @@ enum MySqlDriver {
     MARIADB("org.mariadb.jdbc.", "Driver") {
         @Override
         Connection connect(String host, String database, TlsMode tls, Properties properties) throws SQLException {
-            MariaDbDriverLog.turnOff();
             properties.putIfAbsent("socketFactory", WatchedSocketFactory.class.getName());
             properties.setProperty("database", database);
             properties.setProperty("allowLocalInfile", "false");
