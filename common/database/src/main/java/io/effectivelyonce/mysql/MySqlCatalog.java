@@ -22,15 +22,21 @@ public final class MySqlCatalog {
 
     /** Why the server would refuse every write; empty if it would not. Warns if its commits are not durable. */
     public static Optional<String> serverProblem(Connection connection) throws SQLException {
-        if (!MySqlSessions.value(connection, "@@innodb_flush_log_at_trx_commit").matches("[13]")) {
-            LOG.warn(
-                    "The database may lose committed transactions in a crash. Set innodb_flush_log_at_trx_commit to 1.");
+        if (!isDurable(connection)) {
+            LOG.warn("The database may lose committed transactions in a crash."
+                    + " Set innodb_flush_log_at_trx_commit and sync_binlog to 1.");
         }
         return MySqlSessions.value(connection, "@@log_bin AND @@binlog_format = 'STATEMENT'")
                         .equals("1")
                 ? Optional.of(
                         "the server logs statements, and so refuses writes at READ COMMITTED; set binlog_format to ROW")
                 : Optional.empty();
+    }
+
+    /** Recovery rolls back what the binary log lacks, and MariaDB doesn't sync that log by default. */
+    static boolean isDurable(Connection connection) throws SQLException {
+        String durable = "@@innodb_flush_log_at_trx_commit IN (1, 3) AND (NOT @@log_bin OR @@sync_binlog = 1)";
+        return MySqlSessions.value(connection, durable).equals("1");
     }
 
     /** Why a rollback would not undo writes to the table; empty if it would, and for a view or a missing table. */

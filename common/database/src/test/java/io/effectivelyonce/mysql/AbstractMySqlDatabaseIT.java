@@ -206,8 +206,7 @@ abstract class AbstractMySqlDatabaseIT {
                             connection, "concat_ws(' ', @@time_zone, @@lock_wait_timeout, @@div_precision_increment)"))
                     .isEqualTo("+00:00 10 7");
             assertThat(Sql.text(connection, "SELECT ?", "😀\\'\\n\\")).hasValue("😀\\'\\n\\");
-            assertThat(failure(() -> Sql.run(connection, "DO 1; COMMIT"))
-                            .sqlState())
+            assertThat(failure(() -> Sql.run(connection, "DO 1; COMMIT")).sqlState())
                     .isEqualTo("1064");
 
             connection.setAutoCommit(false);
@@ -320,6 +319,17 @@ abstract class AbstractMySqlDatabaseIT {
             assertThat(failure(connection, "DELETE FROM items").sqlState()).isEqualTo("1665");
         } finally {
             database.run("SET GLOBAL binlog_format = 'ROW'");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1,1,true", "2,1,false", "1,0,false"})
+    void commitsAreDurableOnlyIfBothLogsAreSynced(int redoLog, int binaryLog, boolean durable) throws SQLException {
+        database.run("SET GLOBAL innodb_flush_log_at_trx_commit = " + redoLog + ", GLOBAL sync_binlog = " + binaryLog);
+        try (Connection connection = connect()) {
+            assertThat(MySqlCatalog.isDurable(connection)).isEqualTo(durable);
+        } finally {
+            database.run("SET GLOBAL innodb_flush_log_at_trx_commit = 1, GLOBAL sync_binlog = 0");
         }
     }
 
