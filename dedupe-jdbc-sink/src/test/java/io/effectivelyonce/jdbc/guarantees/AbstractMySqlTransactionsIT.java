@@ -53,22 +53,27 @@ abstract class AbstractMySqlTransactionsIT extends SuitePart {
     @ValueSource(strings = {"UPDATE accounts SET balance = balance + 1 WHERE id = :account", "CALL pay(:account)"})
     void nothingRunsOnAfterADeadlockHasUndoneTheClaims(String sql) throws SQLException {
         db.run("CREATE PROCEDURE pay(account int) UPDATE accounts SET balance = balance + 1 WHERE id = account");
-        try (SinkTaskHarness task = server.statement(sql).start();
-                Connection holder = holdAccount();
+        try (SinkTaskHarness task = server.statement(sql).start()) {
+            loseDeadlock(task);
+            assertThat(task.awaitOutcomes().metric("deadlocks-total")).isEqualTo(1L);
+        }
+
+        assertThat(db.rows("SELECT balance FROM accounts ORDER BY id")).containsExactly("1", "4");
+    }
+
+    /** Puts one event for account 1 among four for account 2. */
+    private void loseDeadlock(SinkTaskHarness task) throws SQLException {
+        try (Connection holder = holdAccount();
                 Statement other = holder.createStatement()) {
             // the server rolls back the smaller transaction
             other.execute("INSERT INTO payments VALUES " + String.join(",", Collections.nCopies(100, "(uuid(), 1)")));
             task.put(IntStream.range(0, 5)
-                    .mapToObj(n -> event(n, id(n), "Paid", Map.of("account", n == 1 ? 1 : 2)))
+                    .mapToObj(n -> event(n + 1, id(n), "Paid", Map.of("account", n == 1 ? 1 : 2)))
                     .toList());
             db.awaitBlockedBackend();
-
             other.execute("SELECT 1 FROM accounts WHERE id = 2 FOR UPDATE");
             holder.rollback();
-
-            assertThat(task.awaitOutcomes().metric("deadlocks-total")).isEqualTo(1L);
         }
-        assertThat(db.rows("SELECT balance FROM accounts ORDER BY id")).containsExactly("1", "4");
     }
 
     @ParameterizedTest
@@ -77,6 +82,7 @@ abstract class AbstractMySqlTransactionsIT extends SuitePart {
                 "COMMIT",
                 "ROLLBACK",
                 "START TRANSACTION",
+                "SET autocommit = 1",
                 "TRUNCATE payments",
                 "CREATE TABLE IF NOT EXISTS payments (n int)"
             })
@@ -114,6 +120,49 @@ abstract class AbstractMySqlTransactionsIT extends SuitePart {
         }
         // with GTIDs, MySQL refuses the first row with 1785
         assertThat(db.count("audit")).isLessThan(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"INSERT INTO shown VALUES (1)", "INSERT INTO payments VALUES (uuid(), 1)", "CALL audit()"})
+    void aHiddenTableWithoutTransactionsStopsTheTaskAfterItsFirstBatchWhichIsNotRepeated(String sql) {
+        db.run("CREATE TABLE audit (n int) ENGINE=MyISAM; CREATE VIEW shown AS SELECT n FROM audit");
+        db.run("CREATE TRIGGER audits AFTER INSERT ON payments FOR EACH ROW INSERT INTO audit VALUES (1)");
+        db.run("CREATE PROCEDURE audit() INSERT INTO audit VALUES (1)");
+        try (SinkTaskHarness task = server.statement(sql).start()) {
+            assertThatThrownBy(() -> task.write(payments(0, 3))).hasMessageContainingAll("was committed", "InnoDB");
+        }
+        db.run("ALTER TABLE audit ENGINE=InnoDB");
+        try (SinkTaskHarness task = server.statement(sql).start()) {
+            task.write(payments(0, 5));
+        }
+        assertThat(db.count("audit")).isEqualTo(5);
+    }
+
+    /** A rollback doesn't return the numbers of MariaDB's sequences either, but they are no effects. */
+    @Test
+    void aGeneratedNumberDoesNotStopTheTask() {
+        db.run(
+                db.rows("SELECT version()").get(0).contains("MariaDB")
+                        ? "CREATE SEQUENCE numbers NOCACHE; CREATE TABLE t (id int DEFAULT nextval(numbers), n int)"
+                        : "CREATE TABLE t (id serial, n int)");
+        try (SinkTaskHarness task =
+                server.statement("INSERT INTO t (n) VALUES (:amount)").start()) {
+            task.write(payments(0, 3));
+        }
+        assertThat(db.count("t")).isEqualTo(3);
+    }
+
+    @Test
+    void aProcedureThatIgnoresADeadlockCommitsNothingWithoutClaims() throws SQLException {
+        db.run("CREATE PROCEDURE pay(account int) BEGIN DECLARE CONTINUE HANDLER FOR SQLEXCEPTION BEGIN END;"
+                + " UPDATE accounts SET balance = balance + 1 WHERE id = account; END");
+        try (SinkTaskHarness task = server.statement("CALL pay(:account)").start()) {
+            task.write(event(0, id(9), "Paid", Map.of("account", 3)));
+            loseDeadlock(task);
+            assertThat(task.awaitOutcomes().deadLetters()).isEmpty();
+        }
+        assertThat(db.rows("SELECT balance FROM accounts ORDER BY id")).containsExactly("1", "4");
+        assertThat(db.count("processed_events")).isEqualTo(6);
     }
 
     @Test

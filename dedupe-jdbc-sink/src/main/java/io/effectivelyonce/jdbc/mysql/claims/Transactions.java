@@ -17,6 +17,9 @@ import org.apache.kafka.connect.errors.ConnectException;
  * transactions, in which the server refuses that. They are committed in one phase, and none outlives its connection.
  */
 public final class Transactions {
+    private static final String NO_ROLLBACK = " (warning 1196): a view, trigger or procedure writes to a table"
+            + " without transactions. Convert it with ALTER TABLE ... ENGINE=InnoDB,";
+
     private final Connection connection;
     private final boolean callsProcedures;
     private Optional<String> xid = Optional.empty();
@@ -34,14 +37,27 @@ public final class Transactions {
         }
     }
 
+    /**
+     * Commits.
+     *
+     * @throws ConnectException after the commit, so that the changes have their claims, if a rollback would have left some of them
+     */
     public void commit() throws SQLException {
+        // This undoes nothing, but warns like any rollback. The catalog doesn't show what triggers and procedures
+        // write.
+        Sql.run(connection, "SAVEPOINT effectively_once");
+        boolean irreversible = leavesChanges("ROLLBACK TO SAVEPOINT effectively_once");
         if (xid.isEmpty()) {
             connection.commit();
-            return;
+        } else {
+            Sql.run(connection, "XA END " + xid.get());
+            Sql.run(connection, "XA COMMIT " + xid.get() + " ONE PHASE");
+            xid = Optional.empty();
         }
-        Sql.execute(connection, "XA END " + xid.get());
-        Sql.execute(connection, "XA COMMIT " + xid.get() + " ONE PHASE");
-        xid = Optional.empty();
+        if (irreversible) {
+            throw new ConnectException("The batch was committed, but a crash could have doubled it" + NO_ROLLBACK
+                    + " and restart the task");
+        }
     }
 
     /**
@@ -51,15 +67,19 @@ public final class Transactions {
      */
     public void rollback() throws SQLException {
         xid.ifPresent(this::endFailed);
+        boolean incomplete =
+                leavesChanges(xid.map(name -> "XA ROLLBACK " + name).orElse("ROLLBACK"));
+        xid = Optional.empty();
+        if (incomplete) {
+            throw new ConnectException("A rollback has left changes behind" + NO_ROLLBACK
+                    + " remove its changes by events without a claim, and restart the task");
+        }
+    }
+
+    private boolean leavesChanges(String rollback) throws SQLException {
         try (Statement statement = connection.createStatement()) {
-            statement.execute(xid.map(name -> "XA ROLLBACK " + name).orElse("ROLLBACK"));
-            xid = Optional.empty();
-            if (ServerWarnings.find(statement, FailureCause.NO_ROLLBACK).isPresent()) {
-                throw new ConnectException(
-                        "A rollback has left changes behind (warning 1196): a statement, trigger or procedure writes to a table"
-                                + " without transactions. Convert it with ALTER TABLE ... ENGINE=InnoDB, remove its changes by events without a claim,"
-                                + " and restart the task");
-            }
+            statement.execute(rollback);
+            return ServerWarnings.find(statement, FailureCause.NO_ROLLBACK).isPresent();
         }
     }
 
