@@ -1,0 +1,118 @@
+package io.effectivelyonce.endtoend.environment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.effectivelyonce.endtoend.Checkout;
+import io.effectivelyonce.endtoend.Folder;
+import io.effectivelyonce.endtoend.Limit;
+import io.effectivelyonce.localstack.Database;
+import io.effectivelyonce.localstack.LocalStack;
+import io.effectivelyonce.localstack.ManagedServer;
+import io.effectivelyonce.localstack.MySqlVersion;
+import io.effectivelyonce.localstack.Prerequisites;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Copies tables of MySQL through Debezium, with the samples changed as docs/guides/mysql.md says. */
+@Tag("slow")
+class MySqlCopyIT {
+    private static final MySqlVersion VERSION = MySqlVersion.MYSQL_8_4;
+    private static final String TABLES = """
+            create table orders (id bigint unsigned primary key, paid boolean, note varchar(9) default 'none', total decimal(20, 2),
+              took time(6), placed datetime(6), changed timestamp null, made year, tags set('a', 'b'), flags bit(9), doc json) charset utf8mb4;
+            create table items (id int primary key, order_id bigint unsigned, foreign key (order_id) references orders (id) on delete cascade)""";
+    private static final String ORDER = """
+            insert into orders values (%s, true, '😀', 12345678901234567.89, '-25:00:00.000001', '2040-01-01 10:00:00.5',
+              '2018-11-08 02:00:00', 2026, 'a,b', 257, '{"a": 1}')""";
+    private static final String ORDERS =
+            "select id, paid, note, total, concat(took), concat(placed), concat(changed), made + 0, tags, flags + 0, doc from %s.orders order by id";
+
+    private final Checkout checkout = Checkout.find();
+    private final MailProvider mail = MailProvider.withKeys();
+    private LocalStack stack;
+    private final Operator operator = new Operator(() -> stack.connect().rest(), Set.of());
+    private Database shop;
+
+    @AfterEach
+    void stopServers() {
+        if (stack != null) {
+            stack.servers().forEach(ManagedServer::kill);
+        }
+        mail.close();
+    }
+
+    @Test
+    void theCopyEqualsItsSourceExceptForRowsThatACascadeHasRemoved() throws IOException, SQLException {
+        Prerequisites.require(VERSION.isAvailable(), VERSION.missing());
+        stack = LocalStack.in(Folder.emptied(checkout.target().resolve("tests/mysql-copy")))
+                .mysql(VERSION)
+                .kafka()
+                .connect(worker -> {
+                    Pipeline.equip(worker, checkout, mail);
+                    worker.plugin("debezium-mysql");
+                })
+                .start();
+        shop = stack.mysql().database("shop");
+        shop.run(TABLES, ORDER.formatted("~0"), ORDER.formatted(1), "insert into items values (1, 1), (2, ~0)");
+        stack.mysql().database("business").run(TABLES);
+
+        register();
+        awaitEqual(ORDERS);
+        awaitEqual("select id, order_id from %s.items order by id");
+
+        shop.run(
+                ORDER.formatted("~0 - 1"),
+                "update orders set note = null, paid = false where id = ~0",
+                "delete from orders where id = 1");
+        awaitEqual(ORDERS);
+        assertThat(rows("select id from shop.items")).containsExactly("2");
+        assertThat(rows("select id from business.items order by id")).containsExactly("1", "2");
+    }
+
+    private void register() {
+        Map<String, String> source = checkout.config("mysql/source-outbox");
+        source.keySet().removeIf(option -> option.matches("transforms.*|tombstones.on.delete"));
+        checkout.config("source-tables").forEach((option, value) -> {
+            if (option.contains(".converter")) {
+                source.put(option, value);
+            }
+        });
+        source.put("table.include.list", "shop.orders,shop.items");
+        source.put("bigint.unsigned.handling.mode", "precise");
+        stack.connect().rest().put("source-tables", source);
+
+        Map<String, String> sink = checkout.config("sink-tables");
+        sink.replaceAll((option, value) -> value.replace("POSTGRES", "MYSQL").replace("postgresql", "mysql"));
+        sink.put("topics", "shop.shop.orders,shop.shop.items");
+        sink.put("errors.tolerance", "none");
+        sink.put("consumer.override.metadata.max.age.ms", "1000");
+        sink.put("consumer.override.allow.auto.create.topics", "false");
+        stack.connect().rest().put("sink-tables", sink);
+    }
+
+    private void awaitEqual(String query) {
+        List<String> expected = rows(query.formatted("shop"));
+        Limit.ofSeconds(60)
+                .await(
+                        () -> {
+                            operator.requireNoFailure();
+                            return rows(query.formatted("business")).equals(expected);
+                        },
+                        () -> "the copy has " + rows(query.formatted("business")) + " instead of " + expected
+                                + "; the logs are in " + stack.logs());
+    }
+
+    private List<String> rows(String query) {
+        try {
+            return shop.rows(query);
+        } catch (SQLException e) {
+            throw new IllegalStateException(query, e);
+        }
+    }
+}
