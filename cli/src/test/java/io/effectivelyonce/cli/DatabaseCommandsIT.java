@@ -1,7 +1,11 @@
 package io.effectivelyonce.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
+import io.effectivelyonce.localstack.TcpProxy;
+import java.net.URI;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -88,6 +92,55 @@ class DatabaseCommandsIT extends AbstractCommandIT {
         awaitStatus("idle");
 
         assertThat(amounts()).containsExactly("1", "2", "2");
+    }
+
+    @Test
+    void aSinkThatHasNotCommittedSinceAReplayIsMoving() throws Exception {
+        jdbcSink();
+        stack.producer
+                .send(new ProducerRecord<>(name, 0, System.currentTimeMillis() - 7_200_000, "k1", "{\"amount\":1}"))
+                .get();
+        deploy();
+        awaitStatus("idle");
+        connect().stop(name);
+        // the broker keeps the record back, as a long commit interval would keep back the commit
+        set("consumer.override.fetch.min.bytes=1000000", "consumer.override.fetch.max.wait.ms=8000");
+        deploy();
+
+        run("replay NAME --from beginning --execute").exits(0);
+        connect().awaitRunning(name, LIMIT);
+        run("status NAME").exits(0).prints("moving", "offsets were just moved");
+        set("connection.user=nobody");
+        run("status " + configFile()).exits(1).prints("stuck");
+    }
+
+    @Test
+    void aReplayIsRefusedIfItWouldRepeatWhatWasAppliedAfterItsCheck() throws Exception {
+        jdbcSink();
+        set("dedupe.mode=none", "when.from=key", "when.in=k2");
+        pay(1);
+        deploy();
+        awaitStatus("idle");
+        TcpProxy.Filter paysBeforeTheStop = new TcpProxy.Filter() {
+            @Override
+            public boolean passesRequest(byte[] bytes, int length) {
+                if (new String(bytes, 0, length, UTF_8).startsWith("PUT /connectors/" + name + "/stop")) {
+                    assertThatNoException().isThrownBy(() -> pay(2));
+                    awaitStatus("idle");
+                }
+                return true;
+            }
+        };
+        try (TcpProxy worker = TcpProxy.through(
+                stack.trust.getSocketFactory(),
+                URI.create(stack.connectUrl()).getPort(),
+                client -> paysBeforeTheStop)) {
+            run("replay NAME --from beginning --execute --connect http://127.0.0.1:" + worker.port())
+                    .exits(1)
+                    .prints("verdict: safe", "verdict: unsafe", "offsets were not moved");
+        }
+        awaitStatus("idle");
+        assertThat(amounts()).containsExactly("2");
     }
 
     @Test

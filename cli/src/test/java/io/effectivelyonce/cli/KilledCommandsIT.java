@@ -27,8 +27,8 @@ class KilledCommandsIT extends AbstractCommandIT {
             "select count(*) || ' claims ' || array(select amount from NAME order by 1)::text"
                     + " from processed_events where consumer = 'NAME'";
 
-    /** The server copies 1,000 at a time. */
-    private static final int DOCUMENTS = 2_500;
+    /** More than a search returns. The server copies 1,000 at a time. */
+    private static final int DOCUMENTS = 10_500;
 
     private StepKiller killer;
     private Connection observer;
@@ -167,11 +167,13 @@ class KilledCommandsIT extends AbstractCommandIT {
                 .contains(name + "-2", "\"_version\":9")
                 .doesNotContain("title");
         assertThat(get(name + "-2/_doc/new")).contains("\"found\":true");
-        assertThat(new ObjectMapper()
-                        .readTree(get(name + "-2/_search?q=n:*&version=true&size=9999"))
-                        .at("/hits/hits"))
-                .hasSize(DOCUMENTS)
-                .allMatch(hit -> hit.path("_version").equals(hit.at("/_source/n")));
+        for (String half : List.of("%3C%3D", "%3E")) {
+            assertThat(new ObjectMapper()
+                            .readTree(get(name + "-2/_search?version=true&size=9999&q=n:" + half + DOCUMENTS / 2))
+                            .at("/hits/hits"))
+                    .hasSize(DOCUMENTS / 2)
+                    .allMatch(hit -> hit.path("_version").equals(hit.at("/_source/n")));
+        }
     }
 
     /** No decision is taken while the request is being sent. */

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.localstack.MySqlExtension;
 import io.effectivelyonce.localstack.MySqlVersion;
+import io.effectivelyonce.localstack.TcpProxy;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -58,5 +60,28 @@ class MariaDbCommandsIT extends AbstractCommandIT {
 
         assertThat(amounts()).containsExactly("1", "7001");
         assertThat(trace("--key k7001 --key k7002")).containsExactly("applied", "dismissed");
+    }
+
+    @Test
+    void debeziumIsStuckWhileItsDatabaseIsDownButNotOnAReplica() throws Exception {
+        try (TcpProxy proxy = new TcpProxy(mariadb.server().port())) {
+            useDatabase("database.");
+            set(
+                    "connector.class=io.debezium.connector.mysql.MySqlConnector",
+                    "database.hostname=127.0.0.1",
+                    "database.port=" + proxy.port());
+            String status = "status " + configFile();
+            run(status).exits(0).prints("running");
+            mariadb.run("set global read_only = 1");
+            try {
+                run(status).exits(0).prints("running");
+            } finally {
+                mariadb.run("set global read_only = 0");
+            }
+            set("database.password=" + stack.secret("token"));
+            run("status " + configFile()).exits(1).prints("stuck", "refuses the credentials");
+            proxy.disconnect();
+            run(status).exits(1).prints("stuck", "the server is down");
+        }
     }
 }

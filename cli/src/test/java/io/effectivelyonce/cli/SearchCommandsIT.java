@@ -41,4 +41,18 @@ class SearchCommandsIT extends AbstractCommandIT {
         set("index.name.format=NAME-empty");
         run("reapply " + configFile() + " --record NAME:0:0 --execute").exits(1).prints("may undo a later event");
     }
+
+    @Test
+    void anIndexThatDoesNotStoreAllFieldsIsNotCopied() throws Exception {
+        searchSink();
+        send("a", "{\"v\":1,\"title\":\"first\"}");
+        deploy();
+        awaitStatus("idle");
+        run("move-index NAME --from NAME --to NAME-2 --execute --changes "
+                        + stack.file("{\"mappings\":{\"_source\":{\"excludes\":[\"title\"]}}}"))
+                .exits(0);
+
+        run("move-index NAME --from NAME-2 --to NAME-3 --execute").exits(1).prints("a copy would lack fields");
+        assertThat(get(name + "-3")).contains("index_not_found");
+    }
 }

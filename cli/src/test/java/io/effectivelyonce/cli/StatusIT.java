@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.effectivelyonce.localstack.TcpProxy;
 import java.net.URI;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Map;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -36,7 +37,7 @@ class StatusIT extends AbstractCommandIT {
             try (Connection other = stack.database.connection()) {
                 other.createStatement().execute("begin; lock table " + name);
                 pay(3);
-                awaitStatus("stuck", "a lock");
+                awaitStatus("stuck", "a lock", "pg_stat_activity");
                 assertThat(trace("--key k1 --key k2 --key k3")).containsExactly("filtered", "applied", "not-read-yet");
                 proxy.disconnect();
                 awaitStatus("the server is down");
@@ -104,15 +105,8 @@ class StatusIT extends AbstractCommandIT {
     @Test
     void findsATableThatIsNotInThePublication() throws Exception {
         sql("create table NAME (id int); create publication NAME");
-        useDatabase("database.");
-        set(
-                "connector.class=io.debezium.connector.postgresql.PostgresConnector",
-                "plugin.name=pgoutput",
-                "publication.name=NAME",
-                "table.include.list=public.NAME",
-                "database.hostname=127.0.0.1",
-                "database.port=" + stack.servers.postgres().port(),
-                "database.dbname=command");
+        debezium();
+        set("plugin.name=pgoutput", "publication.name=NAME", "table.include.list=public.NAME");
         run("status " + configFile()).exits(1).prints("is not in publication");
 
         sql("alter publication NAME add table NAME");
@@ -144,6 +138,62 @@ class StatusIT extends AbstractCommandIT {
 
     @Test
     void showsTheBacklogOfAPolledOutbox() throws Exception {
+        polledOutbox();
+        run("status " + configFile()).exits(0).prints("idle", "IDENTITY", "CONCURRENTLY");
+
+        sql("insert into NAME (id, created_at) values (gen_random_uuid(), now())");
+        run("status " + configFile()).exits(0).prints("moving");
+        sql("update NAME set created_at = now() - interval '1 hour'");
+        run("status " + configFile()).exits(1).prints("behind", "1 unpublished row");
+    }
+
+    @Test
+    void aSourceIsStuckWhileItsDatabaseIsDownOrRefusesItsLogin() throws Exception {
+        try (TcpProxy proxy = new TcpProxy(stack.servers.postgres().port())) {
+            polledOutbox();
+            set("connection.url=jdbc:postgresql://127.0.0.1:" + proxy.port() + "/command");
+            String polling = configFile();
+            debezium();
+            set("database.port=" + proxy.port());
+            String both = "status " + polling + " " + configFile();
+            run(both).exits(0).prints("idle", "running");
+
+            set("database.password=" + stack.secret("token"));
+            run("status " + configFile()).exits(1).prints("stuck", "refuses the credentials");
+            set("database.password=" + stack.secret("absent"));
+            run("status " + configFile()).exits(1).prints("cannot-know", "has no value here");
+
+            proxy.disconnect();
+            assertThat(run(both + " --json")
+                            .exits(1)
+                            .prints("the server is down")
+                            .json()
+                            .findValuesAsText("state"))
+                    .containsExactly("stuck", "stuck");
+        }
+    }
+
+    @Test
+    void aConnectorThatKafkaRefusesDoesNotHideTheOthers() throws Exception {
+        jdbcSink();
+        String accepted = configFile();
+        set("consumer.override.sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required "
+                + SecuredStack.PASSWORD + ";");
+        Run status = run("status --json " + configFile() + " " + accepted).exits(3);
+        assertThat(status.json().findValuesAsText("state")).containsExactly("cannot-know", "idle");
+        assertThat(status.err()).hasLineCount(1).contains("sasl.*");
+    }
+
+    private void debezium() {
+        useDatabase("database.");
+        set(
+                "connector.class=io.debezium.connector.postgresql.PostgresConnector",
+                "database.hostname=127.0.0.1",
+                "database.port=" + stack.servers.postgres().port(),
+                "database.dbname=command");
+    }
+
+    private void polledOutbox() throws SQLException {
         sql("create table NAME (id uuid primary key, aggregatetype text, aggregateid text, type text, payload jsonb,"
                 + " created_at timestamptz not null, published_at timestamptz)");
         useDatabase("connection.");
@@ -153,9 +203,5 @@ class StatusIT extends AbstractCommandIT {
                 "order.column=created_at",
                 "transforms=outbox",
                 "transforms.outbox.type=io.effectivelyonce.outbox.OutboxEventRouter");
-        run("status " + configFile()).exits(0).prints("idle", "IDENTITY", "CONCURRENTLY");
-
-        sql("insert into NAME (id, created_at) values (gen_random_uuid(), now() - interval '1 hour')");
-        run("status " + configFile()).exits(1).prints("behind", "1 unpublished row");
     }
 }

@@ -3,6 +3,7 @@ package io.effectivelyonce.cli.command;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
+import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.ClusterOptions;
 import java.util.Arrays;
@@ -48,7 +49,10 @@ abstract class AbstractCommand implements Callable<Integer> {
                 report.error(e.getMessage());
                 return e.exitCode();
             } catch (KafkaException e) {
-                report.error(innermost(e).getMessage());
+                report.error(
+                        Texts.withoutInvalidValue(String.valueOf(innermost(e).getMessage())));
+            } catch (LinkageError e) {
+                report.error("a plugin can't be loaded (" + e + "); add the jars that it needs to CLASSPATH");
             } catch (RuntimeException e) {
                 // its message may quote a record or a secret
                 report.error("unexpected " + e.getClass().getName() + " at "

@@ -2,6 +2,7 @@ package io.effectivelyonce.cli.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.effectivelyonce.cli.kafka.ClientClasses;
 import io.effectivelyonce.cli.kafka.Place;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Texts;
@@ -72,6 +73,7 @@ public final class EffectivelyOnce {
     private EffectivelyOnce() {}
 
     public static void main(String[] arguments) {
+        ClientClasses.preloadProtocol();
         System.exit(run(new PrintWriter(System.out, true, UTF_8), new PrintWriter(System.err, true, UTF_8), arguments));
     }
 

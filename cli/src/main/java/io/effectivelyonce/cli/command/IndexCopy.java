@@ -38,6 +38,18 @@ final class IndexCopy {
         return ask("GET", path(from), null).has(to);
     }
 
+    /** The server copies what it has stored as {@code _source}, and the counts would not show missing fields. */
+    void requireWholeSource() {
+        JsonNode source = old().getValue().at("/mappings/_source");
+        if (!source.path("enabled").asBoolean(true)
+                || !source.path("includes").isEmpty()
+                || !source.path("excludes").isEmpty()) {
+            throw CommandException.refused(
+                    from + " doesn't store its documents whole (_source in its mapping), so a copy would lack"
+                            + " fields; give the sink an empty index, and replay");
+        }
+    }
+
     /** Whether the new index exists. Refuses one that is no copy of the old one. */
     boolean hasBegun() {
         JsonNode origin = old().getValue().at("/settings/index/uuid");

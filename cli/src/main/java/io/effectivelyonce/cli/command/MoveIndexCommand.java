@@ -72,6 +72,7 @@ final class MoveIndexCommand extends AbstractCommand {
             report.note("Nothing is left to do: " + from + " names " + to + ".");
             return ExitCodes.OK;
         }
+        copy.requireWholeSource();
         boolean begun = copy.hasBegun();
         if (moved && !begun) {
             throw CommandException.refused(

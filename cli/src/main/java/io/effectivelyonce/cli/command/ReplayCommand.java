@@ -1,5 +1,6 @@
 package io.effectivelyonce.cli.command;
 
+import io.effectivelyonce.cli.connect.ConnectClient;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.Place;
 import io.effectivelyonce.cli.output.CommandException;
@@ -7,6 +8,7 @@ import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.output.Row;
 import io.effectivelyonce.cli.sink.Cluster;
+import io.effectivelyonce.cli.sink.OffsetMove;
 import io.effectivelyonce.cli.sink.Sink;
 import java.time.Instant;
 import java.util.List;
@@ -72,16 +74,38 @@ final class ReplayCommand extends AbstractCommand {
                 report)) {
             if (!ranges.isEmpty()) {
                 cluster.connect().stop(connector);
-                cluster.connect()
-                        .moveOffsets(
-                                connector,
-                                ranges.stream()
-                                        .map(range -> new Place(range.partition(), range.from()))
-                                        .toList());
+                requireSafeSinceCheck(cluster.connect(), sink, ranges, report);
+                OffsetMove.to(
+                        ranges.stream()
+                                .map(range -> new Place(range.partition(), range.from()))
+                                .toList(),
+                        sink,
+                        cluster.connect());
             }
             cluster.connect().resume(connector);
             report.note("Resumed. Follow it with: effectively-once status " + connector);
         }
         return ExitCodes.OK;
+    }
+
+    /** What the tasks have committed during the check and at their stop would be read again too. */
+    private void requireSafeSinceCheck(ConnectClient connect, Sink sink, List<OffsetRange> checked, Report report) {
+        ToLongFunction<TopicPartition> committed = sink.committed();
+        List<OffsetRange> later = checked.stream()
+                .map(range ->
+                        new OffsetRange(range.partition(), range.until(), committed.applyAsLong(range.partition())))
+                .filter(range -> range.size() > 0)
+                .toList();
+        if (force || later.isEmpty()) {
+            return;
+        }
+        ReplayCheck check = new ReplayCheck(sink, later, from);
+        if (check.verdict() != ReplayCheck.Verdict.SAFE) {
+            connect.resume(connector);
+            report.field("verdict", check.verdict());
+            report.table("records", check.rows());
+            throw CommandException.refused("the offsets were not moved, because of what " + connector
+                    + " has read since the check; it is resumed. Accept the above with --force");
+        }
     }
 }

@@ -9,6 +9,7 @@ import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.Event;
+import io.effectivelyonce.cli.sink.OffsetMove;
 import io.effectivelyonce.cli.sink.Redelivery;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.sink.Outcome;
@@ -117,7 +118,7 @@ final class SkipCommand extends AbstractCommand {
                                     .forEach(event -> write(delivery, sink, event)));
         }
         if (!isPassed(sink, place)) {
-            connect.moveOffsets(connector, List.of(new Place(place.partition(), place.offset() + 1)));
+            OffsetMove.to(List.of(new Place(place.partition(), place.offset() + 1)), sink, connect);
         }
     }
 

@@ -1,9 +1,11 @@
 package io.effectivelyonce.cli.command;
 
 import io.effectivelyonce.cli.connect.Connector;
+import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.output.Row;
+import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.status.Health;
 import io.effectivelyonce.cli.status.SinkHealth;
@@ -14,8 +16,10 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import org.apache.kafka.common.KafkaException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -28,6 +32,8 @@ final class StatusCommand extends AbstractCommand {
 
     @Parameters(paramLabel = "CONNECTOR", description = ALL_BY_DEFAULT)
     List<String> connectors = new ArrayList<>();
+
+    private final List<RuntimeException> failures = new CopyOnWriteArrayList<>();
 
     @Override
     int run(Cluster cluster, Report report) {
@@ -56,11 +62,14 @@ final class StatusCommand extends AbstractCommand {
         if (rows.isEmpty()) {
             report.note("Connect has no connectors.");
         }
+        if (!failures.isEmpty()) {
+            throw failures.get(0);
+        }
         return ExitCodes.okIf(fine);
     }
 
     /** Asks about several connectors at once, so that the waits for their servers don't add up. */
-    private static List<Health> ask(Cluster cluster, List<Connector> chosen) {
+    private List<Health> ask(Cluster cluster, List<Connector> chosen) {
         ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE);
         try {
             List<CompletableFuture<Health>> answers = chosen.stream()
@@ -74,9 +83,15 @@ final class StatusCommand extends AbstractCommand {
         }
     }
 
-    private static Health health(Cluster cluster, Connector connector) {
-        return cluster.asSink(connector)
-                .map(SinkHealth::of)
-                .orElseGet(() -> SourceHealth.of(connector, cluster.worker()));
+    /** What Kafka refuses for one connector must not hide the answers about the others. */
+    private Health health(Cluster cluster, Connector connector) {
+        try {
+            return cluster.asSink(connector)
+                    .map(SinkHealth::of)
+                    .orElseGet(() -> SourceHealth.of(connector, cluster.worker()));
+        } catch (CommandException | KafkaException e) {
+            failures.add(e);
+            return Health.unanswered(connector, Texts.withoutInvalidValue(String.valueOf(e.getMessage())));
+        }
     }
 }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.cli.output.Texts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -28,7 +29,6 @@ public final class ConnectHttp {
     private static final Duration CHANGING = Duration.ofMinutes(2);
     private static final Pattern PASSING = Pattern.compile("(?i)rebalanc|timed out|haven't stopped completely");
 
-    private final ObjectMapper json = new ObjectMapper();
     private final String address;
     private final Optional<String> authorization;
     private final Optional<SSLContext> tls;
@@ -98,7 +98,9 @@ public final class ConnectHttp {
                 .method(
                         method,
                         HttpRequest.BodyPublishers.ofString(
-                                body == null ? "" : json.valueToTree(body).toString()));
+                                body == null
+                                        ? ""
+                                        : new ObjectMapper().valueToTree(body).toString()));
         authorization.ifPresent(value -> request.header("Authorization", value));
         HttpResponse<String> response = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
         return new Response(response.statusCode(), response.body());
@@ -111,7 +113,7 @@ public final class ConnectHttp {
         }
         JsonNode body;
         try {
-            body = json.readTree(response.body());
+            body = JsonTrees.parse(response.body());
         } catch (IOException e) {
             throw failure("answers with status " + status + " and no JSON; check --connect");
         }
@@ -120,7 +122,7 @@ public final class ConnectHttp {
             return Optional.empty();
         }
         if (status >= 300) {
-            throw failure("answers with status " + status + ": " + message);
+            throw failure("answers with status " + status + ": " + Texts.withoutInvalidValue(message));
         }
         return Optional.of(body);
     }

@@ -2,6 +2,7 @@ package io.effectivelyonce.cli.connect;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.core.config.OptionText;
 import io.effectivelyonce.sink.RecordException;
 import java.util.List;
@@ -20,9 +21,6 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
     /** The messages of other exceptions, such as those of parsers and drivers, may quote a record. */
     private static final Pattern WITHOUT_VALUES = Pattern.compile(
             "(?m)^(?:Caused by: )?(?:io\\.effectivelyonce\\.[\\w.]+|[\\w.]+\\.(?:Connect|Config|Debezium))Exception: (.*)");
-
-    /** Kafka quotes the value, also if it comes from a config provider. */
-    private static final Pattern INVALID_VALUE = Pattern.compile("Invalid value .*?( for configuration |$)");
 
     private static final String BEFORE_THE_SINK = "Tolerance exceeded in error handler";
 
@@ -52,7 +50,7 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
                         .reduce((outer, inner) -> Place.namedIn(outer).isPresent() ? outer : inner)
                         .orElseGet(() -> trace.split("[:\n]", 2)[0]))
                 .map(why -> why.split(Pattern.quote(RecordException.BEFORE_DETAIL), 2)[0])
-                .map(why -> INVALID_VALUE.matcher(why).replaceFirst("Invalid value for configuration "))
+                .map(Texts::withoutInvalidValue)
                 .map(why -> why.replace(BEFORE_THE_SINK, "a converter or transform can't read a record"))
                 .toList();
     }
@@ -66,7 +64,11 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
 
     /** Whether a converter or transform has stopped a task, in which case Connect names no record. */
     public boolean failedBeforeTheSink() {
-        return traces().anyMatch(trace -> trace.contains(BEFORE_THE_SINK));
+        return failedWith(BEFORE_THE_SINK);
+    }
+
+    public boolean failedWith(String partOfTrace) {
+        return traces().anyMatch(trace -> trace.contains(partOfTrace));
     }
 
     private Stream<String> traces() {

@@ -1,6 +1,7 @@
 package io.effectivelyonce.cli.kafka;
 
 import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.cli.output.Texts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -19,6 +20,7 @@ import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
@@ -35,8 +37,20 @@ public final class KafkaAdmin implements AutoCloseable {
     private final Object address;
 
     public KafkaAdmin(Map<String, Object> settings) {
-        this.admin = Admin.create(settings);
         this.address = settings.get("bootstrap.servers");
+        try {
+            this.admin = Admin.create(settings);
+        } catch (KafkaException e) {
+            throw new CommandException("the settings for Kafka at " + address + " are unusable (" + reason(e)
+                    + "); check bootstrap.servers, sasl.* and ssl.* in --worker-config");
+        }
+    }
+
+    /** The client wraps the reason. Other exceptions, such as those about sasl.jaas.config, may quote a password. */
+    private static String reason(KafkaException e) {
+        return e.getCause() instanceof KafkaException cause
+                ? reason(cause)
+                : Texts.withoutInvalidValue(String.valueOf(e.getMessage()));
     }
 
     public Set<String> topics() {
@@ -48,6 +62,11 @@ public final class KafkaAdmin implements AutoCloseable {
                 new HashMap<>(result(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata()));
         offsets.values().removeIf(Objects::isNull);
         return offsets;
+    }
+
+    /** Fails if the group has members. */
+    public void commit(String group, Map<TopicPartition, OffsetAndMetadata> offsets) {
+        result(admin.alterConsumerGroupOffsets(group, offsets).all());
     }
 
     /** Creates a topic that keeps the last record of each key, unless it exists. */

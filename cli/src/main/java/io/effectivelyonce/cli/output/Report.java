@@ -1,6 +1,6 @@
 package io.effectivelyonce.cli.output;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.effectivelyonce.sink.json.JsonObjects;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -104,7 +104,7 @@ public final class Report implements AutoCloseable {
     public void close() {
         if (json) {
             members.put("notes", notes);
-            out.println(Texts.escaped(new ObjectMapper().valueToTree(members).toString()));
+            out.println(Texts.escaped(JsonObjects.text(members)));
         }
     }
 }

@@ -2,6 +2,7 @@ package io.effectivelyonce.cli.output;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
@@ -15,7 +16,14 @@ import java.util.stream.Collectors;
 public final class Texts {
     private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
 
+    private static final Pattern INVALID_VALUE = Pattern.compile("(?s)Invalid value .*?( for configuration |$)");
+
     private Texts() {}
+
+    /** Kafka's message about an invalid option quotes the value, also if it comes from a config provider. */
+    public static String withoutInvalidValue(String message) {
+        return INVALID_VALUE.matcher(message).replaceAll("Invalid value for configuration ");
+    }
 
     /** Escapes, as JSON does, the characters that could move the cursor or reorder the line. */
     public static String escaped(String text) {
@@ -47,8 +55,9 @@ public final class Texts {
         if (value instanceof Enum<?> constant) {
             return word(constant);
         }
-        return value == null || value instanceof Number || value instanceof Boolean || value instanceof Map
-                ? value
-                : value.toString();
+        if (value instanceof Number) {
+            return new BigDecimal(value.toString());
+        }
+        return value == null || value instanceof Boolean || value instanceof Map ? value : value.toString();
     }
 }

@@ -103,10 +103,13 @@ public final class Cluster implements AutoCloseable {
     }
 
     TopicReader reader(Connector connector) {
-        return readers.computeIfAbsent(worker.client("consumer", connector.config()), settings -> {
-            admin(connector).topics(); // fails with the remedy if the address or the login is wrong
-            return new TopicReader(settings, report);
-        });
+        Map<String, Object> settings = worker.client("consumer", connector.config());
+        if (!readers.containsKey(settings)) {
+            // fails with the remedy if the address or the login is wrong; outside the map's lock, so that threads wait
+            // together
+            admin(connector).topics();
+        }
+        return readers.computeIfAbsent(settings, absent -> new TopicReader(settings, report));
     }
 
     @Override

@@ -100,8 +100,12 @@ public final class Sink implements AutoCloseable {
     }
 
     public Map<TopicPartition, OffsetAndMetadata> commits() {
+        return admin().committed(group());
+    }
+
+    String group() {
         String group = option("consumer.override.group.id");
-        return admin().committed(group.isEmpty() ? "connect-" + name() : group);
+        return group.isEmpty() ? "connect-" + name() : group;
     }
 
     /** For each partition the offset that is committed now; 0 if none is. */

@@ -34,7 +34,7 @@ final class ConnectHealth {
         if (why.contains("behavior.on.unknown")) {
             return Health.of(Health.State.FAILED, why, "see: effectively-once unknown list " + connector);
         }
-        if (connector.status().orElseThrow().toString().contains(".InvalidRowException")) {
+        if (connector.failedWith(".InvalidRowException")) {
             return Health.of(
                     Health.State.FAILED,
                     why,

@@ -1,5 +1,6 @@
 package io.effectivelyonce.cli.status;
 
+import io.effectivelyonce.cli.connect.Connector;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -10,12 +11,19 @@ public record Health(State state, Optional<Long> lag, Optional<Instant> since, S
         MOVING,
         IDLE,
         RUNNING,
+        CANNOT_KNOW,
         BEHIND,
         STUCK,
         UNASSIGNED,
         FAILED,
         PAUSED,
         STOPPED
+    }
+
+    /** For a connector about which Kafka could not be asked. */
+    public static Health unanswered(Connector connector, String problem) {
+        return ConnectHealth.of(connector)
+                .orElseGet(() -> of(State.CANNOT_KNOW, problem, "repair that, and ask again"));
     }
 
     static Health of(State state, String why, String remedy) {

@@ -5,6 +5,7 @@ import io.effectivelyonce.cli.deadletters.Resolutions;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.Place;
 import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.cli.sink.OffsetMove;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.core.config.Misspellings;
 import io.effectivelyonce.core.metrics.WaitCause;
@@ -26,6 +27,9 @@ import org.apache.kafka.common.TopicPartition;
 public final class SinkHealth {
     /** A note's time is rounded down to minutes. */
     private static final Duration NOTE_AGE = Duration.ofMinutes(1);
+
+    /** The time that resumed tasks get to start and to join their group. */
+    private static final Duration TASK_START = Duration.ofSeconds(30);
 
     private static final int MOST_DEAD_LETTERS = 1_000;
 
@@ -102,7 +106,7 @@ public final class SinkHealth {
             case LOCK ->
                 stuck(
                         "a lock or a slow statement holds up the transaction",
-                        "find the blocking session in pg_stat_activity, and end it");
+                        "find the blocking session in " + sessionsView() + ", and end it");
             case THROTTLED ->
                 Health.of(Health.State.BEHIND, "the server limits the rate", "wait, or raise the server's limit");
             case RECORD ->
@@ -118,19 +122,43 @@ public final class SinkHealth {
         };
     }
 
+    /** The URL is not resolved, because this machine may lack the connector's secrets. */
+    private String sessionsView() {
+        Map<String, String> config = sink.connector().config();
+        String url = config.getOrDefault("delivery.connection.url", config.getOrDefault("connection.url", ""));
+        if (url.contains("postgresql:")) {
+            return "pg_stat_activity";
+        }
+        return url.contains("mysql:") || url.contains("mariadb:") ? "SHOW PROCESSLIST" : "the database";
+    }
+
     /** A task that starts during an outage has no offset to which it could add a note. */
     private Optional<Health> silent() {
         return waiting.stream()
                 .filter(first -> first.timestamp() < overdue.toEpochMilli()
                         && recentNote(Place.of(first)).isEmpty())
-                .min(Comparator.comparingLong(ConsumerRecord::timestamp))
+                .min(Comparator.comparing((ConsumerRecord<byte[], byte[]> first) ->
+                                recentMove(first).isPresent())
+                        .thenComparingLong(ConsumerRecord::timestamp))
                 .map(first -> probe().map(problem -> stuck(
                                 "checked from this machine: " + problem, "repair that; the task continues on its own"))
-                        .orElseGet(() -> Health.of(
-                                Health.State.BEHIND,
-                                "record " + Place.of(first) + " is not committed, and its task has left no recent note",
-                                "ask again after the next commit; if the record is the same, see the worker's log"))
-                        .beginning(Instant.ofEpochMilli(first.timestamp())));
+                        .orElseGet(() -> uncommitted(first))
+                        .beginning(recentMove(first).orElse(Instant.ofEpochMilli(first.timestamp()))));
+    }
+
+    private Optional<Instant> recentMove(ConsumerRecord<byte[], byte[]> first) {
+        return Optional.ofNullable(commits.get(Place.of(first).partition()))
+                .flatMap(OffsetMove::timeOf)
+                .filter(time -> time.plus(TASK_START).isAfter(overdue));
+    }
+
+    private Health uncommitted(ConsumerRecord<byte[], byte[]> first) {
+        return recentMove(first).isPresent()
+                ? Health.of(Health.State.MOVING, "its offsets were just moved, and its next commit is not due yet", "")
+                : Health.of(
+                        Health.State.BEHIND,
+                        "record " + Place.of(first) + " is not committed, and its task has left no recent note",
+                        "ask again after the next commit; if the record is the same, see the worker's log");
     }
 
     private Optional<String> probe() {

@@ -1,0 +1,45 @@
+package io.effectivelyonce.cli.sink;
+
+import io.effectivelyonce.cli.connect.ConnectClient;
+import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.output.CommandException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+
+/**
+ * Moves the offsets of a stopped sink, and notes the time in their metadata. Until the tasks' next commit replaces the note, it tells
+ * {@code status} why old records are unread.
+ */
+public final class OffsetMove {
+    private static final String NOTE = "eo1 MOVED ";
+    private static final Pattern NOTED = Pattern.compile(NOTE + "(\\d{1,12})");
+
+    private OffsetMove() {}
+
+    public static void to(List<Place> places, Sink sink, ConnectClient connect) {
+        connect.moveOffsets(sink.name(), places);
+        String note = NOTE + Instant.now().getEpochSecond();
+        try {
+            sink.admin()
+                    .commit(
+                            sink.group(),
+                            places.stream()
+                                    .collect(Collectors.toMap(
+                                            Place::partition, place -> new OffsetAndMetadata(place.offset(), note))));
+        } catch (CommandException e) {
+            // the sink must be resumed all the same; status then says "behind" until the next commit
+        }
+    }
+
+    /** When this offset was set by a command; empty if it wasn't. */
+    public static Optional<Instant> timeOf(OffsetAndMetadata commit) {
+        return Optional.of(NOTED.matcher(commit.metadata()))
+                .filter(Matcher::matches)
+                .map(found -> Instant.ofEpochSecond(Long.parseLong(found.group(1))));
+    }
+}

@@ -1,0 +1,98 @@
+package io.effectivelyonce.cli.status;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.effectivelyonce.cli.connect.ConfigFiles;
+import io.effectivelyonce.cli.connect.Connector;
+import io.effectivelyonce.cli.connect.WorkerConfig;
+import io.effectivelyonce.core.config.OptionText;
+import io.effectivelyonce.core.connector.ServerCheck;
+import io.effectivelyonce.database.ConnectionConfig;
+import io.effectivelyonce.database.ConnectionFactory;
+import io.effectivelyonce.database.DatabaseError;
+import io.effectivelyonce.database.SqlStateClassifier;
+import java.net.URLEncoder;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.common.config.types.Password;
+
+/** Logs in to the database of a Debezium connector as that does. */
+final class DebeziumHealth {
+    private static final String UNPUBLISHED = """
+            SELECT string_agg(pattern, ', ') FROM unnest(?::text[]) AS pattern
+            WHERE NOT EXISTS (SELECT FROM pg_publication_tables
+                              WHERE pubname = ? AND schemaname || '.' || tablename ~* ('^(' || pattern || ')$'))""";
+
+    private DebeziumHealth() {}
+
+    /** Empty if there is nothing to report, as for any other connector. */
+    static Optional<Health> of(Connector connector, WorkerConfig worker) throws SQLException {
+        return switch (connector.className().replaceAll("^io\\.debezium\\..*\\.|Connector$", "")) {
+            case "Postgres" -> postgres(worker.resolve(connector.config()));
+            case "MySql", "MariaDb" -> mySql(worker.resolve(connector.config()));
+            default -> Optional.empty();
+        };
+    }
+
+    private static Optional<Health> postgres(Map<String, String> debezium) throws SQLException {
+        Map<String, String> tls = ConfigFiles.under("database.", debezium);
+        tls.keySet().removeIf(key -> !key.startsWith("ssl"));
+        String url = "jdbc:postgresql://" + address(debezium, "5432") + "/"
+                + URLEncoder.encode(OptionText.text(debezium, "database.dbname"), UTF_8);
+        try (Connection connection = connect(url, tls, debezium)) {
+            return "pgoutput".equals(debezium.get("plugin.name"))
+                    ? publication(connection, debezium)
+                    : Optional.empty();
+        }
+    }
+
+    private static Optional<Health> publication(Connection connection, Map<String, String> debezium)
+            throws SQLException {
+        String name = debezium.getOrDefault("publication.name", "dbz_publication");
+        try (PreparedStatement query = connection.prepareStatement(UNPUBLISHED)) {
+            query.setObject(1, OptionText.list(debezium, "table.include.list").toArray(String[]::new));
+            query.setString(2, name);
+            ResultSet row = query.executeQuery();
+            return Optional.ofNullable(row.next() ? row.getString(1) : null)
+                    .map(missing -> Health.of(
+                            Health.State.STUCK,
+                            missing + " is not in publication " + name,
+                            "run ALTER PUBLICATION " + name + " ADD TABLE with it; earlier rows need a snapshot"));
+        }
+    }
+
+    private static Optional<Health> mySql(Map<String, String> debezium) throws SQLException {
+        Map<String, String> tls = new HashMap<>();
+        Optional.ofNullable(debezium.get("database.ssl.mode")).ifPresent(mode -> tls.put("sslMode", mode));
+        try (Connection connection =
+                connect("jdbc:mysql://" + address(debezium, "3306") + "/information_schema", tls, debezium)) {
+            return Optional.empty();
+        } catch (SQLException e) {
+            // the server has answered; unlike this connection, Debezium takes a replica and has its own trust store
+            if (SqlStateClassifier.beforeAnyRecord("connecting", e).is(DatabaseError.LoginProblem.SETTING)) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    private static String address(Map<String, String> debezium, String usualPort) {
+        return OptionText.text(debezium, "database.hostname") + ":" + debezium.getOrDefault("database.port", usualPort);
+    }
+
+    private static Connection connect(String url, Map<String, String> tls, Map<String, String> debezium)
+            throws SQLException {
+        return ConnectionFactory.connect(new ConnectionConfig(
+                        url,
+                        Optional.ofNullable(debezium.get("database.user")),
+                        Optional.ofNullable(debezium.get("database.password")).map(Password::new),
+                        tls,
+                        "effectively-once")
+                .within(ServerCheck.LIMIT_SECONDS));
+    }
+}
