@@ -1,0 +1,164 @@
+package io.effectivelyonce.benchmarks.command;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.sun.net.httpserver.HttpServer;
+import io.effectivelyonce.benchmarks.BundleArchive;
+import io.effectivelyonce.localstack.LocalStack;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
+
+/** The two sources and three sinks of connect-configs on real servers, and the unpacked command that asks about them. */
+final class SamplePipeline implements AutoCloseable {
+    static final String TRACED_KEY = "order-17";
+    private static final String ORDERS = "outbox.event.order";
+    private static final Duration START = Duration.ofMinutes(2);
+    private static final List<String> CONNECTORS =
+            List.of("source-outbox", "source-email-outbox", "sink-business", "sink-products", "sink-emails");
+    private static final String PAID =
+            "{\"eventId\":\"%s\",\"orderId\":\"%s\",\"customer\":\"ada\",\"totalCents\":1250,"
+                    + "\"lines\":[{\"sku\":\"tea\",\"quantity\":2,\"priceCents\":625}]}";
+
+    record Answer(int exitCode, String text) {}
+
+    private final Path root;
+    private final Path folder;
+    private final HttpServer mail = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    private final Map<String, String> mailApi =
+            Map.of("MAIL_API_URL", "http://127.0.0.1:" + mail.getAddress().getPort(), "MAIL_API_KEY", "unchecked");
+    private final LocalStack stack;
+
+    SamplePipeline(Path root, Path folder) throws IOException {
+        this.root = root;
+        this.folder = folder;
+        mail.createContext("/", exchange -> {
+            exchange.getRequestBody().readAllBytes();
+            exchange.sendResponseHeaders(200, -1);
+            exchange.close();
+        });
+        mail.start();
+        this.stack = LocalStack.in(folder)
+                .postgres()
+                .kafka()
+                .elasticsearch()
+                .connect(worker -> {
+                    mailApi.forEach(worker::env);
+                    worker.properties(sample("worker.properties"))
+                            .plugin("debezium-postgres")
+                            .plugin(BundleArchive.in(root));
+                })
+                .start();
+    }
+
+    /** Returns when an event has passed each connector. */
+    void start() throws IOException, SQLException, InterruptedException {
+        for (String database : List.of("shop", "business")) {
+            stack.postgres().database(database).run(Files.readString(sample("sql/" + database + ".sql")));
+        }
+        stack.postgres()
+                .database("shop")
+                .run(event("order", PAID.formatted("", "first")), event("product", "{\"name\":\"tea\"}"));
+        List.of(ORDERS, "outbox.event.product", "outbox.event.email")
+                .forEach(topic -> stack.kafka().createTopic(topic, 4));
+        for (String connector : CONNECTORS) {
+            stack.connect().rest().put(Files.readString(sample(connector + ".json")));
+        }
+        CONNECTORS.forEach(connector -> stack.connect().rest().awaitRunning(connector, START));
+        Instant end = Instant.now().plus(START);
+        for (Answer status = ask("status");
+                !status.text().matches("(?s)(.* idle ){3}.*") || status.text().contains("why:");
+                status = ask("status")) {
+            if (Instant.now().isAfter(end)) {
+                throw new IllegalStateException("The pipeline has not become idle: " + status);
+            }
+        }
+    }
+
+    private static String event(String aggregate, String payload) {
+        return "insert into outbox (aggregatetype, aggregateid, type, version, payload) values ('" + aggregate
+                + "', 'first', 'OrderPaid', 1, '" + payload + "')";
+    }
+
+    /** Returns the id of the event with the traced key. The sink is stopped, because it would take the processors for minutes. */
+    String addOrders(int count) throws InterruptedException, ExecutionException {
+        stack.connect().rest().stop("sink-business");
+        String traced = "";
+        try (KafkaProducer<String, String> producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", stack.kafka().bootstrapServers(), "batch.size", 1 << 17, "linger.ms", 100),
+                new StringSerializer(),
+                new StringSerializer())) {
+            Future<?> last = CompletableFuture.completedFuture(null);
+            for (int number = 0; number < count; number++) {
+                String key = "order-" + number;
+                String id = new UUID(number, 1).toString();
+                ProducerRecord<String, String> record = new ProducerRecord<>(ORDERS, key, PAID.formatted(id, key));
+                record.headers()
+                        .add("id", id.getBytes(UTF_8))
+                        .add("eventType", "OrderPaid".getBytes(UTF_8))
+                        .add("version", "1".getBytes(UTF_8));
+                last = producer.send(record);
+                traced = key.equals(TRACED_KEY) ? id : traced;
+            }
+            last.get();
+        }
+        return traced;
+    }
+
+    /** The file of a sink for which a search by id has to convert each value. */
+    String sinkWithIdsInValues() throws IOException {
+        return Files.writeString(
+                        folder.resolve("ids-in-values.json"),
+                        Files.readString(sample("sink-business.json")).replace("header.id", "value.eventId"))
+                .toString();
+    }
+
+    Answer ask(String... arguments) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of(arguments));
+        command.add(
+                0,
+                root.resolve("cli/target/unpacked/unpacked/bin/effectively-once")
+                        .toString());
+        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        builder.environment().putAll(mailApi);
+        builder.environment()
+                .putAll(Map.of(
+                        "JAVA_OPTS", "-Xmx256m",
+                        "EFFECTIVELY_ONCE_CONNECT", stack.connect().url(),
+                        "EFFECTIVELY_ONCE_WORKER_CONFIG",
+                                folder.resolve("connect-1/worker.properties").toString(),
+                        "POSTGRES_HOST", stack.postgres().host(),
+                        "POSTGRES_PORT", Integer.toString(stack.postgres().port()),
+                        "POSTGRES_USER", stack.postgres().user(),
+                        "POSTGRES_PASSWORD", stack.postgres().password(),
+                        "ELASTICSEARCH_URL", stack.elasticsearch().url()));
+        Process process = builder.start();
+        String text = new String(process.getInputStream().readAllBytes(), UTF_8);
+        return new Answer(process.waitFor(), text);
+    }
+
+    private Path sample(String file) {
+        return root.resolve("connect-configs").resolve(file);
+    }
+
+    @Override
+    public void close() {
+        stack.close();
+        mail.stop(0);
+    }
+}
