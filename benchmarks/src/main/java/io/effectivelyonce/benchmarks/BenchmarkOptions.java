@@ -3,6 +3,8 @@ package io.effectivelyonce.benchmarks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.regex.Pattern;
 import picocli.CommandLine;
@@ -25,6 +27,13 @@ public final class BenchmarkOptions {
             paramLabel = "PATTERN",
             description = "Runs only the candidates whose names match this regular expression.")
     private Pattern only;
+
+    @Option(
+            names = "--against",
+            paramLabel = "ZIP",
+            description =
+                    "In jdbc, es and http, also measures this archive of another version, in turns with the checkout's.")
+    private Path against;
 
     @Option(names = "--check", description = "Fails if a ratio is less than half of the value in benchmarks/recorded.")
     private boolean check;
@@ -68,6 +77,19 @@ public final class BenchmarkOptions {
     /** The checkout. */
     public Path root() {
         return Path.of(System.getProperty("project.root"));
+    }
+
+    /** The builds to measure, the checkout's first. */
+    public List<Build> builds() {
+        Build own = new Build(0, BundleArchive.in(root()));
+        return against == null ? List.of(own) : List.of(own, new Build(1, against.toAbsolutePath()));
+    }
+
+    /** The builds in the order of a round. The order alternates, so that no build always follows the same candidate. */
+    public List<Build> builds(int round) {
+        List<Build> builds = new ArrayList<>(builds());
+        Collections.rotate(builds, round);
+        return builds;
     }
 
     /** A file in the folder of the report, with the same name but another extension. */

@@ -98,10 +98,15 @@ public final class Report {
         report.withObject("/" + RATIOS).put(name, value);
     }
 
-    /** Adds the ratio between two candidates, if both have run. */
+    /** Adds the ratio between two candidates, if both have run, and the same ratio of the other build. */
     public void ratio(String name, String one, String other) {
         if (rounds.containsKey(one) && rounds.containsKey(other)) {
             ratio(name, ratio(rounds.get(one), rounds.get(other)));
+            if (rounds.containsKey(one + Build.OTHER)) {
+                // both builds are compared with the same runs of a peer
+                List<Double> divisor = rounds.getOrDefault(other + Build.OTHER, rounds.get(other));
+                ratio(name + Build.OTHER, ratio(rounds.get(one + Build.OTHER), divisor));
+            }
         }
     }
 
@@ -123,16 +128,16 @@ public final class Report {
         report.path(RATIOS)
                 .properties()
                 .forEach(row -> System.out.printf(
-                        "%-32s %12.2f%n", row.getKey(), row.getValue().asDouble()));
-        figures.forEach((name, value) -> System.out.printf("%-32s %,12.2f%n", name, value));
+                        "%-40s %12.2f%n", row.getKey(), row.getValue().asDouble()));
+        figures.forEach((name, value) -> System.out.printf("%-40s %,12.2f%n", name, value));
     }
 
     private void print(String table) {
-        System.out.printf("%n%-32s %12s %12s %12s%n", table, "median", "min", "max");
+        System.out.printf("%n%-40s %12s %12s %12s%n", table, "median", "min", "max");
         report.path(table)
                 .properties()
                 .forEach(row -> System.out.printf(
-                        "%-32s %12s %12s %12s%n",
+                        "%-40s %12s %12s %12s%n",
                         row.getKey(),
                         shown(row.getValue().path("median")),
                         shown(row.getValue().path("min")),

@@ -1,7 +1,9 @@
 package io.effectivelyonce.benchmarks.es;
 
-import io.effectivelyonce.benchmarks.BundleArchive;
+import io.effectivelyonce.benchmarks.Build;
+import io.effectivelyonce.localstack.ConnectWorker;
 import io.effectivelyonce.localstack.LocalStack;
+import io.effectivelyonce.localstack.LocalStackBuilder;
 import io.effectivelyonce.localstack.ProcessorTime;
 import java.io.IOException;
 import java.net.URI;
@@ -12,7 +14,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Map;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** The servers that all candidates share, and the index, which is empty for each candidate. Writes have the default durability. */
@@ -26,20 +28,28 @@ final class BenchmarkEnvironment implements AutoCloseable {
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
+    private ConnectWorker worker;
+
     private BenchmarkEnvironment(LocalStack stack) {
         this.stack = stack;
+        this.worker = stack.connect();
     }
 
-    static BenchmarkEnvironment start(Path root, Path folder) {
-        return new BenchmarkEnvironment(LocalStack.in(folder)
+    static BenchmarkEnvironment start(List<Build> builds, Path folder) {
+        LocalStackBuilder plan = LocalStack.in(folder)
                 .elasticsearch(node -> node.jvm("-Xms1g", "-Xmx1g"))
-                .kafka(kafka -> kafka.jvm("-Xmx1g"))
-                .connect(worker -> {
-                    worker.jvm("-Xms1g", "-Xmx1g")
-                            .properties(Map.of("header.converter", "org.apache.kafka.connect.storage.StringConverter"));
-                    worker.plugin(BundleArchive.in(root));
-                })
-                .start());
+                .kafka(kafka -> kafka.jvm("-Xmx1g"));
+        builds.forEach(build -> plan.connect(worker -> build.install(worker.jvm("-Xms1g", "-Xmx1g"), "es")));
+        return new BenchmarkEnvironment(plan.start());
+    }
+
+    /** Runs the following connectors on the worker of this build. */
+    void use(Build build) {
+        worker = stack.workers().get(build.index());
+    }
+
+    ConnectWorker worker() {
+        return worker;
     }
 
     LocalStack stack() {
@@ -76,7 +86,7 @@ final class BenchmarkEnvironment implements AutoCloseable {
     Throughput.Reading read() {
         return new Throughput.Reading(
                 System.nanoTime(),
-                ProcessorTime.of(stack.connect().pid()),
+                ProcessorTime.of(worker.pid()),
                 ProcessorTime.of(stack.elasticsearch().pid()));
     }
 

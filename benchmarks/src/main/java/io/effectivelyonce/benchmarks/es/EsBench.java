@@ -2,6 +2,7 @@ package io.effectivelyonce.benchmarks.es;
 
 import io.effectivelyonce.benchmarks.BareConsumer;
 import io.effectivelyonce.benchmarks.BenchmarkOptions;
+import io.effectivelyonce.benchmarks.Build;
 import io.effectivelyonce.benchmarks.Report;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,6 +25,7 @@ public final class EsBench implements Callable<Integer> {
     private BenchmarkOptions options;
 
     private Length length;
+    private int runs;
 
     private EsBench() {}
 
@@ -45,7 +47,7 @@ public final class EsBench implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         length = options.quick() ? Length.QUICK : Length.FULL;
-        try (BenchmarkEnvironment environment = BenchmarkEnvironment.start(options.root(), options.folder())) {
+        try (BenchmarkEnvironment environment = BenchmarkEnvironment.start(options.builds(), options.folder())) {
             return options.tell(run(environment));
         }
     }
@@ -55,11 +57,10 @@ public final class EsBench implements Callable<Integer> {
         Products.send(environment.stack().kafka().bootstrapServers(), TOPIC, 1, length.documents());
         PreparedBulks prepared = prepared("prepared", Products.VERSION);
         for (int pass = 1; pass <= length.warmingNode(); pass++) {
-            print("warming", prepared, prepared.run(environment, 0));
+            run(environment, prepared, "warming", pass);
         }
-        Candidate ours = ours("ours, to get warm", empty -> {});
         for (int pass = 1; pass <= length.warmingWorker(); pass++) {
-            print("warming", ours, ours.run(environment, pass));
+            run(environment, ours("ours, to get warm", empty -> {}), "warming", pass);
         }
         Map<String, List<Throughput>> throughputs = new LinkedHashMap<>();
         for (int round = 0; round <= options.number(length.rounds()); round++) {
@@ -67,12 +68,12 @@ public final class EsBench implements Callable<Integer> {
                 if (!options.takesPart(each.name())) {
                     continue;
                 }
-                Throughput throughput = each.run(environment, round);
-                print(round == 0 ? "warm-up" : "round " + round, each, throughput);
+                Map<String, Throughput> measured =
+                        run(environment, each, round == 0 ? "warm-up" : "round " + round, round);
                 if (round > 0) {
-                    throughputs
-                            .computeIfAbsent(each.name(), name -> new ArrayList<>())
-                            .add(throughput);
+                    measured.forEach((name, throughput) -> throughputs
+                            .computeIfAbsent(name, first -> new ArrayList<>())
+                            .add(throughput));
                 }
             }
         }
@@ -81,14 +82,25 @@ public final class EsBench implements Callable<Integer> {
         return report;
     }
 
-    private static void print(String when, Candidate who, Throughput throughput) {
+    /** Runs the sink once with each build, and any other candidate once. */
+    private Map<String, Throughput> run(BenchmarkEnvironment environment, Candidate who, String when, int round)
+            throws Exception {
+        Map<String, Throughput> measured = new LinkedHashMap<>();
+        for (Build build : who instanceof SinkConnector
+                ? options.builds(round)
+                : options.builds().subList(0, 1)) {
+            environment.use(build);
+            Throughput throughput = who.run(environment, ++runs);
+            print(when, build.name(who.name()), throughput);
+            measured.put(build.name(who.name()), throughput);
+        }
+        return measured;
+    }
+
+    private static void print(String when, String who, Throughput throughput) {
         System.out.printf(
                 "%s %-32s %,10.0f documents/s, %5.1f µs of the worker and %5.1f µs of the node for each%n",
-                when,
-                who.name(),
-                throughput.documentsPerSecond(),
-                throughput.workerMicros(),
-                throughput.serverMicros());
+                when, who, throughput.documentsPerSecond(), throughput.workerMicros(), throughput.serverMicros());
     }
 
     /** Measures the converter after a first pass as a warm-up. */

@@ -24,7 +24,7 @@ record SinkConnector(String name, int documents, Map<String, String> config, Bef
         environment.clear();
         before.fill(environment);
         String connector = name.replaceAll("[^a-z]+", "-") + "-" + round;
-        ConnectRest rest = environment.stack().connect().rest();
+        ConnectRest rest = environment.worker().rest();
         Map<String, String> whole = new LinkedHashMap<>(config);
         whole.put("connection.url", environment.stack().elasticsearch().url());
         rest.put(connector, whole);
@@ -41,8 +41,7 @@ record SinkConnector(String name, int documents, Map<String, String> config, Bef
         long firstCount = 0;
         while (System.nanoTime() < end) {
             long count = environment
-                    .stack()
-                    .connect()
+                    .worker()
                     .metrics()
                     .sum("kafka.connect:type=plugins,connector=" + connector + ",outcome=*,*", "records-total");
             if (count > 0) {
@@ -58,6 +57,6 @@ record SinkConnector(String name, int documents, Map<String, String> config, Bef
             Thread.sleep(POLL.toMillis());
         }
         throw new IllegalStateException(connector + " has not written everything after " + LIMIT + ": "
-                + environment.stack().connect().rest().status(connector));
+                + environment.worker().rest().status(connector));
     }
 }

@@ -1,9 +1,10 @@
 package io.effectivelyonce.benchmarks.http;
 
 import io.effectivelyonce.benchmarks.BenchmarkOptions;
-import io.effectivelyonce.benchmarks.BundleArchive;
+import io.effectivelyonce.benchmarks.Build;
 import io.effectivelyonce.benchmarks.Report;
 import io.effectivelyonce.localstack.LocalStack;
+import io.effectivelyonce.localstack.LocalStackBuilder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -16,7 +17,7 @@ import picocli.CommandLine.Mixin;
 /** Compares the sink, with and without its delivery table, with a simple loop. The receiver answers immediately or with a delay. */
 @Command(
         name = "bench http",
-        description = "Compares the HTTP sink with a simple loop that uses the same HTTP client, in one run.")
+        description = "Compares the HTTP sink with a simple loop over the JDK's HTTP client, in one run.")
 public final class HttpBench implements Callable<Integer> {
     /** The default of max.in.flight.requests. */
     private static final int IN_FLIGHT = 16;
@@ -60,16 +61,9 @@ public final class HttpBench implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        try (LocalStack stack = LocalStack.in(rounds.folder())
-                        .postgres(settings -> {})
-                        .kafka(kafka -> kafka.jvm("-Xmx1g"))
-                        .connect(worker -> {
-                            worker.jvm("-Xms1g", "-Xmx1g")
-                                    .properties(Map.of(
-                                            "header.converter", "org.apache.kafka.connect.storage.StringConverter"));
-                            worker.plugin(BundleArchive.in(rounds.root()));
-                        })
-                        .start();
+        LocalStackBuilder plan = LocalStack.in(rounds.folder()).postgres().kafka(kafka -> kafka.jvm("-Xmx1g"));
+        rounds.builds().forEach(build -> plan.connect(worker -> build.install(worker.jvm("-Xms1g", "-Xmx1g"), "http")));
+        try (LocalStack stack = plan.start();
                 Receiver receiver = new Receiver()) {
             return rounds.tell(run(stack, receiver));
         }
@@ -84,14 +78,19 @@ public final class HttpBench implements Callable<Integer> {
         Map<String, List<Double>> rates = new LinkedHashMap<>();
         for (int round = 0; round <= rounds.number(rounds.quick() ? 2 : 5); round++) {
             for (Receiving kind : kinds()) {
-                note(rates, round, BARE + kind.name(), () -> loop.run(kind.delay(), kind.requests()));
-                note(rates, round, OURS + kind.name(), () -> sink.run(kind.delay(), kind.requests(), false, false));
-                note(rates, round, TABLE + kind.name(), () -> sink.run(kind.delay(), kind.requests(), false, true));
-                note(
-                        rates,
-                        round,
-                        KEYS_AND_TABLE + kind.name(),
-                        () -> sink.run(kind.delay(), kind.requests(), true, true));
+                if (rounds.takesPart(BARE + kind.name())) {
+                    note(rates, round, BARE + kind.name(), loop.run(kind.delay(), kind.requests()));
+                }
+                for (String form : List.of(OURS, TABLE, KEYS_AND_TABLE)) {
+                    if (!rounds.takesPart(form + kind.name())) {
+                        continue;
+                    }
+                    for (Build build : rounds.builds(round)) {
+                        double rate = sink.run(
+                                build, kind.delay(), kind.requests(), form.equals(KEYS_AND_TABLE), !form.equals(OURS));
+                        note(rates, round, build.name(form + kind.name()), rate);
+                    }
+                }
             }
         }
         Report report = new Report("http", rounds.quick() ? "quick" : "full", rates);
@@ -104,13 +103,9 @@ public final class HttpBench implements Callable<Integer> {
         return report;
     }
 
-    /** Runs a candidate, and adds its rate. The first round is only a warm-up and doesn't count. */
-    private void note(Map<String, List<Double>> rates, int round, String name, Callable<Double> run) throws Exception {
-        if (!rounds.takesPart(name)) {
-            return;
-        }
-        double rate = run.call();
-        System.out.printf("%s %-32s %,10.0f requests/s%n", round == 0 ? "warm-up" : "round " + round, name, rate);
+    /** Adds a candidate's rate. The first round is only a warm-up and doesn't count. */
+    private static void note(Map<String, List<Double>> rates, int round, String name, double rate) {
+        System.out.printf("%s %-40s %,10.0f requests/s%n", round == 0 ? "warm-up" : "round " + round, name, rate);
         if (round > 0) {
             rates.computeIfAbsent(name, one -> new ArrayList<>()).add(rate);
         }

@@ -1,5 +1,7 @@
 package io.effectivelyonce.benchmarks.http;
 
+import io.effectivelyonce.benchmarks.Build;
+import io.effectivelyonce.localstack.ConnectRest;
 import io.effectivelyonce.localstack.Database;
 import io.effectivelyonce.localstack.LocalStack;
 import java.time.Duration;
@@ -25,7 +27,7 @@ final class SinkConnector {
      * @param keys whether the sink sends idempotency keys
      * @param table whether the sink has a delivery table
      */
-    double run(Duration delay, int requests, boolean keys, boolean table) throws Exception {
+    double run(Build build, Duration delay, int requests, boolean keys, boolean table) throws Exception {
         String name = "http-" + ++runs;
         Receiver.Measurement measurement = receiver.begin(delay, requests);
         Map<String, String> config = new HashMap<>(Map.of(
@@ -36,7 +38,7 @@ final class SinkConnector {
                 "value.converter", "org.apache.kafka.connect.storage.StringConverter",
                 "http.api.url", measurement.url()));
         if (table) {
-            Database database = stack.postgres().database("deliveries");
+            Database database = stack.postgres().database("deliveries_" + build.index());
             config.put("delivery.table", "deliveries");
             config.put("delivery.connection.url", database.jdbcUrl());
             config.put("delivery.connection.user", stack.postgres().user());
@@ -45,12 +47,13 @@ final class SinkConnector {
         if (keys) {
             config.put("idempotency.key.header", "Idempotency-Key");
         }
-        stack.connect().rest().put(name, config);
+        ConnectRest rest = stack.workers().get(build.index()).rest();
+        rest.put(name, config);
         try {
             return measurement.await();
         } finally {
-            stack.connect().rest().stop(name); // waits for the task, which would slow down the next candidate
-            stack.connect().rest().delete(name);
+            rest.stop(name); // waits for the task, which would slow down the next candidate
+            rest.delete(name);
         }
     }
 }

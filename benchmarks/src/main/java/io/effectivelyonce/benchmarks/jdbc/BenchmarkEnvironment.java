@@ -1,5 +1,6 @@
 package io.effectivelyonce.benchmarks.jdbc;
 
+import io.effectivelyonce.benchmarks.Build;
 import io.effectivelyonce.localstack.Database;
 import io.effectivelyonce.localstack.DatabaseServer;
 import io.effectivelyonce.localstack.LocalStack;
@@ -15,6 +16,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -28,27 +30,31 @@ final class BenchmarkEnvironment implements AutoCloseable {
 
     private final Map<Integer, TcpProxy> proxies = new HashMap<>();
 
-    private BenchmarkEnvironment(TargetDatabase target, LocalStack stack) throws SQLException {
+    private BenchmarkWorkers workers;
+
+    private BenchmarkEnvironment(TargetDatabase target, BenchmarkWorkers workers) throws SQLException {
         this.target = target;
-        this.stack = stack;
+        this.stack = workers.stack();
+        this.workers = workers;
         this.database = server().database("bench");
         this.own = database.connection();
     }
 
     /**
-     * @param oneWorker and {@code recording} as in {@link BenchmarkWorkers#plan}
+     * @param oneWorker and {@code recording} as in {@link BenchmarkWorkers}
      */
     static BenchmarkEnvironment start(
-            TargetDatabase target, Path root, Path folder, boolean oneWorker, Optional<Path> recording)
+            TargetDatabase target, List<Build> builds, Path folder, boolean oneWorker, Optional<Path> recording)
             throws SQLException, IOException {
         LocalStackBuilder plan = target.addTo(LocalStack.in(folder))
                 // as in production, a group waits for its members; otherwise the first task would start with all
                 // partitions
                 .kafka(kafka -> kafka.jvm("-Xmx1g").set("group.initial.rebalance.delay.ms", 1000));
-        BenchmarkWorkers.plan(plan, root, oneWorker, recording);
+        BenchmarkWorkers.plan(plan, builds, recording);
         LocalStack stack = plan.start();
         try {
-            BenchmarkEnvironment environment = new BenchmarkEnvironment(target, stack);
+            BenchmarkEnvironment environment =
+                    new BenchmarkEnvironment(target, new BenchmarkWorkers(stack, builds.get(0), oneWorker));
             environment.execute(target.tables());
             return environment;
         } catch (SQLException | RuntimeException e) {
@@ -83,7 +89,12 @@ final class BenchmarkEnvironment implements AutoCloseable {
     }
 
     BenchmarkWorkers workers() {
-        return new BenchmarkWorkers(stack);
+        return workers;
+    }
+
+    /** Runs the following connectors on the workers of this build. */
+    void use(Build build) {
+        workers = new BenchmarkWorkers(stack, build, workers.one());
     }
 
     Connection connection() throws SQLException {

@@ -1,6 +1,6 @@
 package io.effectivelyonce.benchmarks.jdbc;
 
-import io.effectivelyonce.benchmarks.BundleArchive;
+import io.effectivelyonce.benchmarks.Build;
 import io.effectivelyonce.benchmarks.ExecutionSamples;
 import io.effectivelyonce.localstack.ConnectWorker;
 import io.effectivelyonce.localstack.LocalStack;
@@ -15,9 +15,11 @@ import java.util.stream.Stream;
 /**
  * One worker for each kind of connector. In production, a worker runs the same connectors all day, and the JVM optimizes the code for them.
  * On one shared worker, all candidates were slower than on separate ones, but not by the same factor.
+ *
+ * @param one whether one worker runs all connectors, because a short run has no time to warm up several
  */
-record BenchmarkWorkers(LocalStack stack) {
-    private static final String PEER = "peer";
+record BenchmarkWorkers(LocalStack stack, Build build, boolean one) {
+    static final String PEER = "peer";
     private static final String WITH_SCHEMA = "with-schema";
     private static final String WITHOUT_SCHEMA = "without-schema";
 
@@ -35,36 +37,31 @@ record BenchmarkWorkers(LocalStack stack) {
     /**
      * Adds the workers to a stack. Each starts when it is needed.
      *
-     * @param one whether one worker runs all connectors, because a short run has no time to warm up several
      * @param recording the file for the flight recording of the worker for events with a schema, which is written when the worker ends;
      *     empty for no recording
      */
-    static void plan(LocalStackBuilder plan, Path root, boolean one, Optional<Path> recording) {
-        Path bundle = BundleArchive.in(root);
-        for (String kind : one ? List.of(WITH_SCHEMA) : KINDS) {
-            Optional<Path> recorded = recording.filter(file -> kind.equals(WITH_SCHEMA));
-            plan.connect(worker -> {
-                worker.jvm(Stream.concat(
-                                        Stream.of("-Xms2g", "-Xmx2g"),
-                                        recorded.stream().flatMap(file -> ExecutionSamples.recorder(file).stream()))
-                                .toArray(String[]::new))
-                        .properties(Map.of("header.converter", "org.apache.kafka.connect.storage.StringConverter"))
-                        .set("connector.client.config.override.policy", "All")
-                        .plugin("debezium-jdbc")
-                        .plugin(bundle)
-                        .later();
-                for (String own :
-                        List.of("group.id", "config.storage.topic", "offset.storage.topic", "status.storage.topic")) {
-                    worker.set(own, own.replaceFirst("[.].*", "") + "-" + kind);
-                }
-            });
+    static void plan(LocalStackBuilder plan, List<Build> builds, Optional<Path> recording) {
+        for (Build build : builds) {
+            for (String kind : KINDS) {
+                Optional<Path> recorded = recording.filter(file -> kind.equals(WITH_SCHEMA) && build.index() == 0);
+                plan.connect(worker -> {
+                    worker.jvm(Stream.concat(
+                                            Stream.of("-Xms2g", "-Xmx2g"),
+                                            recorded.stream().flatMap(file -> ExecutionSamples.recorder(file).stream()))
+                                    .toArray(String[]::new))
+                            .plugin("debezium-jdbc")
+                            .later();
+                    build.install(worker, kind);
+                    worker.set("connector.client.config.override.policy", "All");
+                });
+            }
         }
     }
 
     /** The worker for a connector. */
     ConnectWorker of(Map<String, String> connector) {
-        List<ConnectWorker> workers = stack.workers();
-        ConnectWorker worker = workers.get(workers.size() == 1 ? 0 : KINDS.indexOf(kind(connector)));
+        String kind = one ? WITH_SCHEMA : kind(connector);
+        ConnectWorker worker = stack.workers().get(build.index() * KINDS.size() + KINDS.indexOf(kind));
         if (!worker.isRunning()) {
             worker.start();
         }

@@ -12,9 +12,18 @@ interface Candidate {
         return Optional.empty();
     }
 
+    /** Whether it runs the plugins, and so is measured with each build. */
+    default boolean usesBuild() {
+        return worker().filter(kind -> !kind.equals(BenchmarkWorkers.PEER)).isPresent();
+    }
+
     /** Does what has to happen before a run, and is not measured. */
     default void prepare(BenchmarkEnvironment environment) throws Exception {}
 
-    /** Writes all events once, and returns the events per second. */
+    /**
+     * Writes all events once, and returns the events per second.
+     *
+     * @param round a number that no other run has, for the names of connectors
+     */
     double run(BenchmarkEnvironment environment, int round) throws Exception;
 }

@@ -1,6 +1,7 @@
 package io.effectivelyonce.benchmarks.jdbc;
 
 import io.effectivelyonce.benchmarks.BenchmarkOptions;
+import io.effectivelyonce.benchmarks.Build;
 import io.effectivelyonce.benchmarks.FlameGraph;
 import io.effectivelyonce.benchmarks.Report;
 import io.effectivelyonce.benchmarks.jdbc.OrderEvents.Form;
@@ -72,6 +73,7 @@ public final class JdbcBench implements Callable<Integer> {
     private boolean profile;
 
     private Instant warm = Instant.MAX;
+    private int runs;
 
     private final Map<String, List<Double>> serverSeconds = new LinkedHashMap<>();
     private final Map<String, List<Double>> workerSeconds = new LinkedHashMap<>();
@@ -110,7 +112,7 @@ public final class JdbcBench implements Callable<Integer> {
         int exitCode;
         try (BenchmarkEnvironment environment = BenchmarkEnvironment.start(
                 target(),
-                options.root(),
+                options.builds(),
                 options.folder(),
                 options.quick(),
                 Optional.of(recording).filter(file -> profile))) {
@@ -132,8 +134,8 @@ public final class JdbcBench implements Callable<Integer> {
     }
 
     /** Adds the figure of a round to those of the candidate. */
-    private static void add(Map<String, List<Double>> figures, Candidate candidate, double figure) {
-        figures.computeIfAbsent(candidate.name(), name -> new ArrayList<>()).add(figure);
+    private static void add(Map<String, List<Double>> figures, String candidate, double figure) {
+        figures.computeIfAbsent(candidate, name -> new ArrayList<>()).add(figure);
     }
 
     private Map<String, List<Double>> run(BenchmarkEnvironment environment, Length length, long claims)
@@ -158,13 +160,19 @@ public final class JdbcBench implements Callable<Integer> {
             // each round starts with another candidate, because the worker's code is faster for later ones
             Collections.rotate(candidates, -1);
             for (Candidate each : candidates) {
-                Outcome outcome = run(environment, each, "round " + round, round);
-                add(rates, each, outcome.perSecond());
-                add(serverSeconds, each, outcome.serverSeconds());
-                add(workerSeconds, each, outcome.workerSeconds());
+                for (Build build : builds(each, round)) {
+                    Outcome outcome = run(environment, each, build, "round " + round);
+                    add(rates, build.name(each.name()), outcome.perSecond());
+                    add(serverSeconds, build.name(each.name()), outcome.serverSeconds());
+                    add(workerSeconds, build.name(each.name()), outcome.workerSeconds());
+                }
             }
         }
         return rates;
+    }
+
+    private List<Build> builds(Candidate candidate, int round) {
+        return candidate.usesBuild() ? options.builds(round) : options.builds().subList(0, 1);
     }
 
     private boolean takesPart(String candidate) {
@@ -172,31 +180,33 @@ public final class JdbcBench implements Callable<Integer> {
     }
 
     /** Runs the same number of passes on each worker, however many candidates share it, because code that has run more often is faster. */
-    private static void warmUp(BenchmarkEnvironment environment, List<Candidate> candidates, int passes)
-            throws Exception {
+    private void warmUp(BenchmarkEnvironment environment, List<Candidate> candidates, int passes) throws Exception {
         Map<Optional<String>, List<Candidate>> workers =
                 candidates.stream().collect(Collectors.groupingBy(Candidate::worker));
         for (Map.Entry<Optional<String>, List<Candidate>> worker : workers.entrySet()) {
             List<Candidate> turn = worker.getValue();
             int enough = worker.getKey().isPresent() ? Math.max(passes, turn.size()) : turn.size();
             for (int pass = 0; pass < enough; pass++) {
-                run(environment, turn.get(pass % turn.size()), "warm-up", pass - enough);
+                Candidate next = turn.get(pass % turn.size());
+                for (Build build : builds(next, pass)) {
+                    run(environment, next, build, "warm-up");
+                }
             }
         }
     }
 
-    private static Outcome run(BenchmarkEnvironment environment, Candidate who, String when, int round)
-            throws Exception {
+    private Outcome run(BenchmarkEnvironment environment, Candidate who, Build build, String when) throws Exception {
+        environment.use(build);
         who.prepare(environment);
         double server = environment.serversTime();
         double worker = environment.workers().seconds();
         Outcome outcome = new Outcome(
-                who.run(environment, round),
+                who.run(environment, ++runs),
                 environment.serversTime() - server,
                 environment.workers().seconds() - worker);
         System.out.printf(
                 "%s %-32s %,10.0f events/s; processor time: server %.2f s, worker %.2f s%n",
-                when, who.name(), outcome.perSecond(), outcome.serverSeconds(), outcome.workerSeconds());
+                when, build.name(who.name()), outcome.perSecond(), outcome.serverSeconds(), outcome.workerSeconds());
         return outcome;
     }
 
