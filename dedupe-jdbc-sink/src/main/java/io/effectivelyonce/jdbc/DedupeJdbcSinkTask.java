@@ -20,7 +20,8 @@ import java.util.function.Supplier;
 /** A task of {@link DedupeJdbcSinkConnector}. Starting it needs no database: it connects when there is something to write. */
 public final class DedupeJdbcSinkTask extends AbstractSinkTask<JdbcEvent> {
 
-    private static final long BYTES_HELD = 64L << 20;
+    /** Leaves room for the poll that reaches the limit, within the 64 MB that a task may hold. */
+    private static final long BYTES_HELD = 56L << 20;
 
     private RefreshableConnectionConfig connection;
 

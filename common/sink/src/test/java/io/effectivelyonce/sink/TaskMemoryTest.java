@@ -3,8 +3,7 @@ package io.effectivelyonce.sink;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.sink.testing.FakeSinkTaskContext;
-import java.lang.management.ManagementFactory;
-import java.lang.management.MemoryType;
+import io.effectivelyonce.sink.testing.LiveHeap;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -38,23 +37,14 @@ class TaskMemoryTest {
     void aDayWithAThousandPartitionsNeedsNoMoreMemoryThanAnHour() {
         Day day = new Day(4711);
         day.passHours(1);
-        long afterAnHour = used();
+        long afterAnHour = LiveHeap.bytes();
 
         day.passHours(23);
 
-        assertThat(used() - afterAnHour).as("bytes added in 23 hours").isLessThan(NOISE);
+        assertThat(LiveHeap.bytes() - afterAnHour).as("bytes added in 23 hours").isLessThan(NOISE);
         day.end();
         assertThat(day.task.preCommit(day.delivered)).isEqualTo(day.delivered);
         assertThat(day.records).isEqualTo(24L * SECONDS_OF_AN_HOUR * RECORDS_A_SECOND);
-    }
-
-    /** What was left by a collection. What is used now would include the memory that each thread has reserved for new objects. */
-    private static long used() {
-        System.gc();
-        return ManagementFactory.getMemoryPoolMXBeans().stream()
-                .filter(pool -> pool.getType() == MemoryType.HEAP && pool.getCollectionUsage() != null)
-                .mapToLong(pool -> pool.getCollectionUsage().getUsed())
-                .sum();
     }
 
     /**

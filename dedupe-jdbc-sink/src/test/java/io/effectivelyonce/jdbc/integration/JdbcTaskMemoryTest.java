@@ -3,10 +3,10 @@ package io.effectivelyonce.jdbc.integration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.jdbc.DedupeJdbcSinkTask;
+import io.effectivelyonce.sink.testing.LiveHeap;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.ArrayList;
@@ -64,7 +64,7 @@ class JdbcTaskMemoryTest {
         "mysql, 20000"
     })
     void aTaskUsesLittleMemoryDuringAnOutageWhateverTheSizeOfTheRecords(String database, int characters) {
-        long before = used();
+        long before = LiveHeap.bytes();
         try (SinkTaskHarness task = SinkTaskHarness.start(
                 DedupeJdbcSinkTask::new,
                 Map.of(
@@ -82,7 +82,9 @@ class JdbcTaskMemoryTest {
             }
 
             assertThat(task.paused()).as("paused after " + records + " records").isNotEmpty();
-            assertThat(used() - before).as("bytes for " + records + " records").isLessThan(BAR);
+            assertThat(LiveHeap.bytes() - before)
+                    .as("bytes for " + records + " records")
+                    .isLessThan(BAR);
         }
     }
 
@@ -92,14 +94,10 @@ class JdbcTaskMemoryTest {
         for (int i = from; i < from + size; i++) {
             Map<String, Object> value = new HashMap<>();
             value.put("customer", (long) i);
-            value.put("note", i + "x".repeat(characters));
+            // a text outside Latin-1 takes twice the memory
+            value.put("note", i + "ж".repeat(characters));
             poll.add(SinkRecords.event(i, SinkRecords.id(i), "Placed", value));
         }
         return poll;
-    }
-
-    private static long used() {
-        System.gc();
-        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
     }
 }

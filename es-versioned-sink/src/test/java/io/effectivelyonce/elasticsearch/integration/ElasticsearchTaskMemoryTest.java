@@ -2,11 +2,10 @@ package io.effectivelyonce.elasticsearch.integration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.sink.testing.LiveHeap;
 import io.effectivelyonce.sink.testing.ReservedPort;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
-import io.effectivelyonce.sink.testing.Waiting;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +30,7 @@ class ElasticsearchTaskMemoryTest {
     @ParameterizedTest
     @ValueSource(ints = {10, 500, 20_000, 500_000})
     void duringAnOutageATaskUsesLittleMemoryForRecordsOfAnySize(int characters) throws IOException {
-        long before = used();
+        long before = LiveHeap.bytes();
         try (ReservedPort port = new ReservedPort();
                 SinkTaskHarness task = TestConfigs.start("http://127.0.0.1:" + port.number(), Map.of())) {
             int polls = 0;
@@ -43,11 +42,9 @@ class ElasticsearchTaskMemoryTest {
             }
 
             assertThat(task.paused()).as("paused after " + records + " records").isNotEmpty();
-            int held = records;
-            Waiting.await()
-                    .untilAsserted(() -> assertThat(used() - before)
-                            .as("bytes for " + held + " records")
-                            .isLessThan(BAR));
+            assertThat(LiveHeap.bytes() - before)
+                    .as("bytes for " + records + " records")
+                    .isLessThan(BAR);
         }
     }
 
@@ -70,10 +67,5 @@ class ElasticsearchTaskMemoryTest {
                     headers));
         }
         return poll;
-    }
-
-    private static long used() {
-        System.gc();
-        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
     }
 }

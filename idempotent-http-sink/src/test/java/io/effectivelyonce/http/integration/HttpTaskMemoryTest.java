@@ -6,13 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
+import io.effectivelyonce.sink.testing.LiveHeap;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.lang.management.ManagementFactory;
-import java.lang.management.MemoryType;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -72,7 +71,7 @@ class HttpTaskMemoryTest {
             skip(exchange);
             awaitEnd();
         });
-        long before = used();
+        long before = LiveHeap.bytes();
         try (SinkTaskHarness task = TestConfigs.start(url, options())) {
             int polls = 0;
             while (task.paused().isEmpty() && polls++ < MANY_POLLS) {
@@ -80,7 +79,7 @@ class HttpTaskMemoryTest {
             }
 
             assertThat(task.paused()).isNotEmpty();
-            assertThat(used() - before).isLessThan(BAR);
+            assertThat(LiveHeap.bytes() - before).isLessThan(BAR);
         }
     }
 
@@ -101,13 +100,13 @@ class HttpTaskMemoryTest {
                 // the sink has read enough
             }
         });
-        long before = used();
+        long before = LiveHeap.bytes();
         try (SinkTaskHarness task = TestConfigs.start(url, options())) {
             List<SinkRecord> records = mails.mails(200);
             task.put(records);
             long[] most = new long[1];
             await().until(() -> {
-                most[0] = Math.max(most[0], used() - before);
+                most[0] = Math.max(most[0], LiveHeap.bytes() - before);
                 return task.poll().preCommit().equals(task.currentOffsets());
             });
 
@@ -140,14 +139,5 @@ class HttpTaskMemoryTest {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-    }
-
-    /** What a collection has left. What other threads have allocated since then is not in it. */
-    private static long used() {
-        System.gc();
-        return ManagementFactory.getMemoryPoolMXBeans().stream()
-                .filter(pool -> pool.getType() == MemoryType.HEAP && pool.getCollectionUsage() != null)
-                .mapToLong(pool -> pool.getCollectionUsage().getUsed())
-                .sum();
     }
 }

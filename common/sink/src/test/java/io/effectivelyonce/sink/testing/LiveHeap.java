@@ -1,0 +1,31 @@
+package io.effectivelyonce.sink.testing;
+
+import java.lang.management.GarbageCollectorMXBean;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryType;
+
+/** Measures the memory that the reachable objects of this JVM take. */
+public final class LiveHeap {
+    private LiveHeap() {}
+
+    /** The bytes that a full collection has left, without what other threads have allocated since. */
+    public static long bytes() {
+        long before = fullCollections();
+        // the JVM skips a collection while another thread unpacks a class from a jar
+        Waiting.await().until(() -> {
+            System.gc();
+            return fullCollections() > before;
+        });
+        return ManagementFactory.getMemoryPoolMXBeans().stream()
+                .filter(pool -> pool.getType() == MemoryType.HEAP && pool.getCollectionUsage() != null)
+                .mapToLong(pool -> pool.getCollectionUsage().getUsed())
+                .sum();
+    }
+
+    private static long fullCollections() {
+        return ManagementFactory.getGarbageCollectorMXBeans().stream()
+                .filter(collector -> collector.getName().matches(".*(MarkSweep|Old).*"))
+                .mapToLong(GarbageCollectorMXBean::getCollectionCount)
+                .sum();
+    }
+}
