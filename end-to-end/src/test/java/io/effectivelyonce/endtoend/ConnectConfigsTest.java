@@ -109,6 +109,20 @@ class ConnectConfigsTest {
         }
     }
 
+    @ParameterizedTest
+    @MethodSource("samples")
+    void theSecuredWorkerAllowsEverySettingOfClientsThatASampleOverrides(Path sample) throws IOException {
+        String allowed =
+                properties("worker-secured.properties").getProperty("connector.client.config.override.allowlist");
+        JsonNode config = new ObjectMapper().readTree(sample.toFile()).path("config");
+
+        assertThat(config.fieldNames())
+                .toIterable()
+                .filteredOn(name -> name.contains(".override."))
+                .map(name -> name.replaceFirst(".*[.]override[.]", ""))
+                .isSubsetOf(allowed.split(","));
+    }
+
     static List<Path> samples() throws IOException {
         Path configs = Checkout.find().configs();
         try (Stream<Path> files = Files.walk(configs)) {
@@ -119,8 +133,12 @@ class ConnectConfigsTest {
     }
 
     private Properties worker() throws IOException {
+        return properties("worker.properties");
+    }
+
+    private Properties properties(String name) throws IOException {
         Properties properties = new Properties();
-        try (Reader file = Files.newBufferedReader(checkout.configs().resolve("worker.properties"))) {
+        try (Reader file = Files.newBufferedReader(checkout.configs().resolve(name))) {
             properties.load(file);
         }
         return properties;

@@ -144,8 +144,6 @@ class CopiedSchemaIT {
                 tables("public."),
                 "column.exclude.list",
                 "public.items.letters"));
-        // on a busy machine a full batch of the snapshot takes longer than the worker's ten seconds
-        config.put("producer.override.transaction.timeout.ms", "120000");
         pipeline.rest().put(SOURCE, config);
     }
 
