@@ -42,7 +42,7 @@ final class HeaderOptions {
                         ConfigDef.Type.STRING,
                         null,
                         HeaderNameValidator.ofName(),
-                        Importance.MEDIUM,
+                        Importance.HIGH,
                         "Header for the event type (a STRING), from the column " + OutboxOptions.EVENT_TYPE
                                 + ". A row without a type is then invalid. If unset, there is no such header.")
                 .add(

@@ -119,7 +119,7 @@ public final class OutboxOptions {
                 .name(
                         EVENT_VERSION,
                         null,
-                        Importance.MEDIUM,
+                        Importance.HIGH,
                         "Column with the aggregate's version, which increases with every change: a whole number, 0 or"
                                 + " more. It becomes the INT64 header named by " + VERSION_HEADER
                                 + ". Null, a fraction or a negative number makes the row invalid. If unset, there is"
