@@ -17,6 +17,10 @@ final class Batch {
     private final List<Row> rows;
     private final BitSet confirmed = new BitSet();
     private final BitSet dropped = new BitSet();
+    private int passed;
+
+    /** Null when {@link #dropped} has changed. */
+    private String droppedText;
 
     Batch(List<Row> rows) {
         this.rows = rows;
@@ -36,17 +40,31 @@ final class Batch {
 
     List<SourceRecord> records(ChangeEvents events) {
         return IntStream.range(0, size())
-                .mapToObj(i -> events.of(rows.get(i).values().orElseThrow(), new BatchOffset(id, i + 1)))
+                .mapToObj(i -> events.of(rows.get(i).values().orElseThrow(), this, i))
                 .toList();
     }
 
-    synchronized void confirm(BatchOffset offset, boolean sent) {
-        if (offset.batch().equals(id)) {
-            confirmed.set(offset.rows() - 1);
-            dropped.set(offset.rows() - 1, !sent);
-            if (isConfirmed()) {
-                notifyAll();
-            }
+    /** The offset of a record that Connect sends. It has dropped the earlier ones that it has passed over. */
+    synchronized BatchOffset sending(int index) {
+        if (index > passed) {
+            dropped.set(passed, index);
+            droppedText = null;
+        }
+        if (droppedText == null) {
+            droppedText = BatchOffset.encode(dropped);
+        }
+        passed = Math.max(passed, index + 1);
+        return new BatchOffset(id, index + 1, droppedText);
+    }
+
+    synchronized void confirm(int index, boolean sent) {
+        confirmed.set(index);
+        if (dropped.get(index) == sent) {
+            dropped.flip(index);
+            droppedText = null;
+        }
+        if (isConfirmed()) {
+            notifyAll();
         }
     }
 
@@ -56,10 +74,6 @@ final class Batch {
                 .filter(i -> !dropped.get(i))
                 .mapToObj(i -> rows.get(i).key())
                 .toList();
-    }
-
-    synchronized boolean hasDropped() {
-        return !dropped.isEmpty();
     }
 
     synchronized void confirmAll() {

@@ -1,22 +1,50 @@
 package io.effectivelyonce.source;
 
+import java.util.BitSet;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
-/** A source offset: Kafka has this number of the first rows of a batch. It counts rows, because a stop can commit part of a batch. */
-record BatchOffset(String batch, int rows) {
+/**
+ * A source offset: Kafka has this number of the first rows of a batch, except the dropped ones. It counts rows, because a stop can commit
+ * part of a batch.
+ *
+ * @param dropped a bit for each row whose record Connect didn't send, as hexadecimal bytes; empty if there is none
+ */
+record BatchOffset(String batch, int rows, String dropped) {
     static final Map<String, String> PARTITION = Map.of("source", "outbox");
 
     /** Empty without an offset, or for one of another form. */
     static Optional<BatchOffset> of(Map<String, ?> offset) {
-        return offset != null
-                        && offset.get("batch") instanceof String batch
-                        && offset.get("rows") instanceof Number rows
-                ? Optional.of(new BatchOffset(batch, rows.intValue()))
-                : Optional.empty();
+        if (offset == null
+                || !(offset.get("batch") instanceof String batch)
+                || !(offset.get("rows") instanceof Number rows)) {
+            return Optional.empty();
+        }
+        return Optional.of(Objects.toString(offset.get("dropped"), ""))
+                .filter(hex -> hex.length() % 2 == 0 && hex.chars().allMatch(HexFormat::isHexDigit))
+                .map(hex -> new BatchOffset(batch, rows.intValue(), hex));
+    }
+
+    static String encode(BitSet dropped) {
+        return HexFormat.of().formatHex(dropped.toByteArray());
+    }
+
+    /** Of the keys of the batch, those whose records are in Kafka. */
+    List<List<String>> sent(List<List<String>> keys) {
+        BitSet unsent = BitSet.valueOf(HexFormat.of().parseHex(dropped));
+        return IntStream.range(0, Math.min(rows, keys.size()))
+                .filter(i -> !unsent.get(i))
+                .mapToObj(keys::get)
+                .toList();
     }
 
     Map<String, Object> toMap() {
-        return Map.of("batch", batch, "rows", rows);
+        return dropped.isEmpty()
+                ? Map.of("batch", batch, "rows", rows)
+                : Map.of("batch", batch, "rows", rows, "dropped", dropped);
     }
 }

@@ -46,12 +46,12 @@ final class ChangeEvents {
         return envelope.field("after").schema();
     }
 
-    SourceRecord of(Struct row, BatchOffset offset) {
+    SourceRecord of(Struct row, Batch batch, int index) {
         Struct change = new Struct(envelope)
                 .put("after", row)
                 .put("source", source)
                 .put("op", "c")
                 .put("ts_ms", System.currentTimeMillis());
-        return new SourceRecord(BatchOffset.PARTITION, offset.toMap(), topic, envelope, change);
+        return new BatchRecord(batch, index, topic, change);
     }
 }

@@ -57,10 +57,9 @@ final class OutboxSession implements AutoCloseable {
         outbox.mark(
                 connection,
                 committed.isPresent()
-                        ? state.keys(
-                                connection,
-                                committed.get().batch(),
-                                committed.get().rows())
+                        ? committed
+                                .get()
+                                .sent(state.keys(connection, committed.get().batch()))
                         : List.of());
         if (committed.isPresent()) {
             state.remove(connection, committed.get().batch());
@@ -114,13 +113,10 @@ final class OutboxSession implements AutoCloseable {
                 rows.size() == limit || next.size() < rows.size());
     }
 
-    /**
-     * Marks what Kafka has of the last batch. At a stop Connect also drops a record whose converter is still retrying. So dropped rows are
-     * left to the next task, and their batch is removed, because the offset of a later record would include them.
-     */
+    /** Marks what Kafka has of the last batch. Dropped rows are left to the next task: a stop also ends the retries of a converter. */
     void finish(Batch last) throws SQLException {
         begin();
-        if (last.isConfirmed() || last.hasDropped()) {
+        if (last.isConfirmed()) {
             state.remove(connection, last.id());
         }
         mark(last.sentKeys());

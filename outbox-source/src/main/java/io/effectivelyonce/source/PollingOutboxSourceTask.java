@@ -92,10 +92,13 @@ public final class PollingOutboxSourceTask extends SourceTask {
                         rows));
     }
 
-    /** A record without metadata was dropped by a transform. Its row is marked too, or it would be read forever. */
+    /**
+     * A record without metadata was dropped. If another poll follows, a transform has done that, and the poll marks its row too, or it would
+     * be read forever. Nothing else marks such a row.
+     */
     @Override
     public void commitRecord(SourceRecord record, RecordMetadata metadata) {
-        BatchOffset.of(record.sourceOffset()).ifPresent(offset -> batch.confirm(offset, metadata != null));
+        ((BatchRecord) record).confirm(metadata != null);
     }
 
     /**

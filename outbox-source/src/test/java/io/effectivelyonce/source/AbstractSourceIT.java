@@ -95,6 +95,36 @@ abstract class AbstractSourceIT {
     }
 
     @Test
+    void theOffsetOfALaterRecordMarksNoDroppedRowAlsoBeforeTheOldTaskHasEnded() throws Exception {
+        insert("dropped first", "a", "dropped", "dropped too", "b", "dropped last");
+        try (SourceHarness cancelled = start()) {
+            List<SourceRecord> records = cancelled.poll();
+            // with exactly-once support, Connect commits the offset before it reports any record
+            cancelled.store(records.get(1));
+            cancelled.store(records.get(4));
+            try (SourceHarness next =
+                    new SourceHarness(SourceHarness.config(database), cancelled.offset(BatchOffset.PARTITION))) {
+                assertThat(next.drain()).containsExactly("dropped first", "dropped", "dropped too", "dropped last");
+            }
+        }
+    }
+
+    @Test
+    void aRecordThatIsReportedAsDroppedStaysOutOfTheOffsetAlthoughATransformHasReadItsOwn() throws Exception {
+        insert("dropped", "sent");
+        try (SourceHarness cancelled = start()) {
+            List<SourceRecord> records = cancelled.poll();
+            assertThat(records.get(0).sourceOffset()).isNotEmpty();
+            cancelled.task.commitRecord(records.get(0), null);
+            cancelled.confirm(records.subList(1, 2));
+            try (SourceHarness next =
+                    new SourceHarness(SourceHarness.config(database), cancelled.offset(BatchOffset.PARTITION))) {
+                assertThat(next.drain()).containsExactly("dropped");
+            }
+        }
+    }
+
+    @Test
     void aRowThatIsCommittedLateIsNeitherSkippedNorMarkedWithOthers() throws Exception {
         try (SourceHarness source = start();
                 Connection slow = database.connection()) {

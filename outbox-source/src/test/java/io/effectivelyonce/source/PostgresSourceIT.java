@@ -15,9 +15,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.apache.kafka.connect.source.SourceRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PostgresSourceIT extends AbstractSourceIT {
     private static final String TABLE = """
@@ -73,6 +76,21 @@ class PostgresSourceIT extends AbstractSourceIT {
             assertThat(source.drain()).containsExactly("a");
         }
         assertThat(postgres.count("outbox_source_batches")).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0102, 0 9", "102, 0 1 2 3 4 5 6 7 8 9 10", "no, 0 1 2 3 4 5 6 7 8 9 10"})
+    void aStoredOffsetMarksNoDroppedRowAndAnUnreadableOneMarksNone(String dropped, String published) throws Exception {
+        insert(IntStream.rangeClosed(0, 10).mapToObj(Integer::toString).toArray(String[]::new));
+        try (SourceHarness old = start()) {
+            List<SourceRecord> records = old.poll();
+            Object batch = records.get(0).sourceOffset().get("batch");
+            try (SourceHarness next = new SourceHarness(
+                    SourceHarness.config(postgres), Map.of("batch", batch, "rows", 11L, "dropped", dropped))) {
+                assertThat(next.drain()).containsExactly(published.split(" ", -1));
+            }
+            old.confirm(records);
+        }
     }
 
     @Test

@@ -64,10 +64,15 @@ final class SourceHarness implements SourceTaskContext, OffsetStorageReader, Aut
         return Objects.requireNonNullElse(task.poll(), List.of());
     }
 
+    /** Commits the offset of a record without telling the task. */
+    void store(SourceRecord record) {
+        offset = Map.copyOf(record.sourceOffset());
+    }
+
     /** Commits records with their offset, and returns their types. */
     List<String> confirm(List<SourceRecord> records) {
         for (SourceRecord record : records) {
-            offset = Map.copyOf(record.sourceOffset());
+            store(record);
             task.commitRecord(record, new RecordMetadata(new TopicPartition(record.topic(), 0), 0, 0, 0, 0, 0));
         }
         return records.stream()

@@ -103,7 +103,7 @@ public final class SourceOptions extends ConnectorOptions {
                 BATCH_SIZE,
                 ConfigDef.Type.INT,
                 4096,
-                ConfigDef.Range.between(1, 100_000),
+                ConfigDef.Range.between(1, 20_000),
                 Importance.LOW,
                 "The most rows in a batch. Without exactly-once support, a crash repeats at most one batch.");
         group.add(

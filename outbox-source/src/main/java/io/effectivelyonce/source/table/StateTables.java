@@ -114,12 +114,11 @@ public abstract class StateTables {
         Sql.execute(connection, "DELETE FROM " + batches.sql() + " WHERE id = ? AND outbox = ?", batch, outbox);
     }
 
-    /** The keys of the first rows of a batch; none if it is marked already. */
-    public List<List<String>> keys(Connection connection, String batch, int rows) throws SQLException {
+    /** The keys of a batch; none if it is marked already. */
+    public List<List<String>> keys(Connection connection, String batch) throws SQLException {
         String query = "SELECT " + keysColumn() + " FROM " + batches.sql() + " WHERE id = ? AND outbox = ?";
         return Sql.query(connection, query, this::decode, batch, outbox).stream()
                 .flatMap(List::stream)
-                .limit(rows)
                 .toList();
     }
 

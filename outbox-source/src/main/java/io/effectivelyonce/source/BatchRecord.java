@@ -1,0 +1,35 @@
+package io.effectivelyonce.source;
+
+import java.util.Map;
+import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.source.SourceRecord;
+
+/** The record of a row, which tells its batch what Connect does with it. */
+final class BatchRecord extends SourceRecord {
+    private final Batch batch;
+    private final int index;
+
+    BatchRecord(Batch batch, int index, String topic, Struct change) {
+        super(
+                BatchOffset.PARTITION,
+                new BatchOffset(batch.id(), index + 1, "").toMap(),
+                topic,
+                change.schema(),
+                change);
+        this.batch = batch;
+        this.index = index;
+    }
+
+    /**
+     * Connect asks for the offsets in the order of the batch, and only for records that it sends. With exactly-once support that is the only
+     * sign of a dropped record before the offset of a later one is committed.
+     */
+    @Override
+    public Map<String, ?> sourceOffset() {
+        return batch.sending(index).toMap();
+    }
+
+    void confirm(boolean sent) {
+        batch.confirm(index, sent);
+    }
+}
