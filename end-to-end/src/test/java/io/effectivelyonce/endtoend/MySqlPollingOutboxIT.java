@@ -1,5 +1,6 @@
 package io.effectivelyonce.endtoend;
 
+import static io.effectivelyonce.endtoend.RawTopic.text;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -16,8 +17,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The sample of outbox-source for MySQL beside that of Debezium, on a worker with exactly-once support. */
 @Tag("slow")
@@ -55,45 +60,90 @@ class MySqlPollingOutboxIT {
             timestamp(3)|'2026-01-02 03:04:05.12'|'2026-01-02'
             timestamp(6)|'2026-01-02 03:04:05.12'|'2038-01-01 00:00:00.000001'""".lines().map(line -> line.split("\\|", -1)).toList();
 
-    private final Checkout checkout = Checkout.find();
+    private static final Checkout CHECKOUT = Checkout.find();
+    private static LocalStack stack;
 
-    @Test
-    void recordsEqualThoseOfDebeziumForEachSupportedType() throws Exception {
+    @BeforeAll
+    static void start() throws IOException {
         Prerequisites.require(VERSION.isAvailable(), VERSION.missing());
-        try (LocalStack stack = LocalStack.in(Folder.emptied(checkout.target().resolve("tests/mysql-polling")))
+        stack = LocalStack.in(Folder.emptied(CHECKOUT.target().resolve("tests/mysql-polling")))
                 .mysql(VERSION)
                 .kafka()
-                .connect(worker -> worker.properties(checkout.configs().resolve("worker.properties"))
+                .connect(worker -> worker.properties(CHECKOUT.configs().resolve("worker.properties"))
                         .plugin("debezium-mysql")
-                        .plugin(checkout.bundle()))
-                .start()) {
-            Database shop = stack.mysql().database("shop");
-            shop.run(sql("shop"), sql("polling/outbox"), "set sql_mode = ''");
-            shop.run("alter table outbox " + eachColumn(i -> "add c" + i + " " + TYPES.get(i)[0]));
-            insert(shop, 0, i -> "null");
-            RawTopic captured = register(stack, "source-outbox", "captured");
-            captured.records(1);
-            RawTopic polled = register(stack, "polling/source-outbox", "polled");
-            insert(shop, 1, i -> TYPES.get(i)[1]);
-            insert(shop, 2, i -> TYPES.get(i)[2]);
+                        .plugin(CHECKOUT.bundle()))
+                .start();
+    }
 
-            assertThat(polled.parts(3))
-                    .containsExactlyElementsOf(captured.parts(3))
-                    .containsAll(shop.rows("select concat('id=', bin_to_uuid(id)) from outbox"))
-                    .hasSizeGreaterThan(3 * TYPES.size());
-            await().atMost(LIMIT)
-                    .until(() -> shop.rows("select seq from outbox where published_at is null")
-                            .isEmpty());
+    @AfterAll
+    static void stop() {
+        if (stack != null) {
+            stack.close();
         }
     }
 
-    private RawTopic register(LocalStack stack, String sample, String topic) {
-        Map<String, String> config = checkout.config("mysql/" + sample);
-        config.put("transforms.outbox.route.topic.replacement", topic);
+    @Test
+    void recordsEqualThoseOfDebeziumForEachSupportedType() throws Exception {
+        Database shop = stack.mysql().database("shop");
+        shop.run(sql("shop"), sql("polling/outbox"), "set sql_mode = ''");
+        shop.run("alter table outbox " + eachColumn(i -> "add c" + i + " " + TYPES.get(i)[0]));
+        insert(shop, 0, i -> "null");
+        RawTopic captured = register("captured", withEachColumn("source-outbox"));
+        captured.records(1);
+        RawTopic polled = register("polled", withEachColumn("polling/source-outbox"));
+        insert(shop, 1, i -> TYPES.get(i)[1]);
+        insert(shop, 2, i -> TYPES.get(i)[2]);
+
+        assertThat(polled.parts(3))
+                .containsExactlyElementsOf(captured.parts(3))
+                .containsAll(shop.rows("select concat('id=', bin_to_uuid(id)) from outbox"))
+                .hasSizeGreaterThan(3 * TYPES.size());
+        awaitMarked(shop);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"MARIADB", "MYSQL_8_4"})
+    void binaryIdsAndKeysArePublishedAsText(MySqlVersion version) throws Exception {
+        Prerequisites.require(version.isAvailable(), version.missing());
+        String name = "bytes-" + version;
+        try (LocalStack own = LocalStack.in(Folder.emptied(CHECKOUT.target().resolve("tests/" + name)))
+                .mysql(version)
+                .start()) {
+            Database shop = own.mysql().database("shop");
+            shop.run(
+                    sql("shop"), sql("polling/outbox"), "alter table outbox modify aggregateid varbinary(16) not null");
+            shop.run("insert into outbox (id, aggregatetype, aggregateid, type, version, payload)"
+                    + " values (x'ff6c2a1e7f604b3e9d580b7b8f6f0a11', 'order', x'00ff', 'Paid', 1, '{}')");
+            Map<String, String> config = CHECKOUT.config("mysql/polling/source-outbox");
+            config.put("connection.url", shop.jdbcUrl());
+            config.put("connection.user", own.mysql().user());
+            config.put("connection.password", own.mysql().password());
+
+            assertThat(register(name, config).records(1))
+                    .map(record -> text(record.headers().lastHeader("id").value()) + " " + text(record.key()))
+                    .containsExactly("ff6c2a1e-7f60-4b3e-9d58-0b7b8f6f0a11 00ff");
+            awaitMarked(shop);
+            stack.connect().rest().delete(name);
+        }
+    }
+
+    private static void awaitMarked(Database shop) {
+        await().atMost(LIMIT)
+                .until(() -> shop.rows("select seq from outbox where published_at is null")
+                        .isEmpty());
+    }
+
+    private static Map<String, String> withEachColumn(String sample) {
+        Map<String, String> config = CHECKOUT.config("mysql/" + sample);
         config.put("transforms.outbox.table.fields.additional.placement", eachColumn(i -> "c" + i + ":envelope"));
         config.put("transforms.outbox.table.field.event.timestamp", "created_at");
         config.put("value.converter", "org.apache.kafka.connect.json.JsonConverter");
         config.put("value.converter.schemas.enable", "true");
+        return config;
+    }
+
+    private static RawTopic register(String topic, Map<String, String> config) {
+        config.put("transforms.outbox.route.topic.replacement", topic);
         stack.kafka().createTopic(topic, 1);
         stack.connect().rest().put(topic, config);
         stack.connect().rest().awaitRunning(topic, LIMIT);
@@ -110,7 +160,7 @@ class MySqlPollingOutboxIT {
         return IntStream.range(0, TYPES.size()).mapToObj(text).collect(joining(","));
     }
 
-    private String sql(String name) throws IOException {
-        return Files.readString(checkout.configs().resolve("mysql/" + name + ".sql"));
+    private static String sql(String name) throws IOException {
+        return Files.readString(CHECKOUT.configs().resolve("mysql/" + name + ".sql"));
     }
 }

@@ -152,9 +152,7 @@ class PollingOutboxIT {
         await().atMost(LIMIT).until(application::isTerminated);
         insert("last", "Paid");
 
-        assertThat(topic.records(all ->
-                        all.stream().anyMatch(record -> text(record.key()).equals("last"))))
-                .map(record -> text(record.key()))
+        assertThat(keysUntilLast())
                 .isEqualTo(
                         Stream.concat(IntStream.range(0, written.get()).mapToObj(Integer::toString), Stream.of("last"))
                                 .toList());
@@ -231,19 +229,7 @@ class PollingOutboxIT {
                 "polled_quarantine",
                 "producer.override.max.request.size",
                 "5000"));
-        config.putAll(Map.of(
-                "transforms",
-                "outbox,drop",
-                "transforms.drop.type",
-                "org.apache.kafka.connect.transforms.Filter",
-                "transforms.drop.predicate",
-                "dropped",
-                "predicates",
-                "dropped",
-                "predicates.dropped.type",
-                "org.apache.kafka.connect.transforms.predicates.TopicNameMatches",
-                "predicates.dropped.pattern",
-                "polled_dropped"));
+        config.putAll(filterOf("polled_dropped"));
         register("refused", config);
         for (String type : List.of("dropped", "no topic")) {
             insert(type, type);
@@ -259,6 +245,44 @@ class PollingOutboxIT {
                 shop.rows("select id from outbox_event where type = 'faults'").get(0);
         awaitLog("the largest key [" + id);
         awaitRows("select id from outbox_event where published_at is null", id);
+    }
+
+    /** The source can't tell a filter from a converter whose retries a stop has ended, so the filter stands for both. */
+    @Test
+    void aTaskThatRecoversFromAnOffsetPublishesTheDroppedRowAndNoOther() throws Exception {
+        createOutbox("polled_gap");
+        insert("before", "gap");
+        insert("dropped", "dropped");
+        insert("after", "gap");
+        // the first task ends without a mark, as if its worker had died
+        shop.run("alter table outbox_event add constraint unmarked check (published_at is null)");
+        Map<String, String> config = polling();
+        config.putAll(Map.of(TRANSFORM + "route.by.field", "type", TRANSFORM + "route.topic.replacement", "polled_$1"));
+        config.putAll(filterOf("polled_dropped"));
+        register("gap", config);
+        topic(shop.name()).records(2);
+        pipeline.rest().stop("gap");
+
+        shop.run("alter table outbox_event drop constraint unmarked");
+        pipeline.rest().put("gap", polling());
+        pipeline.rest().resume("gap");
+        insert("last", "gap");
+
+        assertThat(keysUntilLast()).containsExactly("before", "after", "dropped", "last");
+    }
+
+    @Test
+    void binaryIdsAndKeysArePublishedAsText() throws Exception {
+        createOutbox("polled_bytes");
+        shop.run(
+                "alter table outbox_event alter id type bytea using null, alter aggregate_id type bytea using null",
+                "insert into outbox_event values ('\\xff6c2a1e7f604b3e9d580b7b8f6f0a11', '\\x00ff', 'Paid', '{}', now())");
+        register("bytes", polling());
+
+        assertThat(topic(shop.name()).records(1))
+                .map(record -> text(record.headers().lastHeader("id").value()) + " " + text(record.key()))
+                .containsExactly("ff6c2a1e-7f60-4b3e-9d58-0b7b8f6f0a11 00ff");
+        awaitRows("select type from outbox_event where published_at is null");
     }
 
     @Test
@@ -336,6 +360,31 @@ class PollingOutboxIT {
                 .map(line -> line.split("=", 2))
                 .forEach(option -> config.put(option[0], option[1]));
         return config;
+    }
+
+    private static Map<String, String> filterOf(String topic) {
+        return Map.of(
+                "transforms",
+                "outbox,drop",
+                "transforms.drop.type",
+                "org.apache.kafka.connect.transforms.Filter",
+                "transforms.drop.predicate",
+                "dropped",
+                "predicates",
+                "dropped",
+                "predicates.dropped.type",
+                "org.apache.kafka.connect.transforms.predicates.TopicNameMatches",
+                "predicates.dropped.pattern",
+                topic);
+    }
+
+    private List<String> keysUntilLast() {
+        return topic(shop.name())
+                .records(all ->
+                        all.stream().anyMatch(record -> text(record.key()).equals("last")))
+                .stream()
+                .map(record -> text(record.key()))
+                .toList();
     }
 
     private static List<String> blocks(String language) throws IOException {

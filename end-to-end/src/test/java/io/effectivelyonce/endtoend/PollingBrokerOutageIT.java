@@ -1,0 +1,88 @@
+package io.effectivelyonce.endtoend;
+
+import static io.effectivelyonce.endtoend.RawTopic.text;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.effectivelyonce.localstack.Database;
+import io.effectivelyonce.localstack.KafkaBroker;
+import io.effectivelyonce.localstack.LocalStack;
+import java.nio.file.Files;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The sample of outbox-source on the sample worker, while Kafka is away for longer than the producer waits. Nobody restarts the task. */
+@Tag("slow")
+class PollingBrokerOutageIT {
+    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final String NAME = "polled";
+
+    private final Checkout checkout = Checkout.find();
+    private Database shop;
+    private int written;
+
+    @Test
+    void theTaskContinuesAfterTheBrokerWasKilledOrFrozenAndEachEventComesOnce() throws Exception {
+        Map<String, String> config = checkout.config("polling/source-outbox");
+        config.put("transforms.outbox.route.topic.replacement", NAME);
+        Duration outage = Duration.ofMillis(Long.parseLong(config.get("producer.override.max.block.ms")))
+                .plusSeconds(10);
+        try (LocalStack stack = LocalStack.in(Folder.emptied(checkout.target().resolve("tests/polling-outage")))
+                .postgres()
+                .kafka()
+                .connect(worker -> worker.properties(checkout.configs().resolve("worker.properties"))
+                        .plugin(checkout.bundle()))
+                .start()) {
+            shop = stack.postgres().database("shop");
+            shop.run(checkout.sql("shop"), Files.readString(checkout.configs().resolve("polling/outbox.sql")));
+            KafkaBroker kafka = stack.kafka();
+            kafka.createTopic(NAME, 1);
+            stack.connect().rest().put(NAME, config);
+            insert();
+            awaitMarked();
+
+            kafka.kill();
+            writeWithoutMarks(outage);
+            kafka.start();
+            awaitMarked();
+
+            kafka.freeze();
+            writeWithoutMarks(outage);
+            kafka.thaw();
+            awaitMarked();
+
+            assertThat(new RawTopic(kafka.bootstrapServers(), NAME).records())
+                    .map(record -> text(record.key()))
+                    .isEqualTo(IntStream.range(0, written)
+                            .mapToObj(Integer::toString)
+                            .toList());
+            stack.connect().rest().awaitRunning(NAME, LIMIT);
+        }
+    }
+
+    private void writeWithoutMarks(Duration outage) {
+        int before = written;
+        await().pollInSameThread().during(outage).atMost(LIMIT).until(() -> {
+            insert();
+            return unpublished() == written - before;
+        });
+    }
+
+    private void insert() throws SQLException {
+        shop.run("insert into outbox (id, aggregatetype, aggregateid, type, version, payload)"
+                + " values (gen_random_uuid(), 'order', '" + written + "', 'Paid', 1, '{}')");
+        written++;
+    }
+
+    private void awaitMarked() {
+        await().atMost(LIMIT).until(() -> unpublished() == 0);
+    }
+
+    private int unpublished() throws SQLException {
+        return shop.rows("select seq from outbox where published_at is null").size();
+    }
+}
