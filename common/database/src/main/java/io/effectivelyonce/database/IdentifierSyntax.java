@@ -22,6 +22,11 @@ public enum IdentifierSyntax {
         return quote + name.replace(quote, quote + quote) + quote;
     }
 
+    /** Whether the name before a table is that of a database, and not of a schema inside the connection's database. */
+    public boolean qualifiesByDatabase() {
+        return this == MYSQL;
+    }
+
     /** The name that the server means by one without quotes. */
     String unquoted(String name) {
         return foldsCase ? name.toLowerCase(Locale.ROOT) : name;

@@ -36,7 +36,7 @@ public final class TableNameFormat {
         this.syntax = syntax;
         this.format = format;
         this.quoted = quoted;
-        this.database = database;
+        this.database = syntax.qualifiesByDatabase() ? Optional.empty() : database;
     }
 
     /** Whether all topics are written to one table. */
@@ -65,10 +65,13 @@ public final class TableNameFormat {
     }
 
     private TableName parse(String topic) {
-
+        // only the format may name a database: that in Debezium's topics is the source, which may be on the same server
+        int most = syntax.qualifiesByDatabase()
+                ? Math.min(SCHEMA_AND_TABLE, parts(topic, "table").size())
+                : SCHEMA_AND_TABLE;
         String rest = topic;
         List<String> parts = parts(topic, rest);
-        while (parts.size() > SCHEMA_AND_TABLE) {
+        while (parts.size() > most) {
             int dot = rest.indexOf('.');
             if (dot < 0 || constant()) {
                 throw new IllegalArgumentException(problem(topic, parts.size() + " names separated by dots"));

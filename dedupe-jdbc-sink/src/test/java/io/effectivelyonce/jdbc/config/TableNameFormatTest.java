@@ -37,6 +37,21 @@ class TableNameFormatTest {
                 .isEqualTo(sql);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "${topic},       rep.shop.orders, `orders`",
+        "${topic},       shop.orders,     `orders`",
+        "db.${topic},    rep.shop.orders, `db`.`orders`",
+        "other.${topic}, shop.orders,     `other`.`orders`",
+        "`${topic}`,     shop.orders,     `shop.orders`"
+    })
+    void aTopicNeverChoosesADatabaseOfMySql(String format, String topic, String sql) {
+        assertThat(new TableNameFormat(format, true, Optional.of("db"), IdentifierSyntax.MYSQL)
+                        .of(topic)
+                        .sql())
+                .isEqualTo(sql);
+    }
+
     @Test
     void unquotedNamesAreLowerCaseUnlessTheFormatQuotesThem() {
         assertThat(new TableNameFormat("App.\"${topic}\"", false, Optional.empty(), IdentifierSyntax.POSTGRES)
