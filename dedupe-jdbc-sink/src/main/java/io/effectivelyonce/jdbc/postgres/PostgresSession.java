@@ -37,6 +37,12 @@ import org.slf4j.LoggerFactory;
 final class PostgresSession extends WriteSession {
     private static final Logger LOG = LoggerFactory.getLogger(PostgresSession.class);
 
+    /**
+     * Table mode finds rows by their keys. The server keeps the plan of a foreign key's check, and one that was made for a table that was still
+     * empty would read the whole table for each row.
+     */
+    private static final String BY_INDEX = "; SET LOCAL enable_seqscan = off";
+
     private final Optional<SharedConsumerCheck> sharedConsumer;
     private final PreparedStatements statements;
     private final Optional<TableWriter> tables;
@@ -64,7 +70,7 @@ final class PostgresSession extends WriteSession {
                 ? Optional.of(copyRules(connection, config.table().orElseThrow()))
                 : Optional.empty();
         this.beginStatement = BeginStatement.prepare(
-                connection, config, copyRules.map(CopyRules::setting).orElse(""));
+                connection, config, copyRules.map(rules -> BY_INDEX + rules.setting()).orElse(""));
         ConnectionFactory.waitFor(connection, beginStatement.statementLimit(), others.current());
         connection.setAutoCommit(false);
     }

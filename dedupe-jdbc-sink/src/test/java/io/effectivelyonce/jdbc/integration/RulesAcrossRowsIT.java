@@ -63,6 +63,32 @@ class RulesAcrossRowsIT {
     }
 
     @Test
+    void aForeignKeyIsCheckedByIndexAlthoughItsTableWasEmptyAtFirst() {
+        postgres.run("ALTER TABLE orders SET (autovacuum_enabled = off)");
+        postgres.run("VACUUM ANALYZE orders");
+        String ofOrders = " FROM pg_stat_user_tables WHERE relid = 'orders'::regclass";
+        try (SinkTaskHarness task = sink().start()) {
+            task.write(orders.put(0, "code", "first"));
+            for (int id = 0; id < 10; id++) {
+                task.write(lines.put(id, "parent", 0));
+            }
+            task.put(IntStream.range(1, 500)
+                            .mapToObj(id -> orders.put(id, "code", "later"))
+                            .toList())
+                    .awaitOutcomes();
+            task.put(IntStream.range(10, 500)
+                            .mapToObj(id -> lines.put(id, "parent", id))
+                            .toList())
+                    .awaitOutcomes();
+        }
+        // the server publishes its counts when the connection has ended
+        await().until(() -> postgres.rows("SELECT seq_scan + idx_scan >= 500" + ofOrders)
+                .equals(List.of("t")));
+        assertThat(Long.parseLong(postgres.rows("SELECT seq_tup_read" + ofOrders).get(0)))
+                .isLessThan(5_000);
+    }
+
+    @Test
     void aRowIsNotRejectedWhileAnotherTaskProgressesButOnceNoneDoes() {
         JdbcSinkProperties sink = sink().set("foreign.key.wait.ms", "1500");
         try (SinkTaskHarness children = sink.start();
