@@ -70,7 +70,9 @@ final class PostgresSession extends WriteSession {
                 ? Optional.of(copyRules(connection, config.table().orElseThrow()))
                 : Optional.empty();
         this.beginStatement = BeginStatement.prepare(
-                connection, config, copyRules.map(rules -> BY_INDEX + rules.setting()).orElse(""));
+                connection,
+                config,
+                copyRules.map(rules -> BY_INDEX + rules.setting()).orElse(""));
         ConnectionFactory.waitFor(connection, beginStatement.statementLimit(), others.current());
         connection.setAutoCommit(false);
     }

@@ -82,9 +82,10 @@ class RulesAcrossRowsIT {
                     .awaitOutcomes();
         }
         // the server publishes its counts when the connection has ended
-        await().until(() -> postgres.rows("SELECT seq_scan + idx_scan >= 500" + ofOrders)
-                .equals(List.of("t")));
-        assertThat(Long.parseLong(postgres.rows("SELECT seq_tup_read" + ofOrders).get(0)))
+        await().until(() ->
+                postgres.rows("SELECT seq_scan + idx_scan >= 500" + ofOrders).equals(List.of("t")));
+        assertThat(Long.parseLong(
+                        postgres.rows("SELECT seq_tup_read" + ofOrders).get(0)))
                 .isLessThan(5_000);
     }
 
