@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.effectivelyonce.database.ConnectionFactory;
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.localstack.CrashPointProxy;
 import io.effectivelyonce.localstack.DatabaseExtension;
 import io.effectivelyonce.localstack.TcpProxy;
 import io.effectivelyonce.source.config.SourceConfig;
 import io.effectivelyonce.source.table.Outbox;
 import io.effectivelyonce.source.table.Row;
-import io.effectivelyonce.source.table.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;

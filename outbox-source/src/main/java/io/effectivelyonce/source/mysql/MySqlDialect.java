@@ -3,6 +3,7 @@ package io.effectivelyonce.source.mysql;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.effectivelyonce.database.IdentifierSyntax;
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.mysql.MySqlCatalog;
 import io.effectivelyonce.mysql.MySqlSessions;
@@ -12,7 +13,6 @@ import io.effectivelyonce.source.config.SourceOptions;
 import io.effectivelyonce.source.table.Dialect;
 import io.effectivelyonce.source.table.Outbox;
 import io.effectivelyonce.source.table.OutboxTable;
-import io.effectivelyonce.source.table.Sql;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -2,12 +2,12 @@ package io.effectivelyonce.source.mysql;
 
 import static java.util.stream.Collectors.joining;
 
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.source.config.SourceConfig;
 import io.effectivelyonce.source.table.Column;
 import io.effectivelyonce.source.table.Outbox;
 import io.effectivelyonce.source.table.OutboxTable;
 import io.effectivelyonce.source.table.Row;
-import io.effectivelyonce.source.table.Sql;
 import io.effectivelyonce.source.table.StateTables;
 import java.sql.Connection;
 import java.sql.SQLException;

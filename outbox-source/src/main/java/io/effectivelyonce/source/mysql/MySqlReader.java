@@ -3,10 +3,10 @@ package io.effectivelyonce.source.mysql;
 import static java.util.stream.Collectors.joining;
 
 import io.effectivelyonce.database.IdentifierSyntax;
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.source.table.Outbox;
 import io.effectivelyonce.source.table.OutboxTable;
 import io.effectivelyonce.source.table.Row;
-import io.effectivelyonce.source.table.Sql;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

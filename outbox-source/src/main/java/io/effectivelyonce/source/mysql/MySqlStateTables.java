@@ -3,11 +3,11 @@ package io.effectivelyonce.source.mysql;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.mysql.MySqlCatalog;
 import io.effectivelyonce.source.config.SourceConfig;
 import io.effectivelyonce.source.table.OutboxTable;
-import io.effectivelyonce.source.table.Sql;
 import io.effectivelyonce.source.table.StateTables;
 import java.net.URLDecoder;
 import java.net.URLEncoder;

@@ -1,9 +1,9 @@
 package io.effectivelyonce.source.postgres;
 
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.postgres.Catalog;
 import io.effectivelyonce.source.config.SourceConfig;
 import io.effectivelyonce.source.table.OutboxTable;
-import io.effectivelyonce.source.table.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;

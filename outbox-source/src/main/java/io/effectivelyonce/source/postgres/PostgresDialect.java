@@ -1,11 +1,11 @@
 package io.effectivelyonce.source.postgres;
 
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.source.config.SourceConfig;
 import io.effectivelyonce.source.table.Dialect;
 import io.effectivelyonce.source.table.Outbox;
 import io.effectivelyonce.source.table.OutboxTable;
-import io.effectivelyonce.source.table.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;

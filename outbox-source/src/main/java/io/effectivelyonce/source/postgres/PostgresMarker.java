@@ -2,8 +2,8 @@ package io.effectivelyonce.source.postgres;
 
 import static java.util.stream.Collectors.joining;
 
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.source.table.OutboxTable;
-import io.effectivelyonce.source.table.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.effectivelyonce.source.postgres;
 
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.postgres.Catalog;
 import io.effectivelyonce.source.config.SourceConfig;
 import io.effectivelyonce.source.table.Outbox;
 import io.effectivelyonce.source.table.OutboxTable;
 import io.effectivelyonce.source.table.Row;
-import io.effectivelyonce.source.table.Sql;
 import io.effectivelyonce.source.table.StateTables;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,8 +1,8 @@
 package io.effectivelyonce.source.postgres;
 
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.source.table.OutboxTable;
 import io.effectivelyonce.source.table.Row;
-import io.effectivelyonce.source.table.Sql;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -1,6 +1,7 @@
 package io.effectivelyonce.source.table;
 
 import io.effectivelyonce.database.Database;
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.source.config.OptionException;
 import io.effectivelyonce.source.config.SourceConfig;
