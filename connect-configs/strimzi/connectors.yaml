@@ -187,6 +187,7 @@ spec:
   config:
     exactly.once.support: required
     transaction.boundary: poll
+    producer.override.transaction.timeout.ms: 60000
     database.hostname: '${env:POSTGRES_HOST}'
     database.port: '${env:POSTGRES_PORT}'
     database.user: '${env:POSTGRES_USER}'
