@@ -105,7 +105,8 @@ public final class TableModeOptions {
                 Importance.MEDIUM,
                 "Name of the table, in which ${topic} is replaced with the topic. Dots separate schema and table, including dots"
                         + " in the topic; quote the topic if it is a single name, as in app.\"${topic}\". If a topic has more"
-                        + " parts, such as Debezium's prefix.schema.table, only the last ones are used, as many as fit.");
+                        + " parts, such as Debezium's prefix.schema.table, only the last ones are used, as many as fit."
+                        + " On MySQL and MariaDB only the last one is, so a topic never chooses a database.");
         group.add(
                 FIELDS_WHITELIST,
                 ConfigDef.Type.LIST,

@@ -18,7 +18,8 @@ import org.apache.kafka.connect.errors.ConnectException;
  */
 public final class Transactions {
     private static final String NO_ROLLBACK = " (warning 1196): a view, trigger or procedure writes to a table"
-            + " without transactions. Convert it with ALTER TABLE ... ENGINE=InnoDB,";
+            + " without transactions, or creates a temporary table on MariaDB. Convert it with ALTER TABLE ... ENGINE=InnoDB"
+            + " or use a permanent one,";
 
     private final Connection connection;
     private final boolean callsProcedures;
