@@ -133,7 +133,7 @@ public abstract class ClaimsTable {
                     .map(day -> "table " + horizon + " says that claims of consumer '" + config.consumer()
                             + "' from before " + day + " may be gone, and without a retention a replay would apply"
                             + " their events again. Set a long retention instead; only if none of them can be"
-                            + " redelivered, delete that row");
+                            + " redelivered, delete that row, unless its consumer is empty and so protects others too");
         } catch (SQLException e) {
             // a role that may not read the table shares it with others, and has never had a retention itself
             if (SqlStateClassifier.ofStatement("reading the cutoff", e).reason() == FailureCause.NO_PRIVILEGE) {

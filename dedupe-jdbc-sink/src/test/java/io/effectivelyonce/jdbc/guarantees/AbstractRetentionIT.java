@@ -98,6 +98,22 @@ abstract class AbstractRetentionIT extends SuitePart {
     }
 
     @Test
+    void aConsumerWithoutRetentionNeedNotReadTheCutoffsOfOthers() {
+        try (SinkTaskHarness task = keeping().start()) {
+            task.write(paidDaysAgo(0, 1, 1));
+        }
+        JdbcSinkProperties other = server.asUser(
+                server.payments().set("dedupe.consumer", "other"),
+                "SELECT, INSERT, UPDATE",
+                "payments",
+                "accounts",
+                "processed_events",
+                "processed_offsets");
+
+        assertThat(other.problems()).doesNotContainKey("dedupe.retention.ms");
+    }
+
+    @Test
     void anEventFromBeforeTheCutoffStopsTheTaskByDefaultAfterEarlierOnesAreWritten() {
         try (SinkTaskHarness task = keeping().start()) {
             assertThatThrownBy(() -> task.write(

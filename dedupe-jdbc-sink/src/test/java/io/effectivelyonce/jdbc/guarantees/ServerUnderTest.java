@@ -58,7 +58,15 @@ record ServerUnderTest(DatabaseExtension db, String scheme) {
 
     /** Connects to MySQL or MariaDB as a new user with these privileges in the test's database, whose name it has. */
     JdbcSinkProperties asUser(JdbcSinkProperties setup, String privileges) {
-        db.run("CREATE USER " + db.name() + " IDENTIFIED BY 'secret'; GRANT " + privileges + " ON * TO " + db.name());
+        return asUser(setup, privileges, "*");
+    }
+
+    /** Connects to any server as a new user with these privileges on these tables. */
+    JdbcSinkProperties asUser(JdbcSinkProperties setup, String privileges, String... tables) {
+        db.run("CREATE USER " + db.name() + pick(" PASSWORD", " IDENTIFIED BY") + " 'secret'");
+        for (String table : tables) {
+            db.run("GRANT " + privileges + " ON " + table + " TO " + db.name());
+        }
         return setup.set("connection.user", db.name()).set("connection.password", "secret");
     }
 
