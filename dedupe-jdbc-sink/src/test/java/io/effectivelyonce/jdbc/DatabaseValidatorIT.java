@@ -15,6 +15,8 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DatabaseValidatorIT {
     @RegisterExtension
@@ -237,17 +239,19 @@ class DatabaseValidatorIT {
         }
     }
 
-    @Test
-    void theSuggestedGrantCanBeRunUnchanged() {
+    @ParameterizedTest
+    @ValueSource(strings = {"a clerk", "leased"})
+    void theSuggestedGrantCanBeRunUnchangedAlsoIfTheLoginActsAsAnotherRole(String login) {
         postgres.run("CREATE ROLE \"a clerk\" LOGIN PASSWORD 'c'; GRANT ALL ON payments, accounts TO \"a clerk\";"
+                + "CREATE ROLE leased LOGIN PASSWORD 'c' IN ROLE \"a clerk\"; ALTER ROLE leased SET role = 'a clerk';"
                 + "CREATE TABLE processed_events (consumer text, event_id uuid, PRIMARY KEY (event_id, consumer))");
         JdbcSinkProperties setup = JdbcSinkProperties.payments(postgres)
-                .set("connection.user", "a clerk")
+                .set("connection.user", login)
                 .set("connection.password", "c")
                 .set("offsets.mode", "none");
         String problem = onlyProblem(setup, "dedupe.table.name");
         postgres.run(problem.substring(problem.indexOf("GRANT ")));
         assertThat(setup.problems()).isEmpty();
-        postgres.run("DROP OWNED BY \"a clerk\"; DROP ROLE \"a clerk\"");
+        postgres.run("DROP OWNED BY \"a clerk\"; DROP ROLE leased, \"a clerk\"");
     }
 }

@@ -29,6 +29,11 @@ public final class Catalog {
         return Sql.query(connection, query, row -> row.getBoolean(1), arguments).contains(true);
     }
 
+    /** The role whose privileges count, as SQL. It isn't the login's name after {@code SET role} or behind some poolers. */
+    public static String currentRole(Connection connection) throws SQLException {
+        return Sql.text(connection, "SELECT quote_ident(current_user)").orElseThrow();
+    }
+
     /**
      * Creates a table in a transaction of its own. Tasks that start at the same time wait for each other, because with
      * {@code IF NOT EXISTS} alone one of them could fail with a conflict in the server's catalog.

@@ -106,7 +106,7 @@ public final class PostgresDatabase implements Database {
 
     @Override
     public String grantee(Connection connection) throws SQLException {
-        return Sql.text(connection, "SELECT quote_ident(current_user)").orElseThrow();
+        return Catalog.currentRole(connection);
     }
 
     @Override

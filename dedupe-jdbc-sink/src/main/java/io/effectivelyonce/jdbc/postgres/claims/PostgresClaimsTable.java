@@ -8,7 +8,6 @@ import io.effectivelyonce.jdbc.config.RetentionConfig;
 import io.effectivelyonce.jdbc.config.RetentionOptions;
 import io.effectivelyonce.postgres.Catalog;
 import io.effectivelyonce.postgres.PostgresDatabase;
-import io.effectivelyonce.postgres.SqlIdentifier;
 import io.effectivelyonce.sink.event.EventId;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -81,7 +80,7 @@ public final class PostgresClaimsTable extends ClaimsTable {
                     + RetentionOptions.LAYOUT + "=daily); run ALTER TABLE "
                     + config.table().sql()
                     + " OWNER TO "
-                    + SqlIdentifier.quoted(connection.getMetaData().getUserName()));
+                    + Catalog.currentRole(connection));
         }
         return horizon.isEmpty() || !Catalog.exists(connection, horizon.get().table())
                 ? Optional.empty()
@@ -94,10 +93,10 @@ public final class PostgresClaimsTable extends ClaimsTable {
 
     private static Optional<String> lacking(Connection connection, String table, String privileges, String name)
             throws SQLException {
-        String role = connection.getMetaData().getUserName();
+        String role = Catalog.currentRole(connection);
         return Sql.text(connection, LACKING, privileges, table)
                 .map(lacking -> "the role lacks " + lacking + " on " + name + "; run GRANT " + lacking + " ON " + table
-                        + " TO " + SqlIdentifier.quoted(role));
+                        + " TO " + role);
     }
 
     /** Claims many events: returns the new ones and leaves existing claims alone. */

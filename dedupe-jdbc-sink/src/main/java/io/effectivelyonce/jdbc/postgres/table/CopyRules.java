@@ -6,7 +6,6 @@ import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.config.TableModeOptions;
 import io.effectivelyonce.jdbc.table.TableValidator;
 import io.effectivelyonce.postgres.Catalog;
-import io.effectivelyonce.postgres.SqlIdentifier;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -62,6 +61,9 @@ public final class CopyRules {
     private boolean cascades;
     private String role = "";
 
+    /** Only the settings of the role that logs in take effect. */
+    private String login = "";
+
     private CopyRules(TableConfig config) {
         this.config = config;
     }
@@ -78,7 +80,8 @@ public final class CopyRules {
 
     private void readRole(Connection connection) throws SQLException {
         String isReplica = "SELECT current_setting('session_replication_role') = 'replica'";
-        role = SqlIdentifier.quoted(connection.getMetaData().getUserName());
+        role = Catalog.currentRole(connection);
+        login = Sql.text(connection, "SELECT quote_ident(session_user)").orElseThrow();
         off = Catalog.isTrue(connection, isReplica);
         if (config.replica() && !off) {
             Sql.run(connection, TRY_REPLICA);
@@ -123,7 +126,7 @@ public final class CopyRules {
         }
         String switchOff = config.replica()
                 ? "Let the sink switch them off with GRANT SET ON PARAMETER session_replication_role TO " + role
-                        + " (before PostgreSQL 15: ALTER ROLE " + role
+                        + " (before PostgreSQL 15: ALTER ROLE " + login
                         + " SET session_replication_role = replica) and restart it"
                 : "If the tables are a copy, set " + TableModeOptions.REPLICATION_ROLE + "=replica";
         return Optional.of(

@@ -107,7 +107,7 @@ final class TableDefinitionReader implements TableCatalog {
 
     @Override
     public String role() throws SQLException {
-        return SqlIdentifier.quoted(connection.getMetaData().getUserName());
+        return Catalog.currentRole(connection);
     }
 
     private TableDefinition read(TableName table, ResultSet row) throws SQLException {
