@@ -20,11 +20,16 @@ public final class MySqlCatalog {
 
     private MySqlCatalog() {}
 
-    /** Why the server would refuse every write; empty if it would not. Warns if its commits are not durable. */
+    /** Why the server would refuse every write; empty if it would not. Warns of settings that hide a loss. */
     public static Optional<String> serverProblem(Connection connection) throws SQLException {
         if (!isDurable(connection)) {
             LOG.warn("The database may lose committed transactions in a crash."
                     + " Set innodb_flush_log_at_trx_commit and sync_binlog to 1.");
+        }
+        // MySQL lets only administrators change this for their session
+        if (MySqlSessions.value(connection, "@@max_error_count").equals("0")) {
+            LOG.warn("The database keeps no warnings, so an incomplete rollback or a changed value would go unnoticed."
+                    + " Set max_error_count to its default.");
         }
         return MySqlSessions.value(connection, "@@log_bin AND @@binlog_format = 'STATEMENT'")
                         .equals("1")

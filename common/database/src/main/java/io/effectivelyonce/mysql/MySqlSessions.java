@@ -33,16 +33,13 @@ public final class MySqlSessions {
 
     private MySqlSessions() {}
 
-    /**
-     * The assignments for a new session on the same server. {@link MySqlError} reads names from English messages. A server that keeps no
-     * warnings would hide an incomplete rollback.
-     */
+    /** The assignments for a new session on the same server. {@link MySqlError} reads names from English messages. */
     static String variables(Connection connection) throws SQLException {
         String modes = Stream.concat(Stream.of(value(connection, "@@sql_mode").split(",")), STRICT_MODES.stream())
                 .filter(mode -> !mode.isEmpty() && !REMOVED_MODES.contains(mode))
                 .distinct()
                 .collect(Collectors.joining(","));
-        return "sql_mode='" + modes + "',unique_checks=1,completion_type=0,lc_messages='en_US',max_error_count=1024";
+        return "sql_mode='" + modes + "',unique_checks=1,completion_type=0,lc_messages='en_US'";
     }
 
     /** The default, REPEATABLE READ, would hide what others have committed, and lock gaps. Names of zones need the server's zone tables. */

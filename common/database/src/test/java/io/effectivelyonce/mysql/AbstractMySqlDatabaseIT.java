@@ -81,7 +81,6 @@ abstract class AbstractMySqlDatabaseIT {
                 settings -> settings.tls(certificates.authorityPem(), chain, key)
                         .set("sql_mode", "NO_BACKSLASH_ESCAPES")
                         .set("default_time_zone", "+08:00")
-                        .set("max_error_count", 0)
                         .set("max_allowed_packet", "1M"));
         database.start().newDatabase();
         replicaWithoutTls.start().newDatabase();

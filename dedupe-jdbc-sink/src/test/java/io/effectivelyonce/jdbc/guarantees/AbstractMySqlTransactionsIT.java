@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.sink.Outcome;
+import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -99,6 +100,19 @@ abstract class AbstractMySqlTransactionsIT extends SuitePart {
 
         assertThat(balance()).isEqualTo("0");
         assertThat(db.count("processed_events")).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 64})
+    void validationWarnsIfTheServerKeepsNoWarnings(int kept) {
+        try (LogCapture log = new LogCapture()) {
+            assertThat(server.counting()
+                            .set("connection.sessionVariables", "max_error_count=" + kept)
+                            .problems())
+                    .isEmpty();
+
+            assertThat(log.text().contains("Set max_error_count")).isEqualTo(kept == 0);
+        }
     }
 
     @Test
