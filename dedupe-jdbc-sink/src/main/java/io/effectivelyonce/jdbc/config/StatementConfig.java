@@ -135,7 +135,7 @@ public record StatementConfig(
         if (!rows.allow(affected)) {
             throw new RecordException("statement '" + name + "' affected " + affected + " rows, but "
                             + StatementOptions.rowsOf(name) + " is " + rows
-                            + "; repair the record, or the rows it refers to")
+                            + "; repair the record, the table, or the rows it refers to")
                     .withReason("rows");
         }
     }

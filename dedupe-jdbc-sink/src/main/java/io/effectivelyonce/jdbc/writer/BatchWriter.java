@@ -237,7 +237,7 @@ final class BatchWriter {
         if (verdict == Verdict.INVALID_RECORD && !part.isEmpty()) {
             return splitOrReject(
                     part,
-                    new RecordException(error.getMessage() + "; repair the record, or the rows it refers to")
+                    new RecordException(error.getMessage() + "; repair the record, the table, or the rows it refers to")
                             .withReason(error.sqlState()));
         }
         boolean continues = retryOrFail(part, error, verdict);

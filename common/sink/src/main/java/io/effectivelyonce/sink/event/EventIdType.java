@@ -12,8 +12,9 @@ public enum EventIdType {
         public EventId parse(String text) {
             return UuidParser.parse(text)
                     .map(EventId.OfUuid::new)
-                    .orElseThrow(() -> new RecordException("the event id is not a UUID (it has " + text.length()
-                            + " characters): have the producer write one, or set event.id.type=text"));
+                    .orElseThrow(() -> new RecordException("the event id is not a UUID (its length is " + text.length()
+                            + "): have the producer write one, or set event.id.type=text, in the JDBC sink with another"
+                            + " dedupe.table.name"));
         }
 
         @Override
