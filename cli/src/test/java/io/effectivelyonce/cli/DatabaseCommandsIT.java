@@ -50,6 +50,18 @@ class DatabaseCommandsIT extends AbstractCommandIT {
     }
 
     @Test
+    void traceShowsOneEffectForRecordsWithOneId() throws Exception {
+        jdbcSink();
+        set("event.id.from=key,topic");
+        pay(1, 1, 2);
+        deploy();
+        awaitStatus("idle");
+
+        assertThat(amounts()).containsExactly("1", "2");
+        assertThat(trace("--key k1 --key k2")).containsExactly("applied", "duplicate", "applied");
+    }
+
+    @Test
     void skipPassesOnlyTheRecordThatStoppedTheTask() throws Exception {
         jdbcSink();
         pay(1);

@@ -12,6 +12,7 @@ import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.Finding;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -26,6 +27,7 @@ import org.apache.kafka.common.TopicPartition;
 final class Trace {
     enum Fate {
         APPLIED,
+        DUPLICATE,
         SUPERSEDED,
         NOT_READ_YET,
         FAILED,
@@ -63,6 +65,7 @@ final class Trace {
         queue.originals().forEach(original -> records.putIfAbsent(Place.of(original), original));
         List<Row> rows = new ArrayList<>();
         Set<String> otherIds = new LinkedHashSet<>(search.ids());
+        Set<String> appliedIds = new HashSet<>();
         try (Resolutions resolutions = new Resolutions(sink)) {
             for (Event event : sink.events().lookUp(List.copyOf(records.values()))) {
                 boolean read = event.raw().offset()
@@ -70,6 +73,11 @@ final class Trace {
                 Answer answer = recorded(event, queue, resolutions)
                         .or(() -> read ? Optional.empty() : stopped(event))
                         .orElseGet(() -> inferred(event.evidence(), read));
+                if (answer.fate() == Fate.APPLIED
+                        && event.id().isPresent()
+                        && !appliedIds.add(event.id().get())) {
+                    answer = new Answer(Fate.DUPLICATE, "");
+                }
                 Row row = row(
                         Optional.of(event.place()),
                         event.id(),
