@@ -3,6 +3,7 @@ package io.effectivelyonce.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.localstack.TcpProxy;
 import java.net.URI;
 import java.sql.Connection;
@@ -110,6 +111,28 @@ class StatusIT extends AbstractCommandIT {
         run("status " + configFile()).exits(1).prints("is not in publication");
 
         sql("alter publication NAME add table NAME");
+        run("status " + configFile()).exits(0);
+    }
+
+    @Test
+    void findsATableThatDebeziumMayNotReadWhileItNeedsASnapshot() throws Exception {
+        sql("create table NAME (id int); create role NAME login password '" + SecuredStack.PASSWORD + "'");
+        debezium();
+        set("database.user=NAME", "database.password=" + stack.secret("token"));
+        set("slot.name=NAME", "table.include.list=public.NAME", "snapshot.mode=no_data");
+        run("status " + configFile()).exits(0);
+
+        set("snapshot.mode=initial");
+        String grant = "GRANT SELECT ON public." + name + " TO " + name;
+        run("status " + configFile()).exits(1).prints("stuck", grant);
+        try (Connection streaming = stack.database.connection()) {
+            // a temporary slot is active as long as its session
+            Sql.text(streaming, "select pg_create_physical_replication_slot(?, false, true)", name);
+            run("status " + configFile()).exits(0);
+        }
+
+        sql(grant);
+        set("slot.name=unused");
         run("status " + configFile()).exits(0);
     }
 

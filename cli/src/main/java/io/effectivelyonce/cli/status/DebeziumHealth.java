@@ -10,7 +10,9 @@ import io.effectivelyonce.core.connector.ServerCheck;
 import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseError;
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.SqlStateClassifier;
+import io.effectivelyonce.postgres.Catalog;
 import java.net.URLEncoder;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -23,10 +25,21 @@ import org.apache.kafka.common.config.types.Password;
 
 /** Logs in to the database of a Debezium connector as that does. */
 final class DebeziumHealth {
+    private static final String SNAPSHOT_TABLES = "snapshot.include.collection.list";
+
     private static final String UNPUBLISHED = """
             SELECT string_agg(pattern, ', ') FROM unnest(?::text[]) AS pattern
             WHERE NOT EXISTS (SELECT FROM pg_publication_tables
                               WHERE pubname = ? AND schemaname || '.' || tablename ~* ('^(' || pattern || ')$'))""";
+
+    /** Only a snapshot reads the tables, and it comes before Debezium uses its slot. */
+    private static final String UNREADABLE = """
+            SELECT format('%I.%I', nspname, relname) FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
+            WHERE relkind IN ('r', 'p')
+                AND NOT (has_any_column_privilege(c.oid, 'SELECT') AND has_schema_privilege(n.oid, 'USAGE'))
+                AND EXISTS (SELECT FROM unnest(?::text[]) AS pattern WHERE nspname || '.' || relname ~* ('^(' || pattern || ')$'))
+                AND NOT EXISTS (SELECT FROM pg_replication_slots WHERE slot_name = ? AND active)
+            ORDER BY 1""";
 
     private DebeziumHealth() {}
 
@@ -45,10 +58,33 @@ final class DebeziumHealth {
         String url = "jdbc:postgresql://" + address(debezium, "5432") + "/"
                 + URLEncoder.encode(OptionText.text(debezium, "database.dbname"), UTF_8);
         try (Connection connection = connect(url, tls, debezium)) {
-            return "pgoutput".equals(debezium.get("plugin.name"))
+            Optional<Health> unpublished = "pgoutput".equals(debezium.get("plugin.name"))
                     ? publication(connection, debezium)
                     : Optional.empty();
+            return unpublished.isPresent() ? unpublished : snapshot(connection, debezium);
         }
+    }
+
+    /** Debezium repeats a snapshot that is refused, and stays RUNNING. */
+    private static Optional<Health> snapshot(Connection connection, Map<String, String> debezium) throws SQLException {
+        if (OptionText.text(debezium, "snapshot.mode").matches("(?i)no_data|never")) {
+            return Optional.empty();
+        }
+        String list = debezium.containsKey(SNAPSHOT_TABLES) ? SNAPSHOT_TABLES : "table.include.list";
+        String tables = String.join(
+                ", ",
+                Sql.texts(
+                        connection,
+                        UNREADABLE,
+                        OptionText.list(debezium, list).toArray(String[]::new),
+                        debezium.getOrDefault("slot.name", "debezium")));
+        return tables.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Health.of(
+                        Health.State.STUCK,
+                        "its role may not read " + tables + " for the snapshot",
+                        "run GRANT SELECT ON " + tables + " TO " + Catalog.currentRole(connection)
+                                + ", and grant USAGE on the schema"));
     }
 
     private static Optional<Health> publication(Connection connection, Map<String, String> debezium)
