@@ -4,11 +4,12 @@ function find(query, passages, most = 12) {
   const words = new Set(query.toLowerCase().match(/[\p{L}\p{N}_.]*[\p{L}\p{N}_]/gu) ?? []);
   const scores = passages.map(() => 0);
   for (const word of words) {
-    const found = passages.flatMap((passage, at) => (whole(passage).includes(word) ? [at] : []));
+    const isIn = matcher(word);
+    const found = passages.flatMap((passage, at) => (isIn(whole(passage)) ? [at] : []));
     const worth = Math.log(1 + passages.length / found.length);
     for (const at of found) {
       const { heading, page } = passages[at];
-      scores[at] += worth * (1 + heading.toLowerCase().includes(word) + page.toLowerCase().includes(word) / 2);
+      scores[at] += worth * (1 + isIn(heading.toLowerCase()) + isIn(page.toLowerCase()) / 2);
     }
   }
   return passages
@@ -17,6 +18,12 @@ function find(query, passages, most = 12) {
     .sort((one, other) => other.score - one.score)
     .slice(0, most)
     .map(({ passage }) => passage);
+}
+
+// A short word counts only where a word begins, or RDS would find "records". A longer one also finds the end of a class's name.
+function matcher(word) {
+  const pattern = new RegExp((word.length > 3 ? '' : '(?<!\\p{L})') + word.replaceAll('.', '\\.'), 'u');
+  return (text) => pattern.test(text);
 }
 
 function whole(passage) {

@@ -25,10 +25,8 @@ class SearchTest {
 
     @Test
     void aPastedMessageFindsItsRowWhateverNamesItContains() throws Exception {
-        assertThat(firstFor(
-                        "ConnectException: topic orders, partition 0, offset 7: the event id is not a UUID (it has 3"
-                                + " characters): have the producer"
-                                + " write one, or set event.id.type=text"))
+        assertThat(firstFor("ConnectException: topic orders, partition 0, offset 7: the receiver refuses the request"
+                        + " repeatedly (status 422); compare the record with what the receiver's API expects"))
                 .startsWith("operating/errors.html#what-the-plugins-say");
     }
 
@@ -56,6 +54,11 @@ class SearchTest {
         for (String word : List.of("DLQ", "CDC", "TOAST", "backfill", "sslmode", "Spring", "JPA")) {
             assertThat(firstFor(word)).as(word).contains(".html");
         }
+    }
+
+    @Test
+    void anAbbreviationIsNotFoundInsideOtherWords() throws Exception {
+        assertThat(firstFor("RDS")).startsWith("operating/jdbc-outages.html");
     }
 
     private static String firstFor(String query) throws IOException, InterruptedException {
