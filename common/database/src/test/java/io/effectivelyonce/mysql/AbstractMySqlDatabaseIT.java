@@ -323,7 +323,7 @@ abstract class AbstractMySqlDatabaseIT {
             assertThat(failure.sqlState()).isEqualTo(gtids ? "1785" : "1196");
             assertThat(failure.reason()).isEqualTo(FailureCause.NO_ROLLBACK);
         } finally {
-            database.run("DROP TABLE old" + (gtids ? "; SET GLOBAL enforce_gtid_consistency = OFF" : ""));
+            database.run("DROP TABLE old" + (gtids ? "; SET GLOBAL enforce_gtid_consistency = DEFAULT" : ""));
         }
     }
 
