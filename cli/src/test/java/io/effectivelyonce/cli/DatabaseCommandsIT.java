@@ -116,7 +116,10 @@ class DatabaseCommandsIT extends AbstractCommandIT {
         awaitStatus("idle");
         connect().stop(name);
         // the broker keeps the record back, as a long commit interval would keep back the commit
-        set("consumer.override.fetch.min.bytes=1000000", "consumer.override.fetch.max.wait.ms=8000");
+        set(
+                "consumer.override.fetch.min.bytes=1000000",
+                "consumer.override.fetch.max.wait.ms=300000",
+                "consumer.override.request.timeout.ms=310000");
         deploy();
 
         run("replay NAME --from beginning --execute").exits(0);
