@@ -1,7 +1,9 @@
 package io.effectivelyonce.mysql;
 
 import io.effectivelyonce.localstack.MySqlVersion;
+import org.junit.jupiter.api.Tag;
 
+@Tag("compatibility")
 class MariaDbDatabaseIT extends AbstractMySqlDatabaseIT {
     MariaDbDatabaseIT() {
         super(MySqlVersion.MARIADB, "jdbc:mariadb:");

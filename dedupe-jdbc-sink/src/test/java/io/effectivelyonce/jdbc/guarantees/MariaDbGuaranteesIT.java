@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+@Tag("compatibility")
 class MariaDbGuaranteesIT extends AbstractMySqlGuaranteesIT {
     @RegisterExtension
     static final MySqlExtension DATABASE = new MySqlExtension(MySqlVersion.MARIADB);
