@@ -186,6 +186,8 @@ class PageConfigsIT {
                 sql("guides/outbox-recipe.md").get(2));
         PageConfig source = PageConfig.of("guides/outbox-recipe.md").get(0).at("", pipeline);
         source.options().put("database.dbname", shop.name());
+        // the page's role has only the page's grants
+        source.options().putAll(Map.of("database.user", "debezium", "database.password", "secret"));
         // other tests read the topic of the page
         source.options().put("transforms.outbox.route.topic.replacement", "page.existing");
         register(source);
