@@ -116,14 +116,15 @@ class StatusIT extends AbstractCommandIT {
 
     @Test
     void findsATableThatDebeziumMayNotReadWhileItNeedsASnapshot() throws Exception {
-        sql("create table NAME (id int); create role NAME login password '" + SecuredStack.PASSWORD + "'");
+        sql("create schema NAME; create table NAME.outbox (id int); create role NAME login password '"
+                + SecuredStack.PASSWORD + "'");
         debezium();
         set("database.user=NAME", "database.password=" + stack.secret("token"));
-        set("slot.name=NAME", "table.include.list=public.NAME", "snapshot.mode=no_data");
+        set("slot.name=NAME", "table.include.list=NAME.outbox", "snapshot.mode=no_data");
         run("status " + configFile()).exits(0);
 
         set("snapshot.mode=initial");
-        String grant = "GRANT SELECT ON public." + name + " TO " + name;
+        String grant = "GRANT SELECT ON NAME.outbox TO NAME; GRANT USAGE ON SCHEMA NAME TO NAME".replace("NAME", name);
         run("status " + configFile()).exits(1).prints("stuck", grant);
         try (Connection streaming = stack.database.connection()) {
             // a temporary slot is active as long as its session

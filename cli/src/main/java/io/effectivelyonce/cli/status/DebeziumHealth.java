@@ -12,13 +12,13 @@ import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseError;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.SqlStateClassifier;
-import io.effectivelyonce.postgres.Catalog;
 import java.net.URLEncoder;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.config.types.Password;
@@ -33,10 +33,12 @@ final class DebeziumHealth {
                               WHERE pubname = ? AND schemaname || '.' || tablename ~* ('^(' || pattern || ')$'))""";
 
     /** Only a snapshot reads the tables, and it comes before Debezium uses its slot. */
-    private static final String UNREADABLE = """
-            SELECT format('%I.%I', nspname, relname) FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
-            WHERE relkind IN ('r', 'p')
-                AND NOT (has_any_column_privilege(c.oid, 'SELECT') AND has_schema_privilege(n.oid, 'USAGE'))
+    private static final String MISSING_GRANTS = """
+            SELECT DISTINCT format('GRANT %s TO %I', privilege, current_user)
+            FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace, LATERAL (VALUES
+                (format('SELECT ON %I.%I', nspname, relname), has_any_column_privilege(c.oid, 'SELECT')),
+                (format('USAGE ON SCHEMA %I', nspname), has_schema_privilege(n.oid, 'USAGE'))) AS needed (privilege, granted)
+            WHERE relkind IN ('r', 'p') AND NOT granted
                 AND EXISTS (SELECT FROM unnest(?::text[]) AS pattern WHERE nspname || '.' || relname ~* ('^(' || pattern || ')$'))
                 AND NOT EXISTS (SELECT FROM pg_replication_slots WHERE slot_name = ? AND active)
             ORDER BY 1""";
@@ -71,20 +73,17 @@ final class DebeziumHealth {
             return Optional.empty();
         }
         String list = debezium.containsKey(SNAPSHOT_TABLES) ? SNAPSHOT_TABLES : "table.include.list";
-        String tables = String.join(
-                ", ",
-                Sql.texts(
-                        connection,
-                        UNREADABLE,
-                        OptionText.list(debezium, list).toArray(String[]::new),
-                        debezium.getOrDefault("slot.name", "debezium")));
-        return tables.isEmpty()
+        List<String> grants = Sql.texts(
+                connection,
+                MISSING_GRANTS,
+                OptionText.list(debezium, list).toArray(String[]::new),
+                debezium.getOrDefault("slot.name", "debezium"));
+        return grants.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Health.of(
                         Health.State.STUCK,
-                        "its role may not read " + tables + " for the snapshot",
-                        "run GRANT SELECT ON " + tables + " TO " + Catalog.currentRole(connection)
-                                + ", and grant USAGE on the schema"));
+                        "its role may not read a table for the snapshot",
+                        "run " + String.join("; ", grants)));
     }
 
     private static Optional<Health> publication(Connection connection, Map<String, String> debezium)
