@@ -33,8 +33,8 @@ record MustacheValue(SinkRecord record, ValueWriter values, Placeholder tag, Sel
                         throw new RecordException("{{" + inner.name() + "}} is missing; " + hint);
                     });
             throw new RecordException(
-                    "{{" + inner.name() + "}} is missing; let the producer write it, or write " + inner.name()
-                            + "? if it may be missing"
+                    "{{" + inner.name() + "}} is missing; let the producer write it, or add a question mark to its name"
+                            + " if it may be missing"
                             + (item.present() && inner.isShort()
                                     ? ". For a field outside of this section write " + inner.selector()
                                     : ""));
