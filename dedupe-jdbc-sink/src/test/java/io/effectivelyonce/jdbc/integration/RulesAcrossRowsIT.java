@@ -171,7 +171,9 @@ class RulesAcrossRowsIT {
             assertThat(log.text()).contains(remedy);
             task.put(orders.delete(1), orders.put(2, "code", "a"), lines.put(1, "parent", 2))
                     .awaitWaiting();
-            postgres.run(remedy);
+            // it locks both tables, as each attempt of the sink does, and the server may end either side of a deadlock
+            await().ignoreExceptionsMatching(e -> String.valueOf(e.getCause()).contains("deadlock detected"))
+                    .untilAsserted(() -> postgres.run(remedy));
             assertThat(task.awaitOutcomes().deadLetters()).isEmpty();
         }
         assertThat(postgres.rows("SELECT parent FROM lines JOIN orders ON orders.id = parent"))
