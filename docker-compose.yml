@@ -124,18 +124,18 @@ services:
       - ./connect-configs:/connect-configs:ro
       # Docker would create a missing folder as root, and the build could no longer write there
       - type: bind
-        source: ./end-to-end/target/plugins
+        source: ./testing/end-to-end/target/plugins
         target: /opt/connect-plugins
         read_only: true
         bind: &built
           create_host_path: false
       - type: bind
-        source: ./local-stack/parts/debezium-postgres/target/lib
+        source: ./testing/local-stack/parts/debezium-postgres/target/lib
         target: /opt/debezium/debezium-postgres
         read_only: true
         bind: *built
       - type: bind
-        source: ./local-stack/parts/jmx-exporter/target/lib
+        source: ./testing/local-stack/parts/jmx-exporter/target/lib
         target: /opt/jmx-exporter
         read_only: true
         bind: *built

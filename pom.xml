@@ -38,8 +38,8 @@
     <module>common/sink</module>
     <module>common/http</module>
     <module>common/database</module>
-    <module>local-stack/parts</module>
-    <module>local-stack</module>
+    <module>testing/local-stack/parts</module>
+    <module>testing/local-stack</module>
     <module>dedupe-jdbc-sink</module>
     <module>es-versioned-sink</module>
     <module>idempotent-http-sink</module>
@@ -48,12 +48,12 @@
     <module>bundle/plugin</module>
     <module>bundle</module>
     <!-- the slowest module begins first -->
-    <module>end-to-end</module>
+    <module>testing/end-to-end</module>
     <module>cli</module>
-    <module>compatibility</module>
-    <module>local-stack/tests</module>
-    <module>benchmarks</module>
-    <module>site</module>
+    <module>testing/compatibility</module>
+    <module>testing/local-stack/tests</module>
+    <module>testing/benchmarks</module>
+    <module>testing/manual</module>
   </modules>
 
   <properties>

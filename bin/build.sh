@@ -2,7 +2,7 @@
 
 # Builds what the commands of a module run, unless nothing that is built was changed since. A folder's own time tells of files that are gone.
 build() {
-  local root=$1 module=${2:-end-to-end}
+  local root=$1 module=${2:-testing/end-to-end}
   local built=$root/$module/target/built # written after each whole build
   if [ -f "$built" ] &&
     [ -z "$(find "$root" -name target -prune -o \( -path '*/src/main*' -o -path '*/src/assembly*' -o -name pom.xml \) \
@@ -35,6 +35,6 @@ become() {
   local root=$1 log=$2
   shift 2
   exec java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 "-Dproject.root=$root" \
-    "-Dorg.slf4j.simpleLogger.logFile=$root/end-to-end/target/$log.log" \
-    -cp "$root/end-to-end/target/classes:$root/end-to-end/target/lib/*" "$@"
+    "-Dorg.slf4j.simpleLogger.logFile=$root/testing/end-to-end/target/$log.log" \
+    -cp "$root/testing/end-to-end/target/classes:$root/testing/end-to-end/target/lib/*" "$@"
 }

@@ -125,7 +125,7 @@ final class SecuredStack implements AutoCloseable {
         all.put("bootstrap.servers", servers.kafka().saslServers());
         all.put(
                 "plugin.path",
-                ROOT.resolve("local-stack/parts/debezium-postgres/target").toString());
+                ROOT.resolve("testing/local-stack/parts/debezium-postgres/target").toString());
         all.put("security.protocol", "SASL_SSL");
         all.put("ssl.truststore.location", certificates.trustStore().toString());
         all.put("ssl.truststore.password", TestCertificates.PASSWORD);

@@ -1,0 +1,298 @@
+package io.effectivelyonce.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.effectivelyonce.endtoend.environment.Connector;
+import java.io.IOException;
+import java.io.Reader;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.constructor.SafeConstructor;
+
+/** Checks docker-compose.yml without Docker Compose. {@link ComposeFileIT} reads it with Docker Compose. */
+class ComposeTest {
+    private static final Pattern REFERENCE = Pattern.compile("\\$\\{env:([^}]*)}");
+
+    private final Checkout checkout = Checkout.find();
+
+    @Test
+    void everyMountedPathIsInTheCheckoutOrCreatedByTheBuild() {
+        assertThat(mounted()).contains("./connect-configs").allSatisfy(path -> {
+            if (path.contains("/target/")) {
+                assertThat(path)
+                        .isIn(
+                                "./testing/end-to-end/target/plugins",
+                                "./testing/local-stack/parts/debezium-postgres/target/lib",
+                                "./testing/local-stack/parts/jmx-exporter/target/lib");
+            } else {
+                assertThat(checkout.root().resolve(path)).exists();
+            }
+        });
+    }
+
+    @Test
+    void everyMountedFileIsReadByATest() throws IOException {
+        String tests = sourcesOfTests();
+
+        assertThat(mounted().filter(path -> !path.contains("/target/")).flatMap(this::files))
+                .hasSizeGreaterThan(10)
+                .allSatisfy(file -> {
+                    String name = file.getFileName().toString();
+                    assertThat(tests)
+                            .containsPattern("\"([^\"]*/)?" + Pattern.quote(name.replaceFirst("\\.(json|sql)$", ""))
+                                    + "(\\.json|\\.sql)?\"");
+                });
+    }
+
+    private String sourcesOfTests() throws IOException {
+        StringBuilder text = new StringBuilder();
+        for (String sources : List.of(
+                "testing/end-to-end/src", "testing/compatibility/src", "es-versioned-sink/src/test", "idempotent-http-sink/src/test")) {
+            try (Stream<Path> files = Files.walk(checkout.root().resolve(sources))) {
+                for (Path file :
+                        files.filter(each -> each.toString().endsWith(".java")).toList()) {
+                    text.append(Files.readString(file));
+                }
+            }
+        }
+        return text.toString();
+    }
+
+    private Stream<Path> files(String mounted) {
+        try (Stream<Path> files = Files.walk(checkout.root().resolve(mounted))) {
+            return files.filter(Files::isRegularFile).toList().stream();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Test
+    void prometheusScrapesThePortOfTheWorkersMetrics() throws IOException {
+        String options = ((Map<?, ?>) service("connect").get("environment"))
+                .get("KAFKA_OPTS")
+                .toString();
+        String prometheus = Files.readString(checkout.configs().resolve("monitoring/prometheus.yml"));
+
+        assertThat(prometheus).contains("\"connect:9404\"");
+        assertThat(options).contains("=9404:/connect-configs/monitoring/jmx-exporter.yml");
+        String agent = options.substring("-javaagent:/opt/jmx-exporter/".length(), options.indexOf('='));
+        assertThat(checkout.root()
+                        .resolve("testing/local-stack/parts/jmx-exporter/target/lib")
+                        .resolve(agent))
+                .exists();
+    }
+
+    @Test
+    void grafanaFindsItsDataSourceAndItsDashboard() throws IOException {
+        Path grafana = checkout.configs().resolve("monitoring/grafana");
+        Map<?, ?> source = (Map<?, ?>) ((List<?>) yaml(Files.readString(grafana.resolve("datasource.yml")))
+                        .get("datasources"))
+                .get(0);
+        Map<?, ?> provider = (Map<?, ?>) ((List<?>) yaml(Files.readString(grafana.resolve("dashboards.yml")))
+                        .get("providers"))
+                .get(0);
+        String folder = ((Map<?, ?>) provider.get("options")).get("path").toString();
+        String dashboard = Files.readString(grafana.resolve("effectively-once.json"));
+
+        assertThat(source.get("url")).isEqualTo("http://prometheus:9090");
+        assertThat(dashboard).contains("\"value\": \"" + source.get("uid") + "\"");
+        assertThat(mounts())
+                .contains("./connect-configs/monitoring/grafana/effectively-once.json:" + folder
+                        + "/effectively-once.json:ro");
+    }
+
+    @Test
+    void everyLongRunningServiceHasAHealthCheck() {
+        assertThat(services()).allSatisfy((name, service) -> {
+            if (!name.equals("register-connectors")) {
+                assertThat(service.containsKey("healthcheck"))
+                        .as("health check of " + name)
+                        .isTrue();
+            }
+        });
+    }
+
+    @Test
+    void theWorkerHasThePropertiesOfTheTestsAndTheTimeoutForOneBroker(@TempDir Path folder) throws IOException {
+        Map<?, ?> connect = service("connect");
+        assertThat((List<?>) connect.get("volumes")).asString().contains("./connect-configs:/connect-configs:ro");
+        Files.copy(checkout.configs().resolve("worker.properties"), folder.resolve("worker.properties"));
+        List<String> command = ((List<?>) connect.get("command"))
+                .stream()
+                        .map(part -> part.toString()
+                                .replace("/connect-configs/", "")
+                                .replace("/tmp/", "extended-")
+                                .replace("/opt/kafka/bin/connect-distributed.sh", "cat"))
+                        .toList();
+
+        Properties worker = new Properties();
+        worker.load(
+                new ProcessBuilder(command).directory(folder.toFile()).start().getInputStream());
+
+        Properties expected = workerProperties();
+        expected.setProperty("producer.transaction.timeout.ms", "20000");
+        assertThat(worker).isEqualTo(expected);
+    }
+
+    @Test
+    void thePluginsAreMountedOnTheWorkersPluginPath() throws IOException {
+        String volumes = mounts().toList().toString();
+
+        assertThat(workerProperties().getProperty("plugin.path").split(","))
+                .allSatisfy(path -> assertThat(volumes).contains(":" + path));
+    }
+
+    private Properties workerProperties() throws IOException {
+        Properties worker = new Properties();
+        try (Reader file = Files.newBufferedReader(checkout.configs().resolve("worker.properties"))) {
+            worker.load(file);
+        }
+        return worker;
+    }
+
+    @Test
+    void theWorkerHasEveryVariableThatAConfigurationReferences() throws IOException {
+        StringBuilder files =
+                new StringBuilder(Files.readString(checkout.configs().resolve("worker.properties")));
+        for (Connector connector : Connector.SHIPPED) {
+            files.append(checkout.connector(connector));
+        }
+        Map<?, ?> environment = (Map<?, ?>) service("connect").get("environment");
+
+        assertThat(REFERENCE
+                        .matcher(files)
+                        .results()
+                        .map(found -> found.group(1))
+                        .filter(name -> !name.equals("NAME")))
+                .isNotEmpty()
+                .allSatisfy(name ->
+                        assertThat(environment.containsKey(name)).as(name).isTrue());
+    }
+
+    @Test
+    void theFileContainsNoPassword() throws IOException {
+        assertThat(compose()).doesNotContainPattern("(?m)PASSWORD: +[^$ ]");
+    }
+
+    @Test
+    void theMessageForAMissingPasswordContainsTheLineToWrite() throws IOException {
+        assertThat(Pattern.compile("\\$\\{POSTGRES_PASSWORD[^}]*}")
+                        .matcher(compose())
+                        .results())
+                .hasSize(2)
+                .allSatisfy(use -> assertThat(use.group()).contains(":?write POSTGRES_PASSWORD=", ".env"));
+    }
+
+    /**
+     * The image accepts connections from 127.0.0.1 with any password. So a check from there would pass even if the worker's password were
+     * refused.
+     */
+    @Test
+    void postgresIsHealthyOnlyIfItAcceptsThePassword() {
+        String check =
+                ((Map<?, ?>) service("postgres").get("healthcheck")).get("test").toString();
+
+        assertThat(check).contains("PGPASSWORD=\"$$POSTGRES_PASSWORD\"").doesNotContain("127.0.0.1", "localhost");
+        assertThat(check.split("psql ", -1))
+                .hasSize(3)
+                .filteredOn(part -> part.contains("-d "))
+                .allSatisfy(part -> assertThat(part).startsWith("-h \"$$HOSTNAME\""));
+    }
+
+    /** When Compose recreates a container, it keeps only its volumes. */
+    @Test
+    void dataIsInVolumesAndSurvivesAChangeOfItsService() {
+        assertThat(environment("kafka").get("KAFKA_LOG_DIRS")).isEqualTo("/var/lib/kafka/data");
+        assertThat(service("elasticsearch").get("volumes")).isEqualTo(List.of("/usr/share/elasticsearch/data"));
+    }
+
+    @Test
+    void aTopicHasTheSamePartitionsWhetherASourceOrASinkCreatesIt() throws IOException {
+        assertThat(environment("kafka").get("KAFKA_AUTO_CREATE_TOPICS_ENABLE")).isEqualTo("true");
+        for (Connector source :
+                List.of(Connector.SOURCE_OUTBOX, Connector.SOURCE_EMAIL_OUTBOX, Connector.SOURCE_TABLES)) {
+            assertThat(checkout.connector(source))
+                    .contains("\"topic.creation.default.partitions\": \""
+                            + environment("kafka").get("KAFKA_NUM_PARTITIONS") + "\"");
+        }
+    }
+
+    private Map<?, ?> environment(String service) {
+        return (Map<?, ?>) service(service).get("environment");
+    }
+
+    @Test
+    void servicesStartOnlyAfterTheirDependenciesAreHealthy() throws IOException {
+        assertThat(services().values()).allSatisfy(service -> {
+            Object needs = service.get("depends_on");
+            if (needs != null) {
+                ((Map<?, ?>) needs).forEach((name, condition) -> {
+                    assertThat(condition).asString().contains("service_healthy");
+                    assertThat(services().get(name.toString()).containsKey("healthcheck"))
+                            .isTrue();
+                });
+            }
+        });
+    }
+
+    /** The source paths of the mounts, which are before the colon. */
+    private Stream<String> mounted() {
+        return mounts().filter(mount -> mount.contains(":")).map(mount -> mount.substring(0, mount.indexOf(':')));
+    }
+
+    private Stream<String> mounts() {
+        List<String> mounts = new ArrayList<>();
+        for (Map<?, ?> service : services().values()) {
+            Object volumes = service.get("volumes");
+            if (volumes != null) {
+                ((List<?>) volumes).forEach(volume -> mounts.add(mount(volume)));
+            }
+        }
+        return mounts.stream();
+    }
+
+    /** The file has the long form where Docker would create a missing folder with the short one. */
+    private static String mount(Object volume) {
+        return volume instanceof Map<?, ?> mount ? mount.get("source") + ":" + mount.get("target") : volume.toString();
+    }
+
+    @Test
+    void dockerNeverCreatesTheFoldersOfTheBuild() {
+        assertThat((List<?>) service("connect").get("volumes"))
+                .filteredOn(volume -> mount(volume).contains("/target/"))
+                .hasSize(3)
+                .allSatisfy(volume -> assertThat(volume).asString().contains("create_host_path=false"));
+    }
+
+    private Map<?, ?> service(String name) {
+        return services().get(name);
+    }
+
+    @SuppressWarnings("unchecked") // guaranteed by the Compose schema
+    private Map<String, Map<?, ?>> services() {
+        return (Map<String, Map<?, ?>>) yaml(compose()).get("services");
+    }
+
+    private static Map<String, Object> yaml(String text) {
+        return new Yaml(new SafeConstructor(new LoaderOptions())).load(text);
+    }
+
+    private String compose() {
+        try {
+            return Files.readString(checkout.root().resolve("docker-compose.yml"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
