@@ -47,7 +47,8 @@ class AvroPreviewIT {
                             "preview",
                             sink.toString(),
                             "--value-file=" + Files.writeString(folder.resolve("value"), VALUE),
-                            "--plugin-path=" + SecuredStack.ROOT.resolve("testing/local-stack/parts/apicurio-avro/target"))
+                            "--plugin-path="
+                                    + SecuredStack.ROOT.resolve("testing/local-stack/parts/apicurio-avro/target"))
                     .exits(0)
                     .prints("{\"amount\":21}");
         } finally {

@@ -3,8 +3,8 @@ package io.effectivelyonce.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.localstack.MySqlExtension;
-import io.effectivelyonce.localstack.MySqlVersion;
-import io.effectivelyonce.localstack.TcpProxy;
+import io.effectivelyonce.localstack.mysql.MySqlVersion;
+import io.effectivelyonce.localstack.proxy.TcpProxy;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -3,12 +3,12 @@ package io.effectivelyonce.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.effectivelyonce.localstack.Database;
-import io.effectivelyonce.localstack.ElasticsearchVersion;
 import io.effectivelyonce.localstack.LocalStack;
-import io.effectivelyonce.localstack.ManagedServer;
-import io.effectivelyonce.localstack.TestCertificates;
-import io.effectivelyonce.localstack.WorkerSettings;
+import io.effectivelyonce.localstack.connect.WorkerSettings;
+import io.effectivelyonce.localstack.database.Database;
+import io.effectivelyonce.localstack.elasticsearch.ElasticsearchVersion;
+import io.effectivelyonce.localstack.server.ManagedServer;
+import io.effectivelyonce.localstack.server.TestCertificates;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -125,7 +125,8 @@ final class SecuredStack implements AutoCloseable {
         all.put("bootstrap.servers", servers.kafka().saslServers());
         all.put(
                 "plugin.path",
-                ROOT.resolve("testing/local-stack/parts/debezium-postgres/target").toString());
+                ROOT.resolve("testing/local-stack/parts/debezium-postgres/target")
+                        .toString());
         all.put("security.protocol", "SASL_SSL");
         all.put("ssl.truststore.location", certificates.trustStore().toString());
         all.put("ssl.truststore.password", TestCertificates.PASSWORD);

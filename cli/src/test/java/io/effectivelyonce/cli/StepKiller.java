@@ -3,7 +3,7 @@ package io.effectivelyonce.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.effectivelyonce.localstack.TcpProxy;
+import io.effectivelyonce.localstack.proxy.TcpProxy;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.effectivelyonce.localstack.MySqlExtension;
-import io.effectivelyonce.localstack.MySqlVersion;
-import io.effectivelyonce.localstack.TcpProxy;
+import io.effectivelyonce.localstack.mysql.MySqlVersion;
+import io.effectivelyonce.localstack.proxy.TcpProxy;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.List;

@@ -7,9 +7,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.Sql;
-import io.effectivelyonce.localstack.CrashPointProxy;
 import io.effectivelyonce.localstack.DatabaseExtension;
-import io.effectivelyonce.localstack.TcpProxy;
+import io.effectivelyonce.localstack.proxy.CrashPointProxy;
+import io.effectivelyonce.localstack.proxy.TcpProxy;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.source.config.SourceConfig;
 import io.effectivelyonce.source.table.Outbox;

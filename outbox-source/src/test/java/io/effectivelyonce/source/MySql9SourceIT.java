@@ -1,7 +1,7 @@
 package io.effectivelyonce.source;
 
 import io.effectivelyonce.localstack.MySqlExtension;
-import io.effectivelyonce.localstack.MySqlVersion;
+import io.effectivelyonce.localstack.mysql.MySqlVersion;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 

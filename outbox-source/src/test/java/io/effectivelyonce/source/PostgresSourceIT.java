@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.ConnectionFactory;
-import io.effectivelyonce.localstack.PgBouncerServer;
 import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.localstack.Prerequisites;
+import io.effectivelyonce.localstack.postgres.PgBouncerServer;
 import io.effectivelyonce.source.config.SourceConfig;
 import io.effectivelyonce.source.postgres.PostgresDialect;
 import java.nio.file.Path;

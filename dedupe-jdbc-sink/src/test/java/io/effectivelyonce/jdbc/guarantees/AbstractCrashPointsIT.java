@@ -4,7 +4,7 @@ import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
-import io.effectivelyonce.localstack.CrashPointProxy;
+import io.effectivelyonce.localstack.proxy.CrashPointProxy;
 import io.effectivelyonce.sink.testing.DeadLetter;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;

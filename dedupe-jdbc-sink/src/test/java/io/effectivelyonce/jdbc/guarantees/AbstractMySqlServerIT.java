@@ -3,9 +3,9 @@ package io.effectivelyonce.jdbc.guarantees;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.effectivelyonce.localstack.Database;
-import io.effectivelyonce.localstack.LostCommitProxy;
-import io.effectivelyonce.localstack.MySqlServer;
+import io.effectivelyonce.localstack.database.Database;
+import io.effectivelyonce.localstack.mysql.MySqlServer;
+import io.effectivelyonce.localstack.proxy.LostCommitProxy;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.testing.FakeCluster;
 import io.effectivelyonce.sink.testing.LogCapture;

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.effectivelyonce.jdbc.DedupeJdbcSinkConnector;
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
-import io.effectivelyonce.localstack.TcpProxy;
+import io.effectivelyonce.localstack.proxy.TcpProxy;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.testing.FakeCluster;
 import io.effectivelyonce.sink.testing.LogCapture;

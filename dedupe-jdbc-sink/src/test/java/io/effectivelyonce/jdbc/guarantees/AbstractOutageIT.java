@@ -6,7 +6,7 @@ import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.effectivelyonce.localstack.LostCommitProxy;
+import io.effectivelyonce.localstack.proxy.LostCommitProxy;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.sql.Connection;

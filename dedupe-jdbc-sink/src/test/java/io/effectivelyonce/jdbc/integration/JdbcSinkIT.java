@@ -3,7 +3,7 @@ package io.effectivelyonce.jdbc.integration;
 import io.effectivelyonce.jdbc.DedupeJdbcSinkConnector;
 import io.effectivelyonce.jdbc.DedupeJdbcSinkTask;
 import io.effectivelyonce.localstack.PostgresExtension;
-import io.effectivelyonce.localstack.TcpProxy;
+import io.effectivelyonce.localstack.proxy.TcpProxy;
 import io.effectivelyonce.sink.testing.AbstractSinkIT;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;

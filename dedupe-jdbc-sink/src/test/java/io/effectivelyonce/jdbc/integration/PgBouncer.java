@@ -1,8 +1,8 @@
 package io.effectivelyonce.jdbc.integration;
 
-import io.effectivelyonce.localstack.PgBouncerServer;
-import io.effectivelyonce.localstack.PostgresServer;
 import io.effectivelyonce.localstack.Prerequisites;
+import io.effectivelyonce.localstack.postgres.PgBouncerServer;
+import io.effectivelyonce.localstack.postgres.PostgresServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

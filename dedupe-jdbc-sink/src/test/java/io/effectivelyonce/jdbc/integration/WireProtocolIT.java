@@ -5,7 +5,7 @@ import static io.effectivelyonce.sink.testing.SinkRecords.payment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.localstack.PostgresExtension;
-import io.effectivelyonce.localstack.RecordingProxy;
+import io.effectivelyonce.localstack.proxy.RecordingProxy;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.effectivelyonce.elasticsearch.integration;
 
 import com.sun.net.httpserver.HttpServer;
-import io.effectivelyonce.localstack.HttpForwarder;
+import io.effectivelyonce.localstack.proxy.HttpForwarder;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

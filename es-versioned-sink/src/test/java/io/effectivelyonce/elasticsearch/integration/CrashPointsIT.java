@@ -2,7 +2,7 @@ package io.effectivelyonce.elasticsearch.integration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.effectivelyonce.localstack.CrashPointProxy;
+import io.effectivelyonce.localstack.proxy.CrashPointProxy;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import io.effectivelyonce.sink.testing.Waiting;

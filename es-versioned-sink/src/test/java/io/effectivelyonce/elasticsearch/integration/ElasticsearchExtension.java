@@ -1,10 +1,10 @@
 package io.effectivelyonce.elasticsearch.integration;
 
-import io.effectivelyonce.localstack.ElasticsearchSecurity;
-import io.effectivelyonce.localstack.ElasticsearchServer;
-import io.effectivelyonce.localstack.ElasticsearchSettings;
-import io.effectivelyonce.localstack.ElasticsearchVersion;
 import io.effectivelyonce.localstack.LocalStack;
+import io.effectivelyonce.localstack.elasticsearch.ElasticsearchSecurity;
+import io.effectivelyonce.localstack.elasticsearch.ElasticsearchServer;
+import io.effectivelyonce.localstack.elasticsearch.ElasticsearchSettings;
+import io.effectivelyonce.localstack.elasticsearch.ElasticsearchVersion;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.nio.file.Files;

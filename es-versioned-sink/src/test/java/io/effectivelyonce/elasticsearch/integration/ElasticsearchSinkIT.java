@@ -2,7 +2,7 @@ package io.effectivelyonce.elasticsearch.integration;
 
 import io.effectivelyonce.elasticsearch.VersionedElasticsearchSinkConnector;
 import io.effectivelyonce.elasticsearch.VersionedElasticsearchSinkTask;
-import io.effectivelyonce.localstack.TcpProxy;
+import io.effectivelyonce.localstack.proxy.TcpProxy;
 import io.effectivelyonce.sink.testing.AbstractSinkIT;
 import java.net.URI;
 import java.util.Map;

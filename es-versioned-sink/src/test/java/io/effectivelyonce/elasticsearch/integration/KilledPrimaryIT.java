@@ -3,10 +3,10 @@ package io.effectivelyonce.elasticsearch.integration;
 import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.effectivelyonce.localstack.ElasticsearchPair;
-import io.effectivelyonce.localstack.ElasticsearchServer;
-import io.effectivelyonce.localstack.ElasticsearchVersion;
-import io.effectivelyonce.localstack.TcpProxy;
+import io.effectivelyonce.localstack.elasticsearch.ElasticsearchPair;
+import io.effectivelyonce.localstack.elasticsearch.ElasticsearchServer;
+import io.effectivelyonce.localstack.elasticsearch.ElasticsearchVersion;
+import io.effectivelyonce.localstack.proxy.TcpProxy;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;

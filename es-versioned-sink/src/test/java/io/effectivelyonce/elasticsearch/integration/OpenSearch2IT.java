@@ -1,7 +1,7 @@
 package io.effectivelyonce.elasticsearch.integration;
 
-import io.effectivelyonce.localstack.ElasticsearchVersion;
 import io.effectivelyonce.localstack.Prerequisites;
+import io.effectivelyonce.localstack.elasticsearch.ElasticsearchVersion;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 

@@ -2,8 +2,8 @@ package io.effectivelyonce.elasticsearch.integration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.effectivelyonce.localstack.ElasticsearchVersion;
 import io.effectivelyonce.localstack.Prerequisites;
+import io.effectivelyonce.localstack.elasticsearch.ElasticsearchVersion;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;

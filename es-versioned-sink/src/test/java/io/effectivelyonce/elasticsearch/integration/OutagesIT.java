@@ -3,7 +3,7 @@ package io.effectivelyonce.elasticsearch.integration;
 import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.effectivelyonce.localstack.LossyProxy;
+import io.effectivelyonce.localstack.proxy.LossyProxy;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.testing.ReservedPort;
 import io.effectivelyonce.sink.testing.SinkRecords;

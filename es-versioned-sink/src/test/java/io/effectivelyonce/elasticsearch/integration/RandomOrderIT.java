@@ -2,7 +2,7 @@ package io.effectivelyonce.elasticsearch.integration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.effectivelyonce.localstack.LossyProxy;
+import io.effectivelyonce.localstack.proxy.LossyProxy;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package io.effectivelyonce.elasticsearch.integration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.effectivelyonce.localstack.TestCertificates;
-import io.effectivelyonce.localstack.TlsProxy;
+import io.effectivelyonce.localstack.proxy.TlsProxy;
+import io.effectivelyonce.localstack.server.TestCertificates;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package io.effectivelyonce.http.integration;
 import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.effectivelyonce.localstack.CrashPointProxy;
+import io.effectivelyonce.localstack.proxy.CrashPointProxy;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;

@@ -4,9 +4,9 @@ import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.localstack.DatabaseExtension;
-import io.effectivelyonce.localstack.LostCommitProxy;
 import io.effectivelyonce.localstack.MySqlExtension;
-import io.effectivelyonce.localstack.MySqlVersion;
+import io.effectivelyonce.localstack.mysql.MySqlVersion;
+import io.effectivelyonce.localstack.proxy.LostCommitProxy;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;

@@ -2,7 +2,7 @@ package io.effectivelyonce.http.integration;
 
 import io.effectivelyonce.http.IdempotentHttpSinkConnector;
 import io.effectivelyonce.http.IdempotentHttpSinkTask;
-import io.effectivelyonce.localstack.TcpProxy;
+import io.effectivelyonce.localstack.proxy.TcpProxy;
 import io.effectivelyonce.sink.testing.AbstractSinkIT;
 import java.util.Collections;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.effectivelyonce.http.integration;
 
-import io.effectivelyonce.localstack.MySqlVersion;
+import io.effectivelyonce.localstack.mysql.MySqlVersion;
 import org.junit.jupiter.api.Tag;
 
 @Tag("slow")

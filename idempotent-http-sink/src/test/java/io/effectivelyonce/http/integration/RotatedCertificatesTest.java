@@ -3,7 +3,7 @@ package io.effectivelyonce.http.integration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.http.IdempotentHttpSinkTask;
-import io.effectivelyonce.localstack.TestCertificates;
+import io.effectivelyonce.localstack.server.TestCertificates;
 import io.effectivelyonce.sink.testing.FakeSinkTaskContext;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;

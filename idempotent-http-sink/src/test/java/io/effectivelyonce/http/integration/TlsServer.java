@@ -1,6 +1,6 @@
 package io.effectivelyonce.http.integration;
 
-import io.effectivelyonce.localstack.TestCertificates;
+import io.effectivelyonce.localstack.server.TestCertificates;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;

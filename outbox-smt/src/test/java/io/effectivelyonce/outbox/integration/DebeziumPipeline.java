@@ -3,9 +3,9 @@ package io.effectivelyonce.outbox.integration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.effectivelyonce.localstack.ConnectRest;
-import io.effectivelyonce.localstack.Database;
 import io.effectivelyonce.localstack.LocalStack;
+import io.effectivelyonce.localstack.connect.ConnectRest;
+import io.effectivelyonce.localstack.database.Database;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

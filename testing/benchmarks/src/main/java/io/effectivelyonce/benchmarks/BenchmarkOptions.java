@@ -35,7 +35,9 @@ public final class BenchmarkOptions {
                     "In jdbc, es and http, also measures this archive of another version, in turns with the checkout's.")
     private Path against;
 
-    @Option(names = "--check", description = "Fails if a ratio is less than half of the value in testing/benchmarks/recorded.")
+    @Option(
+            names = "--check",
+            description = "Fails if a ratio is less than half of the value in testing/benchmarks/recorded.")
     private boolean check;
 
     @Option(

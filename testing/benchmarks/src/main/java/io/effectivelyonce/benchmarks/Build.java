@@ -1,6 +1,6 @@
 package io.effectivelyonce.benchmarks;
 
-import io.effectivelyonce.localstack.WorkerSettings;
+import io.effectivelyonce.localstack.connect.WorkerSettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

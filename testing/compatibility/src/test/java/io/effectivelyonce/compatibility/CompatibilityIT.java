@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.effectivelyonce.localstack.ConnectRest;
-import io.effectivelyonce.localstack.Database;
 import io.effectivelyonce.localstack.Prerequisites;
+import io.effectivelyonce.localstack.connect.ConnectRest;
+import io.effectivelyonce.localstack.database.Database;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -43,7 +43,8 @@ public final class LoadedPlugin implements AutoCloseable {
         return new LoadedPlugin(
                 jars(folder),
                 loader(
-                        jars(Path.of(System.getProperty("project.root"), "testing/local-stack/parts/worker-3.7/target/lib")),
+                        jars(Path.of(
+                                System.getProperty("project.root"), "testing/local-stack/parts/worker-3.7/target/lib")),
                         ClassLoader.getPlatformClassLoader()));
     }
 
@@ -92,7 +93,8 @@ public final class LoadedPlugin implements AutoCloseable {
 
     /** The project's plugins that a worker of this version finds if the folder is its {@code plugin.path}. */
     static Set<String> listed(WorkerVersion line, Path pluginPath) throws IOException, ReflectiveOperationException {
-        Path worker = Path.of(System.getProperty("project.root"), "testing/local-stack/parts", line.part(), "target/lib");
+        Path worker =
+                Path.of(System.getProperty("project.root"), "testing/local-stack/parts", line.part(), "target/lib");
         Set<String> listed = new TreeSet<>();
         try (URLClassLoader loader = loader(jars(worker), ClassLoader.getPlatformClassLoader())) {
             Object plugins = loader.loadClass("org.apache.kafka.connect.runtime.isolation.Plugins")

@@ -1,6 +1,6 @@
 package io.effectivelyonce.compatibility;
 
-import io.effectivelyonce.localstack.PostgresServer;
+import io.effectivelyonce.localstack.postgres.PostgresServer;
 
 /** The versions of PostgreSQL that the JDBC sink must support. */
 public enum PostgresVersion {

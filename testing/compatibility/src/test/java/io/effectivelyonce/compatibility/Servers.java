@@ -1,12 +1,12 @@
 package io.effectivelyonce.compatibility;
 
-import io.effectivelyonce.localstack.ConnectWorker;
-import io.effectivelyonce.localstack.Database;
-import io.effectivelyonce.localstack.KafkaBroker;
 import io.effectivelyonce.localstack.LocalStack;
 import io.effectivelyonce.localstack.LocalStackBuilder;
-import io.effectivelyonce.localstack.PostgresServer;
-import io.effectivelyonce.localstack.WorkerSettings;
+import io.effectivelyonce.localstack.connect.ConnectWorker;
+import io.effectivelyonce.localstack.connect.WorkerSettings;
+import io.effectivelyonce.localstack.database.Database;
+import io.effectivelyonce.localstack.kafka.KafkaBroker;
+import io.effectivelyonce.localstack.postgres.PostgresServer;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

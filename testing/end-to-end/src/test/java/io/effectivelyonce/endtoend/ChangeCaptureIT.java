@@ -14,7 +14,7 @@ import io.effectivelyonce.endtoend.environment.Connector;
 import io.effectivelyonce.endtoend.environment.Pipeline;
 import io.effectivelyonce.endtoend.environment.SearchApi;
 import io.effectivelyonce.endtoend.environment.TopicWatch;
-import io.effectivelyonce.localstack.Database;
+import io.effectivelyonce.localstack.database.Database;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -2,8 +2,8 @@ package io.effectivelyonce.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.effectivelyonce.localstack.CondaPackage;
 import io.effectivelyonce.localstack.Prerequisites;
+import io.effectivelyonce.localstack.server.CondaPackage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -58,7 +58,10 @@ class ComposeTest {
     private String sourcesOfTests() throws IOException {
         StringBuilder text = new StringBuilder();
         for (String sources : List.of(
-                "testing/end-to-end/src", "testing/compatibility/src", "es-versioned-sink/src/test", "idempotent-http-sink/src/test")) {
+                "testing/end-to-end/src",
+                "testing/compatibility/src",
+                "es-versioned-sink/src/test",
+                "idempotent-http-sink/src/test")) {
             try (Stream<Path> files = Files.walk(checkout.root().resolve(sources))) {
                 for (Path file :
                         files.filter(each -> each.toString().endsWith(".java")).toList()) {

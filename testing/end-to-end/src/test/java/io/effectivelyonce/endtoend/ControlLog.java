@@ -7,7 +7,7 @@ import io.effectivelyonce.endtoend.workload.OrderLine;
 import io.effectivelyonce.endtoend.workload.Product;
 import io.effectivelyonce.endtoend.workload.Shop;
 import io.effectivelyonce.endtoend.workload.ShopAction;
-import io.effectivelyonce.localstack.Database;
+import io.effectivelyonce.localstack.database.Database;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.ResultSet;

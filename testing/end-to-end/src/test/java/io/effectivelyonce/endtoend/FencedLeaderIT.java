@@ -3,7 +3,7 @@ package io.effectivelyonce.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.endtoend.environment.Pipeline;
-import io.effectivelyonce.localstack.ConnectWorker;
+import io.effectivelyonce.localstack.connect.ConnectWorker;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

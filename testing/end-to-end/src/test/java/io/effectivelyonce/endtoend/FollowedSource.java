@@ -3,7 +3,7 @@ package io.effectivelyonce.endtoend;
 import io.effectivelyonce.endtoend.audit.Fact;
 import io.effectivelyonce.endtoend.audit.FieldFacts;
 import io.effectivelyonce.localstack.LocalStack;
-import io.effectivelyonce.localstack.PostgresServer;
+import io.effectivelyonce.localstack.postgres.PostgresServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;

@@ -1,6 +1,6 @@
 package io.effectivelyonce.endtoend;
 
-import io.effectivelyonce.localstack.Database;
+import io.effectivelyonce.localstack.database.Database;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Random;

@@ -1,7 +1,7 @@
 package io.effectivelyonce.endtoend;
 
 import io.effectivelyonce.endtoend.environment.Pipeline;
-import io.effectivelyonce.localstack.PostgresServer;
+import io.effectivelyonce.localstack.postgres.PostgresServer;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.effectivelyonce.endtoend.environment.Pipeline;
 import io.effectivelyonce.endtoend.environment.TopicWatch;
-import io.effectivelyonce.localstack.TcpProxy;
+import io.effectivelyonce.localstack.proxy.TcpProxy;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -5,10 +5,10 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.effectivelyonce.localstack.Database;
 import io.effectivelyonce.localstack.LocalStack;
-import io.effectivelyonce.localstack.MySqlVersion;
 import io.effectivelyonce.localstack.Prerequisites;
+import io.effectivelyonce.localstack.database.Database;
+import io.effectivelyonce.localstack.mysql.MySqlVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.sql.SQLException;

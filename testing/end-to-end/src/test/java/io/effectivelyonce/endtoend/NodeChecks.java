@@ -25,7 +25,8 @@ final class NodeChecks {
                     Folder.emptied(Checkout.find().target().resolve("tests").resolve("node"));
             NodeChecks checks = new NodeChecks(folder);
             Prerequisites.require(checks.has("npm"), "npm is not installed");
-            try (Stream<Path> sources = Files.list(Checkout.find().root().resolve("testing/end-to-end/src/test/node"))) {
+            try (Stream<Path> sources =
+                    Files.list(Checkout.find().root().resolve("testing/end-to-end/src/test/node"))) {
                 for (Path source : sources.filter(Files::isRegularFile).toList()) {
                     Files.copy(source, folder.resolve(source.getFileName()));
                 }

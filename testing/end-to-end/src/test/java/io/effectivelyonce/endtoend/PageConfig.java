@@ -5,7 +5,7 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.effectivelyonce.endtoend.environment.Pipeline;
-import io.effectivelyonce.localstack.PostgresServer;
+import io.effectivelyonce.localstack.postgres.PostgresServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;

@@ -4,9 +4,9 @@ import static io.effectivelyonce.endtoend.RawTopic.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.effectivelyonce.localstack.Database;
-import io.effectivelyonce.localstack.KafkaBroker;
 import io.effectivelyonce.localstack.LocalStack;
+import io.effectivelyonce.localstack.database.Database;
+import io.effectivelyonce.localstack.kafka.KafkaBroker;
 import java.nio.file.Files;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.effectivelyonce.endtoend.environment.Connector;
 import io.effectivelyonce.endtoend.environment.Pipeline;
-import io.effectivelyonce.localstack.Database;
+import io.effectivelyonce.localstack.database.Database;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.effectivelyonce.endtoend.environment.Connector;
 import io.effectivelyonce.endtoend.environment.Pipeline;
-import io.effectivelyonce.localstack.RestFailedException;
+import io.effectivelyonce.localstack.connect.RestFailedException;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

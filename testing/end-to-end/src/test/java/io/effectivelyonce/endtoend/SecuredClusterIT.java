@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.effectivelyonce.endtoend.environment.Pipeline;
-import io.effectivelyonce.localstack.ConnectRest;
+import io.effectivelyonce.localstack.connect.ConnectRest;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashSet;

@@ -1,8 +1,8 @@
 package io.effectivelyonce.endtoend;
 
-import io.effectivelyonce.localstack.ConnectRest;
-import io.effectivelyonce.localstack.ConnectWorker;
-import io.effectivelyonce.localstack.WorkerSettings;
+import io.effectivelyonce.localstack.connect.ConnectRest;
+import io.effectivelyonce.localstack.connect.ConnectWorker;
+import io.effectivelyonce.localstack.connect.WorkerSettings;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.UncheckedIOException;

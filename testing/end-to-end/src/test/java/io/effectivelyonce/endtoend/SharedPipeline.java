@@ -2,7 +2,7 @@ package io.effectivelyonce.endtoend;
 
 import io.effectivelyonce.endtoend.control.ReferenceSinkPlugin;
 import io.effectivelyonce.endtoend.environment.Pipeline;
-import io.effectivelyonce.localstack.WorkerSettings;
+import io.effectivelyonce.localstack.connect.WorkerSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;

@@ -1,7 +1,7 @@
 package io.effectivelyonce.endtoend;
 
-import io.effectivelyonce.localstack.ConnectWorker;
 import io.effectivelyonce.localstack.LocalStackBuilder;
+import io.effectivelyonce.localstack.connect.ConnectWorker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

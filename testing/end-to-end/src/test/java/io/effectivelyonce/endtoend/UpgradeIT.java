@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.effectivelyonce.endtoend.environment.Pipeline;
-import io.effectivelyonce.localstack.ConnectRest;
-import io.effectivelyonce.localstack.ConnectWorker;
+import io.effectivelyonce.localstack.connect.ConnectRest;
+import io.effectivelyonce.localstack.connect.ConnectWorker;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -1,5 +1,9 @@
 package io.effectivelyonce.localstack;
 
+import io.effectivelyonce.localstack.database.Database;
+import io.effectivelyonce.localstack.database.DatabaseServer;
+import io.effectivelyonce.localstack.server.Folders;
+import io.effectivelyonce.localstack.server.Wait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,5 +1,11 @@
 package io.effectivelyonce.localstack;
 
+import io.effectivelyonce.localstack.connect.ConnectWorker;
+import io.effectivelyonce.localstack.elasticsearch.ElasticsearchServer;
+import io.effectivelyonce.localstack.kafka.KafkaBroker;
+import io.effectivelyonce.localstack.mysql.MySqlServer;
+import io.effectivelyonce.localstack.postgres.PostgresServer;
+import io.effectivelyonce.localstack.server.ManagedServer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

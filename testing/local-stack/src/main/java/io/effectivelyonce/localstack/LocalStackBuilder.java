@@ -1,5 +1,18 @@
 package io.effectivelyonce.localstack;
 
+import io.effectivelyonce.localstack.connect.ConnectWorker;
+import io.effectivelyonce.localstack.connect.WorkerSettings;
+import io.effectivelyonce.localstack.database.DatabaseServer;
+import io.effectivelyonce.localstack.elasticsearch.ElasticsearchServer;
+import io.effectivelyonce.localstack.elasticsearch.ElasticsearchSettings;
+import io.effectivelyonce.localstack.kafka.BrokerSettings;
+import io.effectivelyonce.localstack.kafka.KafkaBroker;
+import io.effectivelyonce.localstack.mysql.MySqlServer;
+import io.effectivelyonce.localstack.mysql.MySqlSettings;
+import io.effectivelyonce.localstack.mysql.MySqlVersion;
+import io.effectivelyonce.localstack.postgres.PostgresServer;
+import io.effectivelyonce.localstack.postgres.PostgresSettings;
+import io.effectivelyonce.localstack.server.BuildLayout;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

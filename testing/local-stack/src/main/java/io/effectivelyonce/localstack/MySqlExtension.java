@@ -1,5 +1,8 @@
 package io.effectivelyonce.localstack;
 
+import io.effectivelyonce.localstack.mysql.MySqlServer;
+import io.effectivelyonce.localstack.mysql.MySqlSettings;
+import io.effectivelyonce.localstack.mysql.MySqlVersion;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;

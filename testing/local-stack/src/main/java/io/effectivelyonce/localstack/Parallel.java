@@ -1,5 +1,6 @@
 package io.effectivelyonce.localstack;
 
+import io.effectivelyonce.localstack.server.ManagedServer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;

@@ -1,5 +1,6 @@
 package io.effectivelyonce.localstack;
 
+import io.effectivelyonce.localstack.postgres.PostgresServer;
 import java.nio.file.Path;
 import java.util.List;
 

@@ -1,10 +1,10 @@
 package io.effectivelyonce.benchmarks.es;
 
 import io.effectivelyonce.benchmarks.Build;
-import io.effectivelyonce.localstack.ConnectWorker;
 import io.effectivelyonce.localstack.LocalStack;
 import io.effectivelyonce.localstack.LocalStackBuilder;
-import io.effectivelyonce.localstack.ProcessorTime;
+import io.effectivelyonce.localstack.connect.ConnectWorker;
+import io.effectivelyonce.localstack.server.ProcessorTime;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

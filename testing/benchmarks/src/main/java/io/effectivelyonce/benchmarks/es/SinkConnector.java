@@ -1,6 +1,6 @@
 package io.effectivelyonce.benchmarks.es;
 
-import io.effectivelyonce.localstack.ConnectRest;
+import io.effectivelyonce.localstack.connect.ConnectRest;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.effectivelyonce.benchmarks.http;
 
 import io.effectivelyonce.benchmarks.Build;
-import io.effectivelyonce.localstack.ConnectRest;
-import io.effectivelyonce.localstack.Database;
 import io.effectivelyonce.localstack.LocalStack;
+import io.effectivelyonce.localstack.connect.ConnectRest;
+import io.effectivelyonce.localstack.database.Database;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

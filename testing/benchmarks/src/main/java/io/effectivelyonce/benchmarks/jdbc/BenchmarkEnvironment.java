@@ -1,12 +1,12 @@
 package io.effectivelyonce.benchmarks.jdbc;
 
 import io.effectivelyonce.benchmarks.Build;
-import io.effectivelyonce.localstack.Database;
-import io.effectivelyonce.localstack.DatabaseServer;
 import io.effectivelyonce.localstack.LocalStack;
 import io.effectivelyonce.localstack.LocalStackBuilder;
-import io.effectivelyonce.localstack.ProcessorTime;
-import io.effectivelyonce.localstack.TcpProxy;
+import io.effectivelyonce.localstack.database.Database;
+import io.effectivelyonce.localstack.database.DatabaseServer;
+import io.effectivelyonce.localstack.proxy.TcpProxy;
+import io.effectivelyonce.localstack.server.ProcessorTime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;

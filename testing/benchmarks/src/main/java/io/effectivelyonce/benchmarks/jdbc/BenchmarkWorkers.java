@@ -2,10 +2,10 @@ package io.effectivelyonce.benchmarks.jdbc;
 
 import io.effectivelyonce.benchmarks.Build;
 import io.effectivelyonce.benchmarks.ExecutionSamples;
-import io.effectivelyonce.localstack.ConnectWorker;
 import io.effectivelyonce.localstack.LocalStack;
 import io.effectivelyonce.localstack.LocalStackBuilder;
-import io.effectivelyonce.localstack.ProcessorTime;
+import io.effectivelyonce.localstack.connect.ConnectWorker;
+import io.effectivelyonce.localstack.server.ProcessorTime;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.effectivelyonce.benchmarks.jdbc;
 
-import io.effectivelyonce.localstack.DatabaseServer;
 import io.effectivelyonce.localstack.LocalStack;
 import io.effectivelyonce.localstack.LocalStackBuilder;
-import io.effectivelyonce.localstack.MySqlVersion;
+import io.effectivelyonce.localstack.database.DatabaseServer;
+import io.effectivelyonce.localstack.mysql.MySqlVersion;
 import java.util.List;
 
 /** MySQL 8.4 with a binary log and durable commits. Each sink uses the driver that it ships, without TLS. */

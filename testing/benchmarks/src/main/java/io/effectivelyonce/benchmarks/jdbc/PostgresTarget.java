@@ -1,8 +1,8 @@
 package io.effectivelyonce.benchmarks.jdbc;
 
-import io.effectivelyonce.localstack.DatabaseServer;
 import io.effectivelyonce.localstack.LocalStack;
 import io.effectivelyonce.localstack.LocalStackBuilder;
+import io.effectivelyonce.localstack.database.DatabaseServer;
 import java.io.IOException;
 import java.util.List;
 

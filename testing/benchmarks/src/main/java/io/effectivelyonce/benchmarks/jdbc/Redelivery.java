@@ -1,6 +1,6 @@
 package io.effectivelyonce.benchmarks.jdbc;
 
-import io.effectivelyonce.localstack.ConnectWorker;
+import io.effectivelyonce.localstack.connect.ConnectWorker;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

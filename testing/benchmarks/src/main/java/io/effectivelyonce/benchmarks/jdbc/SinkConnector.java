@@ -1,6 +1,6 @@
 package io.effectivelyonce.benchmarks.jdbc;
 
-import io.effectivelyonce.localstack.ConnectRest;
+import io.effectivelyonce.localstack.connect.ConnectRest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;

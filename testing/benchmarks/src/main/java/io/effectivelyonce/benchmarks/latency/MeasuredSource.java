@@ -2,9 +2,9 @@ package io.effectivelyonce.benchmarks.latency;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.effectivelyonce.localstack.ConnectRest;
-import io.effectivelyonce.localstack.Database;
 import io.effectivelyonce.localstack.LocalStack;
+import io.effectivelyonce.localstack.connect.ConnectRest;
+import io.effectivelyonce.localstack.database.Database;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;

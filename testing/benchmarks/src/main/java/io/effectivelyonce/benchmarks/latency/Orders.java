@@ -1,6 +1,6 @@
 package io.effectivelyonce.benchmarks.latency;
 
-import io.effectivelyonce.localstack.Database;
+import io.effectivelyonce.localstack.database.Database;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;

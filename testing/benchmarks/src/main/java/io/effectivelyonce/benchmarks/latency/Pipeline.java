@@ -1,8 +1,8 @@
 package io.effectivelyonce.benchmarks.latency;
 
 import io.effectivelyonce.benchmarks.BundleArchive;
-import io.effectivelyonce.localstack.Database;
 import io.effectivelyonce.localstack.LocalStack;
+import io.effectivelyonce.localstack.database.Database;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

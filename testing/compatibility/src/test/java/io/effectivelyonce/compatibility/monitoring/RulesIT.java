@@ -2,8 +2,8 @@ package io.effectivelyonce.compatibility.monitoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.effectivelyonce.localstack.DebianPackage;
 import io.effectivelyonce.localstack.Prerequisites;
+import io.effectivelyonce.localstack.server.DebianPackage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

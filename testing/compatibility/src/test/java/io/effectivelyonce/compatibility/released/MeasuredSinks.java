@@ -7,7 +7,7 @@ import io.effectivelyonce.compatibility.EventFlow;
 import io.effectivelyonce.compatibility.PostgresVersion;
 import io.effectivelyonce.compatibility.Servers;
 import io.effectivelyonce.compatibility.WorkerVersion;
-import io.effectivelyonce.localstack.Database;
+import io.effectivelyonce.localstack.database.Database;
 import java.time.Duration;
 import java.util.Map;
 

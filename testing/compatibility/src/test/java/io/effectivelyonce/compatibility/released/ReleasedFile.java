@@ -20,8 +20,9 @@ record ReleasedFile(Path path) {
 
     /** The file with this name. */
     static ReleasedFile of(String name) {
-        return new ReleasedFile(Path.of(System.getProperty("project.root"), "testing/compatibility/src/test/resources/released")
-                .resolve(name));
+        return new ReleasedFile(
+                Path.of(System.getProperty("project.root"), "testing/compatibility/src/test/resources/released")
+                        .resolve(name));
     }
 
     /** The file with this name of each release that has one, the oldest first. */

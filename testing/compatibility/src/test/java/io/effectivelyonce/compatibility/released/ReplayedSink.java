@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.effectivelyonce.compatibility.EventFlow;
 import io.effectivelyonce.compatibility.Servers;
 import io.effectivelyonce.compatibility.WorkerVersion;
-import io.effectivelyonce.localstack.ConnectRest;
+import io.effectivelyonce.localstack.connect.ConnectRest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.effectivelyonce.compatibility.EventFlow;
 import io.effectivelyonce.compatibility.PostgresVersion;
 import io.effectivelyonce.compatibility.Servers;
 import io.effectivelyonce.compatibility.SharedServers;
-import io.effectivelyonce.localstack.Database;
+import io.effectivelyonce.localstack.database.Database;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import io.effectivelyonce.endtoend.environment.Environment;
 import io.effectivelyonce.endtoend.environment.OutboxSource;
 import io.effectivelyonce.endtoend.fault.Fault;
 import io.effectivelyonce.endtoend.fault.ShopRun;
-import io.effectivelyonce.localstack.RestFailedException;
+import io.effectivelyonce.localstack.connect.RestFailedException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;

@@ -2,7 +2,7 @@ package io.effectivelyonce.endtoend.environment;
 
 import io.effectivelyonce.endtoend.Checkout;
 import io.effectivelyonce.endtoend.Limit;
-import io.effectivelyonce.localstack.ManagedServer;
+import io.effectivelyonce.localstack.server.ManagedServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;

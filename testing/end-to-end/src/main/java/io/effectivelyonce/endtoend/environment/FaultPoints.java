@@ -2,8 +2,8 @@ package io.effectivelyonce.endtoend.environment;
 
 import io.effectivelyonce.endtoend.proxy.DatabaseProxy;
 import io.effectivelyonce.endtoend.proxy.HttpProxy;
-import io.effectivelyonce.localstack.Database;
-import io.effectivelyonce.localstack.PostgresServer;
+import io.effectivelyonce.localstack.database.Database;
+import io.effectivelyonce.localstack.postgres.PostgresServer;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.effectivelyonce.endtoend.environment;
 
-import io.effectivelyonce.localstack.PostgresServer;
+import io.effectivelyonce.localstack.postgres.PostgresServer;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

@@ -1,9 +1,9 @@
 package io.effectivelyonce.endtoend.environment;
 
 import io.effectivelyonce.endtoend.Checkout;
-import io.effectivelyonce.localstack.KafkaBroker;
 import io.effectivelyonce.localstack.LocalStack;
-import io.effectivelyonce.localstack.WorkerSettings;
+import io.effectivelyonce.localstack.connect.WorkerSettings;
+import io.effectivelyonce.localstack.kafka.KafkaBroker;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;

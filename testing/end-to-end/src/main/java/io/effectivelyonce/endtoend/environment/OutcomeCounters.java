@@ -1,6 +1,6 @@
 package io.effectivelyonce.endtoend.environment;
 
-import io.effectivelyonce.localstack.WorkerMetrics;
+import io.effectivelyonce.localstack.connect.WorkerMetrics;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;

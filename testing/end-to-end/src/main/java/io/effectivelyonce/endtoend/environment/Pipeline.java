@@ -1,12 +1,12 @@
 package io.effectivelyonce.endtoend.environment;
 
 import io.effectivelyonce.endtoend.Checkout;
-import io.effectivelyonce.localstack.ConnectRest;
-import io.effectivelyonce.localstack.Database;
 import io.effectivelyonce.localstack.LocalStack;
 import io.effectivelyonce.localstack.LocalStackBuilder;
-import io.effectivelyonce.localstack.PostgresServer;
-import io.effectivelyonce.localstack.WorkerSettings;
+import io.effectivelyonce.localstack.connect.ConnectRest;
+import io.effectivelyonce.localstack.connect.WorkerSettings;
+import io.effectivelyonce.localstack.database.Database;
+import io.effectivelyonce.localstack.postgres.PostgresServer;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;

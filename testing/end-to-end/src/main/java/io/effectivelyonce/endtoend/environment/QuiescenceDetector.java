@@ -1,7 +1,7 @@
 package io.effectivelyonce.endtoend.environment;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.effectivelyonce.localstack.Database;
+import io.effectivelyonce.localstack.database.Database;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.sql.SQLException;

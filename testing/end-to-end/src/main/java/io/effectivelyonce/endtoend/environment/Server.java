@@ -1,6 +1,6 @@
 package io.effectivelyonce.endtoend.environment;
 
-import io.effectivelyonce.localstack.ManagedServer;
+import io.effectivelyonce.localstack.server.ManagedServer;
 
 /** The servers that faults affect, except for the Connect workers. */
 public enum Server {

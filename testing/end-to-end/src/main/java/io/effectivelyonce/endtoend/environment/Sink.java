@@ -3,7 +3,7 @@ package io.effectivelyonce.endtoend.environment;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.effectivelyonce.localstack.ConnectRest;
+import io.effectivelyonce.localstack.connect.ConnectRest;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.LongUnaryOperator;

@@ -1,8 +1,8 @@
 package io.effectivelyonce.endtoend.environment;
 
-import io.effectivelyonce.localstack.Database;
-import io.effectivelyonce.localstack.PgBouncerServer;
-import io.effectivelyonce.localstack.PostgresServer;
+import io.effectivelyonce.localstack.database.Database;
+import io.effectivelyonce.localstack.postgres.PgBouncerServer;
+import io.effectivelyonce.localstack.postgres.PostgresServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

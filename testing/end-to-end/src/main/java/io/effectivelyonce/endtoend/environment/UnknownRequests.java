@@ -1,7 +1,7 @@
 package io.effectivelyonce.endtoend.environment;
 
-import io.effectivelyonce.localstack.Database;
-import io.effectivelyonce.localstack.PostgresServer;
+import io.effectivelyonce.localstack.database.Database;
+import io.effectivelyonce.localstack.postgres.PostgresServer;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.effectivelyonce.endtoend.environment;
 
-import io.effectivelyonce.localstack.ConnectRest;
-import io.effectivelyonce.localstack.ConnectWorker;
+import io.effectivelyonce.localstack.connect.ConnectRest;
+import io.effectivelyonce.localstack.connect.ConnectWorker;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 

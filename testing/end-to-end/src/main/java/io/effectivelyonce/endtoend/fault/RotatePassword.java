@@ -1,6 +1,6 @@
 package io.effectivelyonce.endtoend.fault;
 
-import io.effectivelyonce.localstack.PgBouncerServer;
+import io.effectivelyonce.localstack.postgres.PgBouncerServer;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -1,6 +1,6 @@
 package io.effectivelyonce.endtoend.proxy;
 
-import io.effectivelyonce.localstack.TcpProxy;
+import io.effectivelyonce.localstack.proxy.TcpProxy;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketException;

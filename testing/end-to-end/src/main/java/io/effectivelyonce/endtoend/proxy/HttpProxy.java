@@ -2,7 +2,7 @@ package io.effectivelyonce.endtoend.proxy;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.effectivelyonce.localstack.HttpForwarder;
+import io.effectivelyonce.localstack.proxy.HttpForwarder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

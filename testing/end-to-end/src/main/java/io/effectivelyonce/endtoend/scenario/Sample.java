@@ -1,7 +1,7 @@
 package io.effectivelyonce.endtoend.scenario;
 
 import io.effectivelyonce.endtoend.Checkout;
-import io.effectivelyonce.localstack.Database;
+import io.effectivelyonce.localstack.database.Database;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.effectivelyonce.endtoend.scenario;
 
 import io.effectivelyonce.endtoend.environment.Publisher;
-import io.effectivelyonce.localstack.KafkaBroker;
+import io.effectivelyonce.localstack.kafka.KafkaBroker;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;

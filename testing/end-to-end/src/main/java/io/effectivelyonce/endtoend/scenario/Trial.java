@@ -1,8 +1,8 @@
 package io.effectivelyonce.endtoend.scenario;
 
 import io.effectivelyonce.endtoend.Checkout;
-import io.effectivelyonce.localstack.Database;
 import io.effectivelyonce.localstack.LocalStack;
+import io.effectivelyonce.localstack.database.Database;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.effectivelyonce.endtoend.workload;
 
-import io.effectivelyonce.localstack.Database;
+import io.effectivelyonce.localstack.database.Database;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;

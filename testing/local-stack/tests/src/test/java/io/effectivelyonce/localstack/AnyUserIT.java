@@ -2,6 +2,10 @@ package io.effectivelyonce.localstack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.localstack.mysql.MySqlVersion;
+import io.effectivelyonce.localstack.server.BuildLayout;
+import io.effectivelyonce.localstack.server.Folders;
+import io.effectivelyonce.localstack.server.UnprivilegedUser;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

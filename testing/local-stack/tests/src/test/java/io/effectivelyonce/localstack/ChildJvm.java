@@ -1,5 +1,8 @@
 package io.effectivelyonce.localstack;
 
+import io.effectivelyonce.localstack.server.BuildLayout;
+import io.effectivelyonce.localstack.server.Jdk;
+import io.effectivelyonce.localstack.server.ProcessTree;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,7 +16,7 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
 /** A JVM that runs {@link ChildStack}, and a look at what is left of it. */
-final class ChildJvm implements AutoCloseable {
+public final class ChildJvm implements AutoCloseable {
     private final Process process;
     private final BufferedReader out;
     private final Path folder;
@@ -35,7 +38,7 @@ final class ChildJvm implements AutoCloseable {
     }
 
     /** The same in a checkout of its own, in which nothing was fetched yet. */
-    static ChildJvm startIn(Path checkout, Map<String, String> environment, Path folder, String... wishes)
+    public static ChildJvm startIn(Path checkout, Map<String, String> environment, Path folder, String... wishes)
             throws IOException {
         return start(checkout, List.of(), System.getProperty("java.class.path"), environment, folder, wishes);
     }
@@ -63,7 +66,7 @@ final class ChildJvm implements AutoCloseable {
         return new ChildJvm(builder.start(), real);
     }
 
-    String nextLine() throws IOException {
+    public String nextLine() throws IOException {
         return out.readLine();
     }
 
@@ -86,7 +89,7 @@ final class ChildJvm implements AutoCloseable {
                         worksIn(pid).filter(found -> found.startsWith(folder)).isPresent());
     }
 
-    void awaitNothingLeft() {
+    public void awaitNothingLeft() {
         Awaitility.await()
                 .atMost(Duration.ofMinutes(2))
                 .until(() -> all().findAny().isEmpty());

@@ -1,5 +1,8 @@
 package io.effectivelyonce.localstack;
 
+import io.effectivelyonce.localstack.mysql.MySqlVersion;
+import io.effectivelyonce.localstack.server.ManagedServer;
+import io.effectivelyonce.localstack.server.ServerFailedException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;

@@ -2,6 +2,7 @@ package io.effectivelyonce.localstack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.localstack.server.ManagedServer;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

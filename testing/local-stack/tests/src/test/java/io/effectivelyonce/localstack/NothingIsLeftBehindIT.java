@@ -2,6 +2,7 @@ package io.effectivelyonce.localstack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.localstack.server.Signal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

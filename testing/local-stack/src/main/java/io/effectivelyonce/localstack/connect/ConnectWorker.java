@@ -1,0 +1,173 @@
+package io.effectivelyonce.localstack.connect;
+
+import io.effectivelyonce.localstack.kafka.KafkaBroker;
+import io.effectivelyonce.localstack.server.BuildLayout;
+import io.effectivelyonce.localstack.server.Folders;
+import io.effectivelyonce.localstack.server.JavaServer;
+import io.effectivelyonce.localstack.server.Jdk;
+import io.effectivelyonce.localstack.server.Ports;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.function.Supplier;
+
+/**
+ * A distributed Connect worker with plugins in a {@code plugin.path}. The workers of a stack form one cluster.
+ *
+ * <p>Its environment variables contain the addresses of the other servers of the stack: {@code POSTGRES_HOST}, {@code POSTGRES_PORT},
+ * {@code POSTGRES_USER}, {@code POSTGRES_PASSWORD}, {@code ELASTICSEARCH_URL}.
+ */
+public final class ConnectWorker extends JavaServer {
+    private static final String PART = "worker";
+    private static final String MAIN = "org.apache.kafka.connect.cli.ConnectDistributed";
+    private static final String EXPORTER = "jmx-exporter";
+
+    /** The default properties of a worker. */
+    private static final Map<String, String> DEFAULTS = Map.ofEntries(
+            Map.entry("group.id", "connect"),
+            Map.entry("key.converter", "org.apache.kafka.connect.json.JsonConverter"),
+            Map.entry("value.converter", "org.apache.kafka.connect.json.JsonConverter"),
+            Map.entry("key.converter.schemas.enable", "false"),
+            Map.entry("value.converter.schemas.enable", "false"),
+            Map.entry("config.storage.topic", "connect-configs"),
+            Map.entry("offset.storage.topic", "connect-offsets"),
+            Map.entry("status.storage.topic", "connect-status"),
+            Map.entry("offset.storage.partitions", "1"),
+            Map.entry("status.storage.partitions", "1"),
+            Map.entry("offset.flush.interval.ms", "1000"),
+            Map.entry("plugin.discovery", "service_load"),
+            Map.entry("config.providers", "env"),
+            Map.entry("config.providers.env.class", "org.apache.kafka.common.config.provider.EnvVarConfigProvider"),
+            // so that the cluster detects a killed worker within seconds, and the broker the consumers of its sinks
+            Map.entry("session.timeout.ms", "6000"),
+            Map.entry("heartbeat.interval.ms", "2000"),
+            Map.entry("consumer.session.timeout.ms", "6000"),
+            Map.entry("consumer.heartbeat.interval.ms", "2000"),
+            Map.entry("scheduled.rebalance.max.delay.ms", "3000"));
+
+    private final BuildLayout layout;
+    private final KafkaBroker kafka;
+    private final WorkerSettings settings;
+    private final Supplier<Map<String, String>> addresses;
+    private final int port = Ports.free();
+    private final int jmxPort = Ports.free();
+    private final int exporterPort = Ports.free();
+    private final WorkerMetrics metrics = new WorkerMetrics(jmxPort);
+    private final ConnectRest rest;
+
+    /** {@code addresses} is called at each start, when the servers in it are running. */
+    public ConnectWorker(
+            String name,
+            BuildLayout layout,
+            Path stack,
+            KafkaBroker kafka,
+            WorkerSettings settings,
+            Supplier<Map<String, String>> addresses) {
+        super(name, stack);
+        this.layout = layout;
+        this.kafka = kafka;
+        this.settings = settings;
+        this.addresses = addresses;
+        this.rest = new ConnectRest(url(), settings.access());
+    }
+
+    /** The URL of the REST interface, without a trailing slash. */
+    public String url() {
+        return settings.access().scheme() + "://127.0.0.1:" + port;
+    }
+
+    /** A client of the REST interface. */
+    public ConnectRest rest() {
+        return rest;
+    }
+
+    /** The worker's metrics, read over JMX. */
+    public WorkerMetrics metrics() {
+        return metrics;
+    }
+
+    /**
+     * The address of the worker's metrics for Prometheus, as {@code host:port}.
+     *
+     * @throws IllegalStateException if {@link WorkerSettings#exporter} was not configured
+     */
+    public String exporter() {
+        if (settings.exporterRules().isEmpty()) {
+            throw new IllegalStateException(name() + " has no exporter: configure it with worker.exporter(rules)");
+        }
+        return "127.0.0.1:" + exporterPort;
+    }
+
+    public boolean isLater() {
+        return settings.isLater();
+    }
+
+    @Override
+    protected void prepare() throws IOException {
+        Folders.delete(pluginPath());
+        Files.createDirectories(pluginPath());
+        for (PluginSource plugin : settings.plugins()) {
+            plugin.installInto(pluginPath(), layout);
+        }
+        try (var out = Files.newBufferedWriter(configuration())) {
+            properties().store(out, null);
+        }
+    }
+
+    private Properties properties() {
+        Properties properties = new Properties();
+        properties.putAll(DEFAULTS);
+        properties.putAll(settings.properties());
+        properties.put("bootstrap.servers", kafka.bootstrapServers());
+        for (String topic : List.of("config", "offset", "status")) {
+            properties.put(topic + ".storage.replication.factor", "1");
+        }
+        properties.putAll(settings.settings());
+        properties.keySet().removeAll(settings.removed());
+        properties.put("listeners", url());
+        properties.put("rest.advertised.host.name", "127.0.0.1");
+        properties.put("rest.advertised.port", Integer.toString(port));
+        properties.put("plugin.path", pluginPath().toString());
+        return properties;
+    }
+
+    @Override
+    protected Map<String, String> environment() {
+        Map<String, String> environment = new LinkedHashMap<>(addresses.get());
+        environment.putAll(settings.environment());
+        return environment;
+    }
+
+    @Override
+    protected List<String> command() {
+        List<String> options = settings.jvm();
+        options.addAll(WorkerMetrics.jvmOptions(jmxPort));
+        settings.exporterRules()
+                .ifPresent(rules ->
+                        options.add("-javaagent:" + layout.jars(EXPORTER).get(0) + "=" + exporter() + ":" + rules));
+        options.add("-Dorg.slf4j.simpleLogger.defaultLogLevel=info");
+        // the plugin scan logs every class that it finds
+        options.add("-Dorg.slf4j.simpleLogger.log.org.apache.kafka.connect.runtime.isolation=warn");
+        options.add("-Dorg.slf4j.simpleLogger.showDateTime=true");
+        options.add("-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS");
+        String part = settings.partOr(PART);
+        return java(Jdk.current(), options, layout.target(part), layout.lib(part), MAIN, configuration());
+    }
+
+    private Path configuration() {
+        return folder().resolve("worker.properties");
+    }
+
+    private Path pluginPath() {
+        return folder().resolve("plugins");
+    }
+
+    @Override
+    protected void probe() throws IOException {
+        rest.requireHealthy();
+    }
+}

@@ -1,0 +1,147 @@
+package io.effectivelyonce.localstack.connect;
+
+import io.effectivelyonce.localstack.server.BaseSettings;
+import java.io.IOException;
+import java.io.Reader;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.Set;
+import javax.net.ssl.SSLContext;
+
+/** Settings of a Connect worker: its properties, its plugins and its environment. */
+public final class WorkerSettings extends BaseSettings<WorkerSettings> {
+    private final Map<String, String> properties = new LinkedHashMap<>();
+    private final Set<String> removed = new HashSet<>();
+    private final List<PluginSource> plugins = new ArrayList<>();
+    private final Map<String, String> environment = new LinkedHashMap<>();
+    private Optional<String> part = Optional.empty();
+    private Optional<Path> exporterRules = Optional.empty();
+    private RestAccess access = RestAccess.OPEN;
+    private boolean later;
+
+    public WorkerSettings() {
+        super("-Xms256m", "-Xmx1g");
+    }
+
+    /** Runs another version of the worker, which is a part of local-stack such as {@code worker-3.9}. */
+    public WorkerSettings part(String name) {
+        part = Optional.of(name);
+        return this;
+    }
+
+    /**
+     * Reads the worker's properties from a file, as for a production worker. The stack replaces only addresses, ports, {@code plugin.path}
+     * and the replication factor of the worker's topics, which can't be the same here.
+     */
+    public WorkerSettings properties(Path file) {
+        Properties read = new Properties();
+        try (Reader in = Files.newBufferedReader(file)) {
+            read.load(in);
+        } catch (IOException e) {
+            throw new UncheckedIOException("Worker properties " + file + " can't be read", e);
+        }
+        read.stringPropertyNames().forEach(name -> properties.put(name, read.getProperty(name)));
+        return this;
+    }
+
+    /** Sets the worker's properties from a map in the same way. */
+    public WorkerSettings properties(Map<String, String> base) {
+        properties.putAll(base);
+        return this;
+    }
+
+    /** Removes properties, including those that the stack sets by default. */
+    public WorkerSettings without(String... names) {
+        removed.addAll(List.of(names));
+        return this;
+    }
+
+    /** Installs a plugin that is one of the parts of local-stack, such as {@code debezium-postgres}. */
+    public WorkerSettings plugin(String part) {
+        plugins.add(new PluginSource.OfPart(part));
+        return this;
+    }
+
+    /** Installs a plugin from a zip file, as a user would unpack it, or from a folder with its jars. */
+    public WorkerSettings plugin(Path archiveOrFolder) {
+        plugins.add(
+                Files.isDirectory(archiveOrFolder)
+                        ? new PluginSource.OfFolder(archiveOrFolder)
+                        : new PluginSource.OfArchive(archiveOrFolder));
+        return this;
+    }
+
+    /** Sets an environment variable of the worker, for <code>${env:NAME}</code> in configurations. */
+    public WorkerSettings env(String name, String value) {
+        environment.put(name, value);
+        return this;
+    }
+
+    /** Exports the worker's metrics to Prometheus, with the JMX exporter and the rules in a file. */
+    public WorkerSettings exporter(Path rules) {
+        exporterRules = Optional.of(rules.toAbsolutePath());
+        return this;
+    }
+
+    /**
+     * Sets how to access the REST interface if the worker's properties secure it with TLS and basic authentication.
+     *
+     * @param trust trusts the worker's certificate, which must be valid for 127.0.0.1
+     */
+    public WorkerSettings secured(SSLContext trust, String user, String password) {
+        access = RestAccess.secured(trust, user, password);
+        return this;
+    }
+
+    /** Doesn't start the worker with the stack; a test that needs it starts it. */
+    public WorkerSettings later() {
+        later = true;
+        return this;
+    }
+
+    String partOr(String usual) {
+        return part.orElse(usual);
+    }
+
+    Set<String> removed() {
+        return removed;
+    }
+
+    RestAccess access() {
+        return access;
+    }
+
+    boolean isLater() {
+        return later;
+    }
+
+    Map<String, String> properties() {
+        return Collections.unmodifiableMap(properties);
+    }
+
+    List<PluginSource> plugins() {
+        return List.copyOf(plugins);
+    }
+
+    Map<String, String> environment() {
+        return Collections.unmodifiableMap(environment);
+    }
+
+    Optional<Path> exporterRules() {
+        return exporterRules;
+    }
+
+    @Override
+    protected WorkerSettings self() {
+        return this;
+    }
+}

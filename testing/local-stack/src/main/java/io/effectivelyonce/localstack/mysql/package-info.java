@@ -1,0 +1,2 @@
+/** MySQL and MariaDB. */
+package io.effectivelyonce.localstack.mysql;

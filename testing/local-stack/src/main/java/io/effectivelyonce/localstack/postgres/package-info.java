@@ -1,0 +1,2 @@
+/** PostgreSQL and PgBouncer. */
+package io.effectivelyonce.localstack.postgres;

@@ -1,0 +1,2 @@
+/** Prometheus. */
+package io.effectivelyonce.localstack.prometheus;

@@ -1,0 +1,56 @@
+package io.effectivelyonce.localstack.server;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A server that is a Java program. It starts faster from the fourth start on, when there is a {@link CdsArchive}. */
+public abstract class JavaServer extends AbstractServer {
+    /** Options that change classes, which can't be archived then. */
+    private static final List<String> CHANGES_CLASSES = List.of("-javaagent", "-XX:StartFlightRecording");
+
+    /** A server on JDK 25 can hang for good while it lists its classes. */
+    public static final int NO_ARCHIVE_FROM_JDK = 25;
+
+    private volatile CdsArchive classes;
+
+    protected JavaServer(String name, Path stack) {
+        super(name, stack);
+    }
+
+    /**
+     * The command that starts the program.
+     *
+     * @param target the folder for files that all runs share
+     * @param lib the folder whose jars are the class path
+     */
+    protected final List<String> java(
+            Jdk jdk, List<String> options, Path target, Path lib, String main, Path argument) {
+        List<String> command = new ArrayList<>(List.of(jdk.program("java")));
+        command.addAll(options);
+        if (jdk.feature() < NO_ARCHIVE_FROM_JDK
+                && options.stream().noneMatch(option -> CHANGES_CLASSES.stream().anyMatch(option::startsWith))) {
+            command.addAll(archiving(jdk, target, lib));
+        }
+        command.addAll(List.of("-cp", lib.resolve("*").toString(), main, argument.toString()));
+        return command;
+    }
+
+    private List<String> archiving(Jdk jdk, Path target, Path lib) {
+        try {
+            classes = CdsArchive.of(target, jdk, lib);
+            return classes.options();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    final void started() {
+        if (classes != null) {
+            classes.write(log());
+        }
+    }
+}
