@@ -63,6 +63,12 @@ public abstract class DatabaseServer extends AbstractServer {
     /** The JDBC URL of a database at this port, which may be that of a proxy. It has no options, user or password. */
     public abstract String jdbcUrl(int port, String database);
 
+    /** Starts a standby of this running server, with this name for its folder and its log. */
+    public abstract Standby startStandby(String name) throws IOException, SQLException;
+
+    /** A connection that needs none of the tests' databases. */
+    protected abstract Connection connectToServer() throws SQLException;
+
     /** Creates a database unless it exists. */
     protected abstract void create(String database);
 

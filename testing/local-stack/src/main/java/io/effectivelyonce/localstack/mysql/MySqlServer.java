@@ -1,6 +1,7 @@
 package io.effectivelyonce.localstack.mysql;
 
 import io.effectivelyonce.localstack.database.DatabaseServer;
+import io.effectivelyonce.localstack.database.Standby;
 import io.effectivelyonce.localstack.server.BuildLayout;
 import io.effectivelyonce.localstack.server.Folders;
 import io.effectivelyonce.localstack.server.ServerFailedException;
@@ -64,6 +65,28 @@ public final class MySqlServer extends DatabaseServer {
             throw new ServerFailedException("The data of " + name() + " could not be copied", copy.log(), e);
         }
         return copy;
+    }
+
+    @Override
+    public Standby startStandby(String name) throws IOException, SQLException {
+        MySqlServer replica = new MySqlServer(name, layout, folder().getParent(), version, requested);
+        Files.createDirectories(replica.folder());
+        writePrivately(replica.folder().resolve("password"), password());
+        programs.createData(replica.data(), replica.log());
+        replica.start();
+        MySqlStandby standby = new MySqlStandby(this, replica);
+        try {
+            standby.follow();
+        } catch (SQLException e) {
+            standby.close();
+            throw e;
+        }
+        return standby;
+    }
+
+    @Override
+    protected Connection connectToServer() throws SQLException {
+        return connect("");
     }
 
     /** The URL for MariaDB's driver, which the plugins ship for both servers. */

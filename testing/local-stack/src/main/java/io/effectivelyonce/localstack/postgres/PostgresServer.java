@@ -2,6 +2,7 @@ package io.effectivelyonce.localstack.postgres;
 
 import io.effectivelyonce.localstack.database.Database;
 import io.effectivelyonce.localstack.database.DatabaseServer;
+import io.effectivelyonce.localstack.database.Standby;
 import io.effectivelyonce.localstack.server.BuildLayout;
 import io.effectivelyonce.localstack.server.Folders;
 import io.effectivelyonce.localstack.server.ServerFailedException;
@@ -109,11 +110,36 @@ public final class PostgresServer extends DatabaseServer {
         return standby;
     }
 
-    /** Gives another database of this server the schema of one, with {@code pg_dump --schema-only}. The role owns what is created. */
-    public void copySchema(Database from, Database to, String role) throws IOException {
+    @Override
+    public Standby startStandby(String name) throws IOException {
+        PostgresServer standby = new PostgresServer(name, layout, stack, version, settings);
+        Files.createDirectories(standby.folder());
+        writePrivately(standby.folder().resolve("password"), password());
+        unprivileged.giveFolder(standby.folder());
+        List<String> command = new ArrayList<>(unprivileged.prefix());
+        command.addAll(List.of(
+                programs.program("pg_basebackup"), "--pgdata", standby.data().toString()));
+        command.addAll(List.of("--write-recovery-conf", "--checkpoint=fast", "--no-sync", "--no-manifest"));
+        ServerProcess.run(command, clientEnvironment(), standby.folder(), standby.log(), Duration.ofMinutes(3));
+        standby.start();
+        return new PostgresStandby(this, standby);
+    }
+
+    @Override
+    protected Connection connectToServer() throws SQLException {
+        return connect(SERVICE_DATABASE);
+    }
+
+    private Map<String, String> clientEnvironment() {
         Map<String, String> environment = new HashMap<>(programs.environment());
         environment.putAll(
                 Map.of("PGHOST", host(), "PGPORT", Integer.toString(port()), "PGUSER", USER, "PGPASSWORD", password()));
+        return environment;
+    }
+
+    /** Gives another database of this server the schema of one, with {@code pg_dump --schema-only}. The role owns what is created. */
+    public void copySchema(Database from, Database to, String role) throws IOException {
+        Map<String, String> environment = clientEnvironment();
         String dump = folder().resolve(to.name() + ".dump").toString();
         for (List<String> command : List.of(
                 List.of(programs.program("pg_dump"), "--schema-only", "--format=custom", "--file", dump, from.name()),

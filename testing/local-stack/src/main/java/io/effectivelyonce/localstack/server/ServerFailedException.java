@@ -13,7 +13,7 @@ public final class ServerFailedException extends RuntimeException {
                 cause);
     }
 
-    ServerFailedException(String message, Path log) {
+    public ServerFailedException(String message, Path log) {
         this(message, log, null);
     }
 }
