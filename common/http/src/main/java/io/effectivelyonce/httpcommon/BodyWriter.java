@@ -21,18 +21,19 @@ final class BodyWriter implements Flow.Subscriber<ByteBuffer> {
         return remaining;
     }
 
-    void writeTo(DataStreamChannel channel) throws IOException {
+    /** Returns whether the channel has taken all of the body. */
+    boolean writeTo(DataStreamChannel channel) throws IOException {
         while (remaining > 0) {
             if (!part.hasRemaining()) {
                 parts.request(1);
             }
             int written = channel.write(part);
             if (written == 0) {
-                return;
+                return false;
             }
             remaining -= written;
         }
-        channel.endStream();
+        return true;
     }
 
     @Override

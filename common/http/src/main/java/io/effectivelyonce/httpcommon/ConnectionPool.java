@@ -1,5 +1,8 @@
 package io.effectivelyonce.httpcommon;
 
+import org.apache.hc.core5.pool.DefaultDisposalCallback;
+import org.apache.hc.core5.pool.StrictConnPool;
+import org.apache.hc.core5.http.impl.nio.ClientHttp1IOEventHandlerFactory;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -32,10 +35,6 @@ import org.apache.hc.core5.util.Timeout;
  */
 final class ConnectionPool {
     private static final Timeout MAX_IDLE = Timeout.ofSeconds(30);
-    private static final Http1Config LIMITS = Http1Config.custom()
-            .setMaxLineLength(64 * 1024)
-            .setMaxHeaderCount(500)
-            .build();
 
     private final HttpClientConfig config;
     private final Timeout connectTimeout;
@@ -51,21 +50,23 @@ final class ConnectionPool {
         this.requester = start();
     }
 
+    /** Without the library's builder, which can't be given a parser. */
     private HttpAsyncRequester start() {
-        HttpAsyncRequester started = AsyncRequesterBootstrap.bootstrap()
-                .setIOReactorConfig(IOReactorConfig.custom().setIoThreadCount(1).build())
-                .setHttp1Config(LIMITS)
-                .setHttpProcessor(new DefaultHttpProcessor(
-                        new RequestTargetHost(), new RequestContent(), new RequestUserAgent("effectively-once")))
-                // a tunnel stays open even if the proxy answers with HTTP/1.0
-                .setConnectionReuseStrategy((request, response, context) -> Method.CONNECT.isSame(request.getMethod())
-                        || DefaultConnectionReuseStrategy.INSTANCE.keepAlive(request, response, context))
-                .setTlsStrategy(new CurrentTls())
-                .setTlsHandshakeTimeout(connectTimeout)
-                .setStreamListener(new IdleTimeout())
-                .setDefaultMaxPerRoute(Integer.MAX_VALUE) // the sinks limit their requests in flight
-                .setMaxTotal(Integer.MAX_VALUE)
-                .create();
+        CurrentTls currentTls = new CurrentTls();
+        HttpAsyncRequester started = new HttpAsyncRequester(
+                IOReactorConfig.custom().setIoThreadCount(1).build(),
+                (session, attachment) -> new ClientHttp1IOEventHandlerFactory(
+                                MessageHeads.protocol(new IdleTimeout()), currentTls, connectTimeout)
+                        .createHandler(session, attachment),
+                null,
+                null,
+                null,
+                // the sinks limit their requests in flight
+                new StrictConnPool<>(Integer.MAX_VALUE, Integer.MAX_VALUE, null, null, new DefaultDisposalCallback<>(), null),
+                currentTls,
+                connectTimeout,
+                null,
+                null);
         started.start();
         return started;
     }

@@ -1,5 +1,6 @@
 package io.effectivelyonce.httpcommon;
 
+import org.apache.hc.core5.http.impl.DefaultConnectionReuseStrategy;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.http.HttpHeaders;
@@ -39,6 +40,10 @@ final class Exchange implements AsyncClientExchangeHandler {
     private final ByteArrayOutputStream responseBody = new ByteArrayOutputStream(0);
     private volatile AsyncClientEndpoint connection;
     private volatile HttpResponse head;
+    private volatile boolean written;
+    private volatile boolean keepsConnection;
+    private RequestHead requestHead;
+    private boolean responseEnded;
     private boolean sent;
 
     Exchange(HttpRequest request, Route route, long maxBytes) {
@@ -47,7 +52,7 @@ final class Exchange implements AsyncClientExchangeHandler {
         this.maxBytes = maxBytes;
     }
 
-    /** Completes with the last byte of the response, or with the failure. */
+    /** Completes with the last byte of the response, or of the request if a success precedes that, or with the failure. */
     CompletableFuture<Void> ended() {
         return ended;
     }
@@ -62,9 +67,14 @@ final class Exchange implements AsyncClientExchangeHandler {
         return sent;
     }
 
-    /** What was received of the response; empty before its status. */
+    /** Whether the server has reported success for a request that it doesn't have completely. */
+    boolean isAnsweredEarly() {
+        return head != null && head.getCode() < HttpStatus.SC_REDIRECTION && !written;
+    }
+
+    /** What was received of the response; empty before its status, and while it is {@linkplain #isAnsweredEarly early}. */
     Optional<HttpResult.Response> response() {
-        if (head == null) {
+        if (head == null || isAnsweredEarly()) {
             return Optional.empty();
         }
         Map<String, List<String>> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -109,7 +119,7 @@ final class Exchange implements AsyncClientExchangeHandler {
 
     /** Returns the connection to the pool, or closes it. */
     void release(boolean reusable) {
-        if (reusable && wasSent() && requestBody.remaining() == 0 && connection.isConnected()) {
+        if (reusable && keepsConnection && written && connection.isConnected()) {
             connection.releaseAndReuse();
         } else if (connection != null) {
             connection.releaseAndDiscard();
@@ -123,27 +133,35 @@ final class Exchange implements AsyncClientExchangeHandler {
         } else if (begin()) {
             request.bodyPublisher().ifPresent(requestBody::begin);
             long length = requestBody.remaining();
-            channel.sendRequest(
-                    route.head(request), length == 0 ? null : new BasicEntityDetails(length, null), context);
+            requestHead = route.head(request);
+            channel.sendRequest(requestHead, length == 0 ? null : new BasicEntityDetails(length, null), context);
+            written |= length == 0;
         }
     }
 
     @Override
     public int available() {
-        return Math.toIntExact(requestBody.remaining());
+        return written ? 0 : 1;
     }
 
     @Override
     public void produce(DataStreamChannel channel) throws IOException {
-        requestBody.writeTo(channel);
+        if (requestBody.writeTo(channel) && requestHead.isFlushed()) {
+            channel.endStream();
+            written = true;
+            endIfComplete();
+        }
     }
 
     @Override
     public void consumeResponse(HttpResponse response, EntityDetails body, HttpContext context) throws IOException {
         if (wasSent() || response.getCode() == HttpStatus.SC_PROXY_AUTHENTICATION_REQUIRED) {
             head = response;
+            keepsConnection = wasSent() && DefaultConnectionReuseStrategy.INSTANCE.keepAlive(requestHead, response, context);
             if (body == null || !wasSent()) {
-                ended.complete(null);
+                streamEnd(List.of());
+            } else if (BodyLength.of(response).isEmpty()) {
+                throw new IOException("the response has no valid Content-Length");
             }
         } else if (response.getCode() == HttpStatus.SC_OK) {
             ((TlsUpgradeCapable) connection).tlsUpgrade(route.server(), then(session -> connected(connection)));
@@ -169,7 +187,14 @@ final class Exchange implements AsyncClientExchangeHandler {
 
     @Override
     public void streamEnd(List<? extends Header> trailers) {
-        ended.complete(null);
+        responseEnded = true;
+        endIfComplete();
+    }
+
+    private void endIfComplete() {
+        if (responseEnded && !isAnsweredEarly()) {
+            ended.complete(null);
+        }
     }
 
     @Override

@@ -92,7 +92,7 @@ public final class HttpSender implements AutoCloseable {
 
     /**
      * Sends a request without waiting, if it matters whether the server has processed it. Once the status is received the result is a
-     * response, even if the body is longer than the limit, breaks off or stalls.
+     * response, even if the body is longer than the limit, breaks off or stalls. A success counts only when the whole request is written.
      *
      * @param bodyBytes the maximum number of bytes to read of the response's body
      * @return as {@link #sendAsync}
@@ -122,7 +122,7 @@ public final class HttpSender implements AutoCloseable {
                     Optional<HttpResult.Response> response =
                             exchange.response().filter(each -> statusIsEnough || each.isComplete());
                     response.ifPresent(each -> config.answered(each.status()));
-                    return response.isPresent() ? response.get() : noResponse(failure, exchange.wasSent(), millis);
+                    return response.isPresent() ? response.get() : noResponse(failure, exchange, millis);
                 })
                 .copy();
         result.whenComplete((any, cancelled) -> giveUp(exchange));
@@ -146,7 +146,7 @@ public final class HttpSender implements AutoCloseable {
         }
     }
 
-    private HttpResult noResponse(Throwable cause, boolean sent, long millis) {
+    private HttpResult noResponse(Throwable cause, Exchange exchange, long millis) {
         String message = cause instanceof TimeoutException ? "no response within " + millis + " ms" : describe(cause);
         if (isCausedBy(CertificateException.class, cause)) {
             config.handshakeFailed();
@@ -166,8 +166,10 @@ public final class HttpSender implements AutoCloseable {
         if (!late && !(cause instanceof ConnectException)) {
             config.connectionCut();
         }
-        return sent
-                ? new HttpResult.NoResponse(late ? Failure.TOO_LATE : Failure.CUT, message)
+        if (exchange.isAnsweredEarly()) {
+            message = "the server reported success, but didn't read the whole request (" + message + ")";
+        }
+        return exchange.wasSent() ? new HttpResult.NoResponse(late ? Failure.TOO_LATE : Failure.CUT, message)
                 : new HttpResult.NoResponse(Failure.NOT_CONNECTED, message + "; nothing was sent");
     }
 

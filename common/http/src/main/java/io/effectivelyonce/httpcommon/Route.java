@@ -9,7 +9,6 @@ import java.util.Optional;
 import org.apache.hc.core5.http.HttpHost;
 import org.apache.hc.core5.http.Method;
 import org.apache.hc.core5.http.URIScheme;
-import org.apache.hc.core5.http.message.BasicHttpRequest;
 import org.apache.hc.core5.net.URIAuthority;
 
 /** The way to a server: direct, through a proxy, or for https through a proxy's tunnel. */
@@ -41,8 +40,8 @@ record Route(HttpHost server, Optional<InetSocketAddress> proxy) {
     }
 
     /** The request for a tunnel, with only the proxy's credentials. */
-    BasicHttpRequest connect(HttpRequest request) {
-        BasicHttpRequest head = new BasicHttpRequest(Method.CONNECT, server, server.toHostString());
+    RequestHead connect(HttpRequest request) {
+        RequestHead head = new RequestHead(Method.CONNECT, server, server.toHostString());
         request.headers()
                 .firstValue(PROXY_AUTHORIZATION)
                 .ifPresent(value -> head.addHeader(PROXY_AUTHORIZATION, value));
@@ -50,9 +49,9 @@ record Route(HttpHost server, Optional<InetSocketAddress> proxy) {
     }
 
     /** The request line and the headers. */
-    BasicHttpRequest head(HttpRequest request) {
-        BasicHttpRequest head =
-                new BasicHttpRequest(request.method(), URI.create(request.uri().toASCIIString()));
+    RequestHead head(HttpRequest request) {
+        RequestHead head =
+                new RequestHead(request.method(), URI.create(request.uri().toASCIIString()));
         if (server.getPort() == defaultPort(request.uri())) { // signatures for AWS cover the host without that port
             head.setAuthority(new URIAuthority(server.getHostName()));
         }
