@@ -1,8 +1,5 @@
 package io.effectivelyonce.httpcommon;
 
-import org.apache.hc.core5.pool.DefaultDisposalCallback;
-import org.apache.hc.core5.pool.StrictConnPool;
-import org.apache.hc.core5.http.impl.nio.ClientHttp1IOEventHandlerFactory;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -10,19 +7,14 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.apache.hc.core5.concurrent.FutureCallback;
 import org.apache.hc.core5.http.HttpConnection;
 import org.apache.hc.core5.http.HttpResponse;
-import org.apache.hc.core5.http.Method;
-import org.apache.hc.core5.http.config.Http1Config;
-import org.apache.hc.core5.http.impl.DefaultConnectionReuseStrategy;
 import org.apache.hc.core5.http.impl.Http1StreamListener;
-import org.apache.hc.core5.http.impl.bootstrap.AsyncRequesterBootstrap;
 import org.apache.hc.core5.http.impl.bootstrap.HttpAsyncRequester;
+import org.apache.hc.core5.http.impl.nio.ClientHttp1IOEventHandlerFactory;
 import org.apache.hc.core5.http.nio.ssl.BasicClientTlsStrategy;
-import org.apache.hc.core5.http.protocol.DefaultHttpProcessor;
-import org.apache.hc.core5.http.protocol.RequestContent;
-import org.apache.hc.core5.http.protocol.RequestTargetHost;
-import org.apache.hc.core5.http.protocol.RequestUserAgent;
 import org.apache.hc.core5.io.CloseMode;
 import org.apache.hc.core5.net.NamedEndpoint;
+import org.apache.hc.core5.pool.DefaultDisposalCallback;
+import org.apache.hc.core5.pool.StrictConnPool;
 import org.apache.hc.core5.reactor.IOReactorConfig;
 import org.apache.hc.core5.reactor.IOReactorShutdownException;
 import org.apache.hc.core5.reactor.ssl.TransportSecurityLayer;
@@ -62,7 +54,8 @@ final class ConnectionPool {
                 null,
                 null,
                 // the sinks limit their requests in flight
-                new StrictConnPool<>(Integer.MAX_VALUE, Integer.MAX_VALUE, null, null, new DefaultDisposalCallback<>(), null),
+                new StrictConnPool<>(
+                        Integer.MAX_VALUE, Integer.MAX_VALUE, null, null, new DefaultDisposalCallback<>(), null),
                 currentTls,
                 connectTimeout,
                 null,

@@ -1,6 +1,5 @@
 package io.effectivelyonce.httpcommon;
 
-import org.apache.hc.core5.http.impl.DefaultConnectionReuseStrategy;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.http.HttpHeaders;
@@ -21,6 +20,7 @@ import org.apache.hc.core5.http.HttpException;
 import org.apache.hc.core5.http.HttpResponse;
 import org.apache.hc.core5.http.HttpStatus;
 import org.apache.hc.core5.http.impl.BasicEntityDetails;
+import org.apache.hc.core5.http.impl.DefaultConnectionReuseStrategy;
 import org.apache.hc.core5.http.nio.AsyncClientEndpoint;
 import org.apache.hc.core5.http.nio.AsyncClientExchangeHandler;
 import org.apache.hc.core5.http.nio.CapacityChannel;
@@ -157,7 +157,8 @@ final class Exchange implements AsyncClientExchangeHandler {
     public void consumeResponse(HttpResponse response, EntityDetails body, HttpContext context) throws IOException {
         if (wasSent() || response.getCode() == HttpStatus.SC_PROXY_AUTHENTICATION_REQUIRED) {
             head = response;
-            keepsConnection = wasSent() && DefaultConnectionReuseStrategy.INSTANCE.keepAlive(requestHead, response, context);
+            keepsConnection =
+                    wasSent() && DefaultConnectionReuseStrategy.INSTANCE.keepAlive(requestHead, response, context);
             if (body == null || !wasSent()) {
                 streamEnd(List.of());
             } else if (BodyLength.of(response).isEmpty()) {

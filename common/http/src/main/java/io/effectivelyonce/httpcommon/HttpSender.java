@@ -169,7 +169,8 @@ public final class HttpSender implements AutoCloseable {
         if (exchange.isAnsweredEarly()) {
             message = "the server reported success, but didn't read the whole request (" + message + ")";
         }
-        return exchange.wasSent() ? new HttpResult.NoResponse(late ? Failure.TOO_LATE : Failure.CUT, message)
+        return exchange.wasSent()
+                ? new HttpResult.NoResponse(late ? Failure.TOO_LATE : Failure.CUT, message)
                 : new HttpResult.NoResponse(Failure.NOT_CONNECTED, message + "; nothing was sent");
     }
 

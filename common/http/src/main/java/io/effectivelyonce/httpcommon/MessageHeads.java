@@ -12,9 +12,9 @@ import org.apache.hc.core5.http.HttpVersion;
 import org.apache.hc.core5.http.MessageConstraintException;
 import org.apache.hc.core5.http.ParseException;
 import org.apache.hc.core5.http.config.Http1Config;
-import org.apache.hc.core5.http.impl.nio.ClientHttp1StreamDuplexerFactory;
-import org.apache.hc.core5.http.impl.Http1StreamListener;
 import org.apache.hc.core5.http.impl.DefaultContentLengthStrategy;
+import org.apache.hc.core5.http.impl.Http1StreamListener;
+import org.apache.hc.core5.http.impl.nio.ClientHttp1StreamDuplexerFactory;
 import org.apache.hc.core5.http.impl.nio.DefaultHttpRequestWriter;
 import org.apache.hc.core5.http.impl.nio.DefaultHttpResponseFactory;
 import org.apache.hc.core5.http.impl.nio.DefaultHttpResponseParser;
@@ -37,8 +37,10 @@ import org.apache.hc.core5.util.CharArrayBuffer;
  */
 final class MessageHeads {
     private static final int MAX_HEAD_BYTES = 384 * 1024;
-    private static final Http1Config LIMITS =
-            Http1Config.custom().setMaxLineLength(MAX_HEAD_BYTES).setMaxHeaderCount(-1).build();
+    private static final Http1Config LIMITS = Http1Config.custom()
+            .setMaxLineLength(MAX_HEAD_BYTES)
+            .setMaxHeaderCount(-1)
+            .build();
     private static final HttpProcessor USUAL_HEADERS = new DefaultHttpProcessor(
             new RequestTargetHost(), new RequestContent(), new RequestUserAgent("effectively-once"));
 
@@ -87,7 +89,8 @@ final class MessageHeads {
             HttpResponse head = parser.parse(buffer, endOfStream);
             bytes += before - buffer.length();
             if (bytes > MAX_HEAD_BYTES) {
-                throw new MessageConstraintException("the response's headers have more than " + MAX_HEAD_BYTES + " bytes");
+                throw new MessageConstraintException(
+                        "the response's headers have more than " + MAX_HEAD_BYTES + " bytes");
             }
             if (head != null) {
                 head.removeHeaders(Lines.NO_NAME);
@@ -123,7 +126,8 @@ final class MessageHeads {
         public Header parseHeader(CharArrayBuffer line) {
             int colon = line.indexOf(':');
             return new BasicHeader(
-                    colon < 0 ? NO_NAME : line.substring(0, colon).trim(), line.substringTrimmed(colon + 1, line.length()));
+                    colon < 0 ? NO_NAME : line.substring(0, colon).trim(),
+                    line.substringTrimmed(colon + 1, line.length()));
         }
     }
 }

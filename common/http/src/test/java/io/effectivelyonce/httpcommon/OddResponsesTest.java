@@ -80,7 +80,9 @@ class OddResponsesTest {
                 odd("no space before the reason", "HTTP/1.1 200OK\r\n" + BODY),
                 odd("HTTP/1.0", "HTTP/1.0 200 OK\r\n" + BODY),
                 odd("line feeds alone", "HTTP/1.1 200 OK\nContent-Length: 2\n\nok"),
-                odd("interim responses", "HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 103 Hints\r\nLink: a\r\n\r\n" + OK + BODY),
+                odd(
+                        "interim responses",
+                        "HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 103 Hints\r\nLink: a\r\n\r\n" + OK + BODY),
                 odd("more than the length", OK + BODY + "ay"),
                 odd("more lines than the length", OK + BODY + "ay\r\nand more\r\n"),
                 arguments(named("a body after 204", "HTTP/1.1 204 No Content\r\n\r\n{}"), 204, "", true),
@@ -149,7 +151,8 @@ class OddResponsesTest {
 
         assertThat(post(LARGE))
                 .isInstanceOfSatisfying(
-                        HttpResult.NoResponse.class, none -> assertThat(none.failure()).isEqualTo(HttpResult.Failure.CUT));
+                        HttpResult.NoResponse.class,
+                        none -> assertThat(none.failure()).isEqualTo(HttpResult.Failure.CUT));
     }
 
     @Test

@@ -22,6 +22,12 @@ public final class RecordException extends ConnectException {
     /** In the message of a dead letter, only what follows these words may contain values. */
     public static final String BEFORE_DETAIL = ". The response: ";
 
+    /** In the message of a dead letter: the record may have had its effect, so sending it again may have a second one. */
+    public static final String PROBABLY_DELIVERED = "probably delivered: ";
+
+    /** The same in dead letters of version 0.2.0. */
+    private static final String MAY_BE_PROCESSED = "the receiver may have processed it anyway";
+
     /** The reason code of errors that no server has reported. */
     private static final String RECORD = "record";
 
@@ -72,5 +78,12 @@ public final class RecordException extends ConnectException {
 
     public Reaction reaction() {
         return reaction;
+    }
+
+    /** Whether the message of a dead letter says that its record may have had its effect. What a server has responded doesn't count. */
+    public static boolean saysProbablyDelivered(String message) {
+        int detail = message.indexOf(BEFORE_DETAIL);
+        String own = detail < 0 ? message : message.substring(0, detail);
+        return own.contains(PROBABLY_DELIVERED) || own.contains(MAY_BE_PROCESSED);
     }
 }

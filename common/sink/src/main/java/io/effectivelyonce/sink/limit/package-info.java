@@ -1,0 +1,2 @@
+/** Gives a slow server less work. */
+package io.effectivelyonce.sink.limit;
