@@ -1,5 +1,6 @@
 package io.effectivelyonce.httpcommon;
 
+import io.effectivelyonce.httpcommon.MessageHeads.RequestHead;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.http.HttpHeaders;

@@ -1,15 +1,18 @@
 package io.effectivelyonce.httpcommon;
 
 import java.io.IOException;
+import java.net.URI;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpException;
+import org.apache.hc.core5.http.HttpHost;
 import org.apache.hc.core5.http.HttpRequest;
 import org.apache.hc.core5.http.HttpResponse;
 import org.apache.hc.core5.http.HttpStatus;
 import org.apache.hc.core5.http.HttpVersion;
 import org.apache.hc.core5.http.MessageConstraintException;
+import org.apache.hc.core5.http.Method;
 import org.apache.hc.core5.http.ParseException;
 import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.http.impl.DefaultContentLengthStrategy;
@@ -19,6 +22,7 @@ import org.apache.hc.core5.http.impl.nio.DefaultHttpRequestWriter;
 import org.apache.hc.core5.http.impl.nio.DefaultHttpResponseFactory;
 import org.apache.hc.core5.http.impl.nio.DefaultHttpResponseParser;
 import org.apache.hc.core5.http.message.BasicHeader;
+import org.apache.hc.core5.http.message.BasicHttpRequest;
 import org.apache.hc.core5.http.message.BasicLineParser;
 import org.apache.hc.core5.http.message.StatusLine;
 import org.apache.hc.core5.http.nio.NHttpMessageParser;
@@ -128,6 +132,30 @@ final class MessageHeads {
             return new BasicHeader(
                     colon < 0 ? NO_NAME : line.substring(0, colon).trim(),
                     line.substringTrimmed(colon + 1, line.length()));
+        }
+    }
+
+    /** The request line and the headers. Knows its connection's buffer, because the library doesn't say when a request has left it. */
+    static final class RequestHead extends BasicHttpRequest {
+        private static final long serialVersionUID = 1L;
+
+        private transient SessionOutputBuffer buffer;
+
+        RequestHead(String method, URI address) {
+            super(method, address);
+        }
+
+        RequestHead(Method method, HttpHost server, String target) {
+            super(method, server, target);
+        }
+
+        void writtenTo(SessionOutputBuffer ofConnection) {
+            buffer = ofConnection;
+        }
+
+        /** Whether the connection has taken all that was written of the request. For the library's thread. */
+        boolean isFlushed() {
+            return !buffer.hasData();
         }
     }
 }

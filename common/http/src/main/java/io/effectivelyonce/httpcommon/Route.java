@@ -1,5 +1,6 @@
 package io.effectivelyonce.httpcommon;
 
+import io.effectivelyonce.httpcommon.MessageHeads.RequestHead;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
