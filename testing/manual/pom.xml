@@ -12,7 +12,7 @@
 
   <artifactId>manual</artifactId>
   <name>Effectively Once :: manual</name>
-  <description>Makes the documentation a site and fails on a broken link; what the pages say of the code is compared with it.</description>
+  <description>Compares what the pages say with the code, follows their links, and checks the rules for packages and tests.</description>
 
   <properties>
     <!-- only used within this checkout -->
@@ -93,36 +93,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-antrun-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- nothing here is published -->
-            <id>checksums</id>
-            <phase>none</phase>
-          </execution>
-          <execution>
-            <id>site</id>
-            <phase>package</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <target>
-                <java classname="io.effectivelyonce.site.Site" classpathref="maven.runtime.classpath" fork="true" failonerror="true">
-                  <arg value="${project.root}"/>
-                  <arg value="${project.build.directory}/site"/>
-                  <arg value="${project.scm.url}"/>
-                </java>
-              </target>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

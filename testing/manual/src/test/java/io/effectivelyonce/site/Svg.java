@@ -49,7 +49,7 @@ final class Svg {
     void text(String style, String anchor, double x, double y, String text) {
         add(
                 "<text class=\"%s\" text-anchor=\"%s\" x=\"%.0f\" y=\"%.0f\">%s</text>",
-                style, anchor, x, y, PageTemplate.escaped(text));
+                style, anchor, x, y, escaped(text));
     }
 
     /** An arrow from left to right. */
@@ -73,9 +73,13 @@ final class Svg {
                         height,
                         width,
                         height)
-                + "<title>" + PageTemplate.escaped(title) + "</title>\n"
+                + "<title>" + escaped(title) + "</title>\n"
                 + STYLE
                 + shapes
                 + "</svg>\n";
+    }
+
+    private static String escaped(String text) {
+        return text.replace("&", "&amp;").replace("<", "&lt;");
     }
 }

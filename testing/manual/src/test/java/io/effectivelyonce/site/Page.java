@@ -22,14 +22,6 @@ record Page(Path file, Node document, Map<Heading, String> anchors) {
         return new Page(file, document, Markdown.anchors(document));
     }
 
-    /** The first heading, or the file name if there is none. */
-    String title() {
-        return anchors.keySet().stream()
-                .findFirst()
-                .map(Markdown::text)
-                .orElse(file.getFileName().toString());
-    }
-
     boolean hasAnchor(String anchor) {
         return anchors.containsValue(anchor);
     }

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.commonmark.node.Link;
 
 /** Checks the links between pages. It doesn't open external URLs, so that the build needs no network. */
@@ -18,13 +19,45 @@ final class Links {
     private final Path root;
     private final Map<Path, Page> pages = new LinkedHashMap<>();
 
-    Links(Path root, List<Page> all) {
+    private Links(Path root) {
         this.root = root;
-        all.forEach(page -> pages.put(page.file(), page));
+    }
+
+    /** The broken links of a checkout, and the pages of the manual that no link leads to. */
+    static List<String> problems(Path checkout) throws IOException {
+        Links links = new Links(checkout.toAbsolutePath().normalize());
+        for (Path file : links.files()) {
+            links.pages.put(file, Page.read(file));
+        }
+        Path docs = links.root.resolve("docs");
+        List<String> problems = links.broken();
+        problems.addAll(links.orphans(docs.resolve("README.md"), docs));
+        return problems;
+    }
+
+    /** The pages of docs/, and those in the top folders of the checkout, the modules and the archives. */
+    private List<Path> files() throws IOException {
+        List<Path> folders = new ArrayList<>(List.of(root));
+        try (Stream<Path> modules = Files.list(root)) {
+            modules.filter(Files::isDirectory).forEach(module -> {
+                folders.add(module);
+                folders.add(module.resolve("src/main/archive"));
+            });
+        }
+        try (Stream<Path> docs = Files.walk(root.resolve("docs"))) {
+            docs.filter(Files::isDirectory).forEach(folders::add);
+        }
+        List<Path> found = new ArrayList<>();
+        for (Path folder : folders.stream().distinct().filter(Files::isDirectory).sorted().toList()) {
+            try (Stream<Path> files = Files.list(folder)) {
+                files.filter(file -> file.toString().endsWith(".md")).sorted().forEach(found::add);
+            }
+        }
+        return found;
     }
 
     /** Describes each broken link, with its page. */
-    List<String> broken() throws IOException {
+    private List<String> broken() throws IOException {
         List<String> broken = new ArrayList<>();
         for (Page page : pages.values()) {
             for (Link link : page.links()) {
@@ -55,7 +88,7 @@ final class Links {
     }
 
     /** The pages below a folder that can't be reached by links from the start page. */
-    List<String> orphans(Path start, Path below) {
+    private List<String> orphans(Path start, Path below) {
         Set<Path> found = new HashSet<>(Set.of(start));
         Deque<Path> open = new ArrayDeque<>(found);
         while (!open.isEmpty()) {

@@ -30,18 +30,6 @@ final class Markdown {
         return Parser.builder().extensions(EXTENSIONS).build().parse(text);
     }
 
-    static String html(Node document, Map<Heading, String> anchors) {
-        return HtmlRenderer.builder()
-                .extensions(EXTENSIONS)
-                .attributeProviderFactory(context -> (node, tag, attributes) -> {
-                    if (node instanceof Heading heading) {
-                        attributes.put("id", anchors.get(heading));
-                    }
-                })
-                .build()
-                .render(document);
-    }
-
     /** The anchor of each heading, in their order. */
     static Map<Heading, String> anchors(Node document) {
         Map<Heading, String> anchors = new LinkedHashMap<>();
