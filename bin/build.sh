@@ -1,5 +1,12 @@
 # Read by the commands beside it.
 
+# Runs an installed Maven on the checkout, or else the one that mvnw downloads.
+maven() {
+  local root=$1
+  shift
+  "$(command -v mvn || echo "$root/mvnw")" --file "$root/pom.xml" "$@"
+}
+
 # Builds what the commands of a module run, unless nothing that is built was changed since. A folder's own time tells of files that are gone.
 build() {
   local root=$1 module=${2:-testing/end-to-end}
@@ -21,7 +28,7 @@ build() {
   fi
   local log
   log=$(mktemp)
-  if ! mvn --quiet --batch-mode -Pquick --file "$root/pom.xml" --projects "$module" --also-make "${goals[@]}" >"$log" 2>&1; then
+  if ! maven "$root" --quiet -Pquick --projects "$module" --also-make "${goals[@]}" >"$log" 2>&1; then
     cat "$log" >&2
     rm -f "$log"
     return 1
