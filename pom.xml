@@ -34,6 +34,7 @@
   </scm>
 
   <modules>
+    <module>testing/reporting</module>
     <module>common/core</module>
     <module>common/sink</module>
     <module>common/http</module>
@@ -103,9 +104,13 @@
     <excluded.tags>slow</excluded.tags>
     <!-- bin/compatibility builds and tests the Javadoc jars -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
+    <maven.deploy.skip>false</maven.deploy.skip>
+    <!-- the console has progress and failures, and target/*-reports what tests and plugins log -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <short-lived.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+UseTransparentHugePages -XX:MetaspaceSize=256m</short-lived.jvm>
     <slf4j.version>2.0.17</slf4j.version>
     <junit.version>5.14.4</junit.version>
+    <junit-platform.version>1.14.4</junit-platform.version>
     <jqwik.version>1.9.3</jqwik.version>
     <archunit.version>1.5.1</archunit.version>
     <asm.version>9.11.1</asm.version>
@@ -448,7 +453,92 @@
         <error-prone.options>-XepDisableAllChecks</error-prone.options>
       </properties>
     </profile>
-    <!-- A test that is asked for by name runs even if it is slow. -->
+    <!-- What Maven Central asks for: Javadoc, and signatures by the key in MAVEN_GPG_KEY. deploy writes it all to target/central. -->
+    <profile>
+      <id>release</id>
+      <properties>
+        <maven.javadoc.skip>false</maven.javadoc.skip>
+        <maven.install.skip>true</maven.install.skip>
+        <altDeploymentRepository>central::file:${project.root}/target/central</altDeploymentRepository>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-gpg-plugin</artifactId>
+            <version>3.2.8</version>
+            <executions>
+              <execution>
+                <id>signatures</id>
+                <goals>
+                  <goal>sign</goal>
+                </goals>
+                <configuration>
+                  <signer>bc</signer>
+                  <skip>${maven.deploy.skip}</skip>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- The LGPL wants the source of MariaDB's driver offered beside the archives that contain it. -->
+                <id>mariadb-source</id>
+                <inherited>false</inherited>
+                <phase>package</phase>
+                <goals>
+                  <goal>copy</goal>
+                </goals>
+                <configuration>
+                  <artifactItems>
+                    <artifactItem>
+                      <groupId>org.mariadb.jdbc</groupId>
+                      <artifactId>mariadb-java-client</artifactId>
+                      <version>${mariadb-driver.version}</version>
+                      <classifier>sources</classifier>
+                    </artifactItem>
+                  </artifactItems>
+                  <outputDirectory>${project.build.directory}/third-party</outputDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <id>tested</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src/test/java</exists>
+        </file>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.effectivelyonce</groupId>
+          <artifactId>reporting</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+    <!-- Tests that are asked for by name run alone, even if they are slow. Most modules of such a build have none of them. -->
+    <profile>
+      <id>named-unit-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <it.test>NONE</it.test>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+      </properties>
+    </profile>
     <profile>
       <id>named-tests</id>
       <activation>
@@ -458,6 +548,9 @@
       </activation>
       <properties>
         <excluded.tags/>
+        <test>NONE</test>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
       </properties>
     </profile>
   </profiles>

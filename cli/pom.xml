@@ -15,6 +15,8 @@
 
   <properties>
     <archive.name>effectivelyonce-cli-${project.version}</archive.name>
+    <!-- a program, not a library: its archives are attached to the release -->
+    <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
   <dependencies>
@@ -204,7 +206,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <systemPropertyVariables>
             <project.version>${project.version}</project.version>
           </systemPropertyVariables>

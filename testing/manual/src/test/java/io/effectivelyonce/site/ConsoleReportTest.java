@@ -1,0 +1,72 @@
+package io.effectivelyonce.site;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+
+import io.effectivelyonce.reporting.ConsoleReport;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+import org.junit.platform.launcher.core.LauncherConfig;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+
+class ConsoleReportTest {
+    private static final String EXAMPLE = "ConsoleReportTest$ExampleIT";
+
+    private static List<String> console(String seed) {
+        List<String> lines = new ArrayList<>();
+        ConsoleReport report = new ConsoleReport("testing/example", seed, Clock.systemUTC(), lines::add);
+        // without the build's own report, which would print the example's failures
+        LauncherFactory.create(LauncherConfig.builder()
+                        .enableLauncherSessionListenerAutoRegistration(false)
+                        .build())
+                .execute(
+                        LauncherDiscoveryRequestBuilder.request()
+                                .selectors(selectClass(ExampleIT.class))
+                                .build(),
+                        report);
+        report.printTotals();
+        return lines;
+    }
+
+    @Test
+    void aFailureIsPrintedWithItsSeedAndTheCommandThatRepeatsIt() {
+        assertThat(console("7"))
+                .containsSequence(
+                        "FAILED " + EXAMPLE + " fails(), with seed 7. Logs: testing/example/target/failsafe-reports",
+                        "  repeat: ./mvnw -pl testing/example -am -Dit.test='" + EXAMPLE + "#fails' -Dseed=7 verify");
+    }
+
+    @Test
+    void aFailureOfANestedClassIsRepeatedByItsOuterClass() {
+        assertThat(console(null))
+                .contains("  repeat: ./mvnw -pl testing/example -am -Dit.test='" + EXAMPLE + "' verify");
+    }
+
+    @Test
+    void theLastLineHasTheCounts() {
+        assertThat(console(null)).endsWith("example: 1 passed, 2 failed, 0 skipped");
+    }
+
+    /** Maven doesn't run static nested classes by itself. */
+    static class ExampleIT {
+        @Test
+        void passes() {}
+
+        @Test
+        void fails() {
+            throw new AssertionError();
+        }
+
+        @Nested
+        class Part {
+            @Test
+            void failsToo() {
+                throw new AssertionError();
+            }
+        }
+    }
+}

@@ -1,0 +1,36 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.effectivelyonce</groupId>
+    <artifactId>effectively-once</artifactId>
+    <version>0.3.0</version>
+    <relativePath>../..</relativePath>
+  </parent>
+
+  <artifactId>reporting</artifactId>
+  <name>Effectively Once :: reporting</name>
+  <!-- Every module with tests depends on this one, so its own tests are in the module manual. -->
+  <description>What all tests share: progress on the console, the seed, and the command that repeats a failure.</description>
+
+  <properties>
+    <!-- only used within this checkout -->
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <version>${junit-platform.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>net.jqwik</groupId>
+      <artifactId>jqwik-api</artifactId>
+      <version>${jqwik.version}</version>
+      <scope>provided</scope>
+    </dependency>
+  </dependencies>
+</project>
