@@ -3,25 +3,39 @@ package io.effectivelyonce.compatibility;
 import java.util.EnumSet;
 import java.util.List;
 
-/** The versions that a run tests: the oldest and newest worker and the newest server, or all of them with {@code -Dcompatibility.lines=all}. */
+/**
+ * The versions that a run tests: the oldest and newest worker and the newest server. {@code -Dcompatibility.lines} takes {@code all}, or
+ * one version such as {@code worker-3.9} or {@code postgres-13}, which is tried with the newest of the other kind.
+ */
 public final class VersionMatrix {
-    private static final boolean ALL = "all".equals(System.getProperty("compatibility.lines"));
+    private static final String LINES = System.getProperty("compatibility.lines", "");
+    private static final boolean ALL = LINES.equals("all");
 
     private VersionMatrix() {}
 
     /**
-     * The worker's {@code plugin.discovery}. In a run with all versions, workers also scan every class, which takes longer, and fail if a
+     * The worker's {@code plugin.discovery}. In a run of {@code bin/compatibility}, workers also scan every class, which takes longer, and fail if a
      * plugin has no service file. With every build, {@link ArchivesIT} compares the classes with the service files.
      */
     static String discovery() {
-        return ALL ? "hybrid_fail" : "service_load";
+        return LINES.isEmpty() ? "service_load" : "hybrid_fail";
     }
 
     public static List<WorkerVersion> workers() {
-        return ALL ? List.of(WorkerVersion.values()) : List.of(WorkerVersion.V3_7, WorkerVersion.V4_4);
+        if (LINES.isEmpty()) {
+            return List.of(WorkerVersion.V3_7, WorkerVersion.V4_4);
+        }
+        return ALL ? List.of(WorkerVersion.values()) : List.of(named("worker-", WorkerVersion.V4_4));
     }
 
     static EnumSet<PostgresVersion> servers() {
-        return ALL ? EnumSet.allOf(PostgresVersion.class) : EnumSet.of(PostgresVersion.V18);
+        return ALL ? EnumSet.allOf(PostgresVersion.class) : EnumSet.of(named("postgres-", PostgresVersion.V18));
+    }
+
+    private static <V extends Enum<V>> V named(String prefix, V newest) {
+        return LINES.startsWith(prefix)
+                ? Enum.valueOf(
+                        newest.getDeclaringClass(), LINES.replace(prefix, "V").replace('.', '_'))
+                : newest;
     }
 }
