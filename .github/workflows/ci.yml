@@ -4,9 +4,12 @@ on:
   push:
     branches: [main]
   pull_request:
-  schedule:
-    - cron: "0 3 * * *"
   workflow_call:
+    inputs:
+      seed:
+        description: The seed of all random tests, instead of their own.
+        type: string
+        default: ""
 
 permissions:
   contents: read
@@ -14,22 +17,25 @@ permissions:
 jobs:
   verify:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        java: [17, 25]
     steps:
       - uses: actions/checkout@v4
         with:
+          # the test of an upgrade builds the last release from the history
+          fetch-depth: 0
           persist-credentials: false
-      - uses: actions/setup-java@v4
+      - uses: ./.github/actions/setup
         with:
-          distribution: temurin
-          # The newest search servers run on a newer JDK, which the tests find on the runner.
-          java-version: 17
-          cache: maven
-      - uses: mamba-org/setup-micromamba@v2
-        with:
-          init-shell: none
-      - run: bash .ci/run
+          java-version: ${{ matrix.java }}
+      - run: bash .ci/run ${SEED:+"-Dseed=$SEED"}
+        env:
+          SEED: ${{ inputs.seed }}
       - name: Keep the archives that were tested
+        if: matrix.java == 17
         uses: actions/upload-artifact@v4
         with:
           name: archives
@@ -37,14 +43,20 @@ jobs:
           path: |
             bundle/target/effectively-once-*
             */target/effectivelyonce-*
-      - name: Test all versions, each night and before a release
-        if: github.event_name == 'schedule' || github.ref_type == 'tag'
-        run: bin/compatibility
       - name: Keep the reports and the servers' logs
         if: failure()
         uses: actions/upload-artifact@v4
         with:
-          name: reports
+          name: reports-jdk-${{ matrix.java }}
           path: |
             **/target/*-reports/
             **/target/**/*.log
+
+  site:
+    runs-on: ubuntu-24.04
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/setup
+      - run: bin/site build

@@ -11,19 +11,42 @@ jobs:
   verify:
     uses: ./.github/workflows/ci.yml
 
-  publish:
+  scan:
     needs: verify
+    uses: ./.github/workflows/scan.yml
+
+  compatibility:
+    uses: ./.github/workflows/compatibility.yml
+
+  publish:
+    needs: [scan, compatibility]
     runs-on: ubuntu-24.04
     permissions:
       contents: write
     steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/setup
       - uses: actions/download-artifact@v4
         with:
           name: archives
+          path: archives
       - name: Check that the tag names the version of the archives
-        run: ls "bundle/target/effectively-once-${GITHUB_REF_NAME#v}.zip"
-      - name: Attach the archives and their checksums to the tag
+        run: ls "archives/bundle/target/effectively-once-${GITHUB_REF_NAME#v}.zip"
+      - name: Sign the artifacts for Maven Central, and fetch the source of MariaDB's driver
+        env:
+          MAVEN_GPG_KEY: ${{ secrets.GPG_KEY }}
+          MAVEN_GPG_PASSPHRASE: ${{ secrets.GPG_PASSPHRASE }}
+        run: |
+          ./mvnw -Prelease -DskipTests deploy
+          (cd target/central && zip --quiet --recurse-paths ../central.zip . --exclude '*/maven-metadata.xml*')
+      - name: Keep them for the upload to Maven Central, which can't be undone and is left to a maintainer
+        uses: actions/upload-artifact@v4
+        with:
+          name: central
+          path: target/central.zip
+      - name: Attach the archives, their checksums and the driver's source to the tag
         env:
           GH_TOKEN: ${{ github.token }}
-          GH_REPO: ${{ github.repository }}
-        run: gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes ./*/target/*
+        run: gh release create "$GITHUB_REF_NAME" --verify-tag --notes-file CHANGELOG.md archives/*/target/* target/third-party/*

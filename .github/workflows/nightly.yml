@@ -1,0 +1,44 @@
+name: Nightly
+
+on:
+  schedule:
+    - cron: "0 3 * * *"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  verify:
+    uses: ./.github/workflows/ci.yml
+    with:
+      seed: ${{ github.run_id }}
+
+  scan:
+    needs: verify
+    uses: ./.github/workflows/scan.yml
+
+  compatibility:
+    uses: ./.github/workflows/compatibility.yml
+
+  chaos:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        source: [debezium, polling]
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/setup
+      - run: bin/chaos --seed "$GITHUB_RUN_ID" --source ${{ matrix.source }}
+      - name: Keep the results and the servers' logs
+        if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: chaos-${{ matrix.source }}
+          path: |
+            testing/end-to-end/target/chaos/**/*.log
+            testing/end-to-end/target/chaos/*.json
