@@ -1,13 +1,13 @@
 # The servers of bin/stack as containers, for a machine with Docker:
 #
-#   mvn -Pquick package
+#   ./mvnw -Pquick package
 #   echo POSTGRES_PASSWORD=choose-one >.env
 #   docker compose up
 #
 # docs/contributing/README.md has the addresses, and what to do about error messages.
 #
-# The worker is Kafka's own image, with the plugins from the build and the properties in connect-configs. Data are kept when a container is
-# recreated. This removes the containers and their data. Do it after changing the password too: PostgreSQL keeps the one of its first start.
+# The worker is Kafka's own image, with the plugins from the build and the properties in connect-configs. Data are in named volumes,
+# and outlast "down". This removes the containers and their data. Do it after changing the password too: PostgreSQL keeps the one of its first start.
 #
 #   docker compose down -v
 #
@@ -40,8 +40,9 @@ services:
       # The sinks create missing topics, as the sources would. Otherwise their consumers log a warning twice a second.
       KAFKA_AUTO_CREATE_TOPICS_ENABLE: "true"
       KAFKA_NUM_PARTITIONS: "4"
-      # a volume of the image, so the data are kept when the container is recreated
       KAFKA_LOG_DIRS: /var/lib/kafka/data
+    volumes:
+      - kafka:/var/lib/kafka/data
     ports:
       # the first number is also in KAFKA_ADVERTISED_LISTENERS
       - "127.0.0.1:9092:9092"
@@ -62,6 +63,7 @@ services:
     ports:
       - "127.0.0.1:5432:5432"
     volumes:
+      - postgres:/var/lib/postgresql
       - ./connect-configs/sql:/sql:ro
       - ./connect-configs/sql/create.sh:/docker-entrypoint-initdb.d/create.sh:ro
     healthcheck:
@@ -86,7 +88,7 @@ services:
       cluster.routing.allocation.disk.threshold_enabled: "false"
       ES_JAVA_OPTS: -Xms512m -Xmx512m
     volumes:
-      - /usr/share/elasticsearch/data
+      - elasticsearch:/usr/share/elasticsearch/data
     ports:
       - "127.0.0.1:9200:9200"
     healthcheck:
@@ -114,6 +116,9 @@ services:
       # your mail provider, for the connector sink-emails, which isn't created automatically
       MAIL_API_URL: ${MAIL_API_URL:-}
       MAIL_API_KEY: ${MAIL_API_KEY:-}
+      # for the command: docker compose exec connect effectively-once status
+      EFFECTIVELY_ONCE_CONNECT: http://localhost:8083
+      EFFECTIVELY_ONCE_WORKER_CONFIG: /tmp/worker.properties
       KAFKA_HEAP_OPTS: -Xms256m -Xmx1g
       LOG_DIR: /tmp/connect-logs
       # exports the worker's metrics, also if Prometheus doesn't run
@@ -137,6 +142,12 @@ services:
       - type: bind
         source: ./testing/local-stack/parts/jmx-exporter/target/lib
         target: /opt/jmx-exporter
+        read_only: true
+        bind: *built
+      # the command, whose folder bin is on the PATH there
+      - type: bind
+        source: ./cli/target/unpacked/unpacked
+        target: /usr/local
         read_only: true
         bind: *built
     depends_on:
@@ -199,3 +210,8 @@ services:
       interval: 5s
       timeout: 5s
       retries: 24
+
+volumes:
+  kafka:
+  postgres:
+  elasticsearch:

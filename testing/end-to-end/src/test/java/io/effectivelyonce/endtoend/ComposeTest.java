@@ -32,7 +32,7 @@ class ComposeTest {
             if (path.contains("/target/")) {
                 assertThat(path)
                         .isIn(
-                                "./testing/end-to-end/target/plugins",
+                                "./cli/target/unpacked/unpacked", "./testing/end-to-end/target/plugins",
                                 "./testing/local-stack/parts/debezium-postgres/target/lib",
                                 "./testing/local-stack/parts/jmx-exporter/target/lib");
             } else {
@@ -213,11 +213,17 @@ class ComposeTest {
                 .allSatisfy(part -> assertThat(part).startsWith("-h \"$$HOSTNAME\""));
     }
 
-    /** When Compose recreates a container, it keeps only its volumes. */
+    /** After {@code down}, Compose finds only named volumes again. */
     @Test
-    void dataIsInVolumesAndSurvivesAChangeOfItsService() {
+    void dataIsInNamedVolumes() {
         assertThat(environment("kafka").get("KAFKA_LOG_DIRS")).isEqualTo("/var/lib/kafka/data");
-        assertThat(service("elasticsearch").get("volumes")).isEqualTo(List.of("/usr/share/elasticsearch/data"));
+        assertThat(mounts()).contains("kafka:/var/lib/kafka/data", "postgres:/var/lib/postgresql", "elasticsearch:/usr/share/elasticsearch/data");
+    }
+
+    @Test
+    void theCommandIsOnThePathOfTheWorkersContainerAndKnowsItsProperties() {
+        assertThat(mounts()).contains("./cli/target/unpacked/unpacked:/usr/local");
+        assertThat(service("connect").get("command")).asString().contains("connect-distributed.sh " + environment("connect").get("EFFECTIVELY_ONCE_WORKER_CONFIG"));
     }
 
     @Test
@@ -249,9 +255,9 @@ class ComposeTest {
         });
     }
 
-    /** The source paths of the mounts, which are before the colon. */
+    /** The paths of the checkout that are mounted. */
     private Stream<String> mounted() {
-        return mounts().filter(mount -> mount.contains(":")).map(mount -> mount.substring(0, mount.indexOf(':')));
+        return mounts().filter(mount -> mount.startsWith(".")).map(mount -> mount.substring(0, mount.indexOf(':')));
     }
 
     private Stream<String> mounts() {
@@ -274,7 +280,7 @@ class ComposeTest {
     void dockerNeverCreatesTheFoldersOfTheBuild() {
         assertThat((List<?>) service("connect").get("volumes"))
                 .filteredOn(volume -> mount(volume).contains("/target/"))
-                .hasSize(3)
+                .hasSize(4)
                 .allSatisfy(volume -> assertThat(volume).asString().contains("create_host_path=false"));
     }
 
