@@ -32,7 +32,8 @@ class ComposeTest {
             if (path.contains("/target/")) {
                 assertThat(path)
                         .isIn(
-                                "./cli/target/unpacked/unpacked", "./testing/end-to-end/target/plugins",
+                                "./cli/target/unpacked/unpacked",
+                                "./testing/end-to-end/target/plugins",
                                 "./testing/local-stack/parts/debezium-postgres/target/lib",
                                 "./testing/local-stack/parts/jmx-exporter/target/lib");
             } else {
@@ -217,13 +218,19 @@ class ComposeTest {
     @Test
     void dataIsInNamedVolumes() {
         assertThat(environment("kafka").get("KAFKA_LOG_DIRS")).isEqualTo("/var/lib/kafka/data");
-        assertThat(mounts()).contains("kafka:/var/lib/kafka/data", "postgres:/var/lib/postgresql", "elasticsearch:/usr/share/elasticsearch/data");
+        assertThat(mounts())
+                .contains(
+                        "kafka:/var/lib/kafka/data",
+                        "postgres:/var/lib/postgresql",
+                        "elasticsearch:/usr/share/elasticsearch/data");
     }
 
     @Test
     void theCommandIsOnThePathOfTheWorkersContainerAndKnowsItsProperties() {
         assertThat(mounts()).contains("./cli/target/unpacked/unpacked:/usr/local");
-        assertThat(service("connect").get("command")).asString().contains("connect-distributed.sh " + environment("connect").get("EFFECTIVELY_ONCE_WORKER_CONFIG"));
+        assertThat(service("connect").get("command"))
+                .asString()
+                .contains("connect-distributed.sh " + environment("connect").get("EFFECTIVELY_ONCE_WORKER_CONFIG"));
     }
 
     @Test

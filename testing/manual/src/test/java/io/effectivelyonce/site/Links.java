@@ -48,7 +48,8 @@ final class Links {
             docs.filter(Files::isDirectory).forEach(folders::add);
         }
         List<Path> found = new ArrayList<>();
-        for (Path folder : folders.stream().distinct().filter(Files::isDirectory).sorted().toList()) {
+        for (Path folder :
+                folders.stream().distinct().filter(Files::isDirectory).sorted().toList()) {
             try (Stream<Path> files = Files.list(folder)) {
                 files.filter(file -> file.toString().endsWith(".md")).sorted().forEach(found::add);
             }

@@ -20,8 +20,7 @@ class LinksTest {
 
     @Test
     void thePagesOfThisCheckoutHaveNoBrokenLinksAndAreAllReachable() throws IOException {
-        assertThat(Links.problems(Sources.ROOT))
-                .isEmpty();
+        assertThat(Links.problems(Sources.ROOT)).isEmpty();
     }
 
     @Test
@@ -40,7 +39,8 @@ class LinksTest {
         page("docs/README.md", "# Home\n[there](a.md#what-is-it) [not there](a.md#what-was-it) [here](#home)");
         page("docs/a.md", "# A\n## What is `it`?");
 
-        assertThat(Links.problems(checkout)).containsExactly("docs/README.md: a.md#what-was-it points to a missing heading");
+        assertThat(Links.problems(checkout))
+                .containsExactly("docs/README.md: a.md#what-was-it points to a missing heading");
     }
 
     @Test
@@ -57,6 +57,7 @@ class LinksTest {
     void anUnprotectedAddressIsFound() throws IOException {
         page("docs/README.md", "# Home\n[bad](http://example.com) [good](https://example.com)");
 
-        assertThat(Links.problems(checkout)).containsExactly("docs/README.md: http://example.com is not an https address");
+        assertThat(Links.problems(checkout))
+                .containsExactly("docs/README.md: http://example.com is not an https address");
     }
 }

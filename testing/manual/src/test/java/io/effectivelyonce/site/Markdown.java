@@ -18,7 +18,6 @@ import org.commonmark.node.Node;
 import org.commonmark.node.SoftLineBreak;
 import org.commonmark.node.Text;
 import org.commonmark.parser.Parser;
-import org.commonmark.renderer.html.HtmlRenderer;
 
 /** Parses Markdown with tables, and creates the same anchors for headings as GitHub, where the pages are read too. */
 final class Markdown {
