@@ -30,6 +30,9 @@ public interface TableCatalog {
     /** Whether the role has SELECT, INSERT, UPDATE or DELETE. */
     boolean isGranted(String privilege, TableName table) throws SQLException;
 
+    /** The statement after which a column tells all texts apart; empty if it does. */
+    Optional<String> makingExact(TableDefinition table, String column) throws SQLException;
+
     /** The role, as GRANT names it. */
     String role() throws SQLException;
 

@@ -19,6 +19,8 @@ import java.util.Set;
  * @param hasForeignKeys whether the table has foreign keys or is referenced by one
  * @param numbered the columns whose default depends on the order in which rows are inserted, such as those with a sequence
  * @param view whether it is a view, whose unique keys aren't in the catalog
+ * @param partitioned whether a statement may write the rows of each partition together
+ * @param decoded whether change capture may read it, and so sees each write in its order
  * @param upserts whether one statement can safely insert or update a row; if not, the sink first looks for the row
  * @param problem why no row may be written to it; empty if rows may
  */
@@ -31,6 +33,8 @@ public record TableDefinition(
         boolean hasForeignKeys,
         List<String> numbered,
         boolean view,
+        boolean partitioned,
+        boolean decoded,
         boolean upserts,
         Optional<String> problem) {
 
@@ -73,7 +77,18 @@ public record TableDefinition(
         List<Set<String>> more = new ArrayList<>(keys);
         more.add(key);
         return new TableDefinition(
-                sql, columns, required, more, orderIrrelevant, hasForeignKeys, numbered, view, upserts, problem);
+                sql,
+                columns,
+                required,
+                more,
+                orderIrrelevant,
+                hasForeignKeys,
+                numbered,
+                view,
+                partitioned,
+                decoded,
+                upserts,
+                problem);
     }
 
     public boolean unique(Set<String> key) {

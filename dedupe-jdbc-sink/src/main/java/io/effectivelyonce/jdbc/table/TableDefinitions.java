@@ -32,6 +32,7 @@ public final class TableDefinitions {
     private final TableConfig config;
     private final SchemaEvolver evolver;
     private final ColumnWidener widener;
+    private final InexactKeys inexactKeys;
     private final Map<TableName, TableDefinition> known = new HashMap<>();
 
     /** The keys that have been checked, by the names of their columns. */
@@ -45,6 +46,7 @@ public final class TableDefinitions {
         this.rules = access.columns();
         this.requirements = new TableRequirements(access);
         this.widener = new ColumnWidener(access);
+        this.inexactKeys = new InexactKeys(access);
     }
 
     /** A table that {@link #prepare} has read. */
@@ -117,6 +119,7 @@ public final class TableDefinitions {
                                     .map(sql -> "; add it with: " + sql)
                                     .orElse(""));
                 }
+                inexactKeys.warn(definition(table), change);
             }
         }
     }

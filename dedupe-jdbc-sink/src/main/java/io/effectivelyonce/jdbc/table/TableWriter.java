@@ -166,10 +166,25 @@ public final class TableWriter {
     }
 
     private List<RowOutcome> writeRows(List<EncodedChange> rows) throws SQLException, DatabaseException {
+        if (config.keyed()) {
+            refuseMixedKeys(rows);
+        }
         if (store.writeBacklog(rows)) {
             return Collections.nCopies(rows.size(), RowOutcome.WRITTEN);
         }
         return mustLock(config, rows) ? lockAndWrite(rows) : writeWithoutLocks(rows);
+    }
+
+    /** Keys with different columns may name the same row, which no plan would notice. The failure makes the writer divide the batch. */
+    private static void refuseMixedKeys(List<EncodedChange> rows) {
+        Map<String, List<String>> keys = new HashMap<>();
+        for (EncodedChange row : rows) {
+            if (!keys.computeIfAbsent(row.definition().sql(), table -> row.keyNames())
+                    .equals(row.keyNames())) {
+                throw new RecordException(
+                        "records name the rows of table " + row.definition().sql() + " by different columns");
+            }
+        }
     }
 
     static boolean mustLock(TableConfig config, List<EncodedChange> rows) {

@@ -91,6 +91,13 @@ abstract class AbstractGuaranteesIT {
     }
 
     @Nested
+    class OneByOne extends AbstractOneByOneIT {
+        OneByOne() {
+            super(server());
+        }
+    }
+
+    @Nested
     class RandomRows extends AbstractRandomRowsIT {
         RandomRows() {
             super(server());

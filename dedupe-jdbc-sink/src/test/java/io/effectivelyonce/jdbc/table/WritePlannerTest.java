@@ -31,6 +31,8 @@ class WritePlannerTest {
             false,
             List.of(),
             false,
+            false,
+            false,
             true,
             Optional.empty());
     private static final RowState MISSING = new RowState(1, false, OptionalLong.empty(), OptionalLong.empty());

@@ -33,9 +33,19 @@ final class ComparableKeys {
         return keys;
     }
 
+    /** Whether the column tells all texts apart. */
+    static boolean isExact(MySqlType type) {
+        return type.family() != MySqlType.Family.TEXT
+                || (!pads(type) && type.collation().endsWith("_bin"));
+    }
+
+    private static boolean pads(MySqlType type) {
+        return !type.collation().contains("nopad") && !type.collation().contains("_0900_");
+    }
+
     private static void collate(SqlRunner runner, List<List<String>> keys, int column, MySqlType type)
             throws SQLException {
-        boolean pads = !type.collation().contains("nopad") && !type.collation().contains("_0900_");
+        boolean pads = pads(type);
         if (pads) {
             keys.forEach(key -> key.set(column, MySqlValues.withoutPadding(key.get(column))));
         }

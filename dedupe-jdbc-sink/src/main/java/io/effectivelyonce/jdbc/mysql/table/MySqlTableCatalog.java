@@ -3,6 +3,7 @@ package io.effectivelyonce.jdbc.mysql.table;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.mysql.value.MySqlColumns;
+import io.effectivelyonce.jdbc.mysql.value.MySqlType;
 import io.effectivelyonce.jdbc.table.TableCatalog;
 import io.effectivelyonce.jdbc.table.TableDefinition;
 import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
@@ -84,6 +85,8 @@ final class MySqlTableCatalog implements TableCatalog {
                 false,
                 numbered,
                 view,
+                false,
+                true,
                 upserts,
                 problem);
     }
@@ -166,6 +169,17 @@ final class MySqlTableCatalog implements TableCatalog {
             default -> "UPDATE " + table.sql() + " SET " + String.join(" = ?, ", columns) + " = ?";
         };
         return MySqlCatalog.permits(connection, statement);
+    }
+
+    @Override
+    public Optional<String> makingExact(TableDefinition table, String column) throws SQLException {
+        ColumnShape shape = table.column(column);
+        if (ComparableKeys.isExact((MySqlType) shape.type())) {
+            return Optional.empty();
+        }
+        String exact = "$1 CHARACTER SET utf8mb4 COLLATE " + MySqlCatalog.exactCollation(connection);
+        return Optional.of("ALTER TABLE " + table.sql() + " MODIFY " + BoundSql.quoted(column) + " "
+                + shape.sqlType().replaceFirst("^(\\S+)( CHARACTER SET \\w+)?( COLLATE \\w+)?", exact));
     }
 
     @Override

@@ -78,9 +78,9 @@ record Footprint(
         return statement.insert().isPresent();
     }
 
-    /** Whether one can tell afterwards in which order new rows were inserted. */
+    /** Whether one can tell afterwards in which order rows were written. */
     boolean showsOrder() {
-        return !sources.isEmpty() || (inserts() && table.published());
+        return !sources.isEmpty() || table.decoded();
     }
 
     /** Whether the statement may give an existing row another value in this column. */
@@ -119,8 +119,11 @@ record Footprint(
 
     /** The table or source that both statements change. */
     Optional<String> sharedWith(Footprint other) {
-        return table.root() == other.table.root()
-                ? Optional.of("table " + statement.table())
+        if (table.root() == other.table.root()) {
+            return Optional.of("table " + statement.table());
+        }
+        return table.decoded() && other.table.decoded()
+                ? Optional.of("tables that logical decoding may read")
                 : sources.stream().filter(other.sources::contains).findFirst();
     }
 }

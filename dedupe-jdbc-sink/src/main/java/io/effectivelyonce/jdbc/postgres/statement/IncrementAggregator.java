@@ -148,7 +148,7 @@ final class IncrementAggregator {
     /** The decimal places that a type keeps; -1 if its sums aren't exact. */
     private static int scale(String type, int modifier) {
         if (!type.equals("numeric")) {
-            return RowKey.Form.of(type) == RowKey.Form.INTEGER ? 0 : -1;
+            return KeyForm.of(type) == KeyForm.INTEGER ? 0 : -1;
         }
         int scale = modifier == -1 ? ANY_SCALE : (modifier - 4) & 2047;
         return scale <= ANY_SCALE ? scale : -1;

@@ -10,8 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.UUID;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -20,38 +18,12 @@ import java.util.stream.Collectors;
  */
 record RowKey(List<Part> parts) {
     /** @param parameter its index in the statement */
-    record Part(String column, int parameter, Form form) {}
-
-    /** The canonical texts of a family of types. */
-    enum Form {
-        INTEGER("0|-?[1-9][0-9]*"),
-        UUID("[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}"),
-        DATE("[0-9]{4}-[0-9]{2}-[0-9]{2}"),
-        /** A column of limited length drops spaces at the end. */
-        TEXT("(?s).*+(?<! )"),
-        /** No text is known to be canonical. */
-        UNKNOWN("(?!)");
-
-        private final Pattern canonical;
-
-        Form(String canonical) {
-            this.canonical = Pattern.compile(canonical);
-        }
-
-        static Form of(String type) {
-            return switch (type) {
-                case "int2", "int4", "int8" -> INTEGER;
-                case "uuid" -> UUID;
-                case "date" -> DATE;
-                case "text", "varchar" -> TEXT;
-                default -> UNKNOWN;
-            };
-        }
-    }
+    record Part(String column, int parameter, KeyForm form) {}
 
     /** A key such that executions with different keys don't affect each other. It has no parts if all may change the same row. */
     static RowKey ofIndependentRows(Footprint footprint) throws NotCombinableException {
         TableStatement statement = footprint.statement();
+        refuseIf(footprint.table().decoded(), "logical decoding may read each change of " + statement.table());
         refuseIf(footprint.changesKey(), "it may change a unique key");
         refuseIf(
                 CalledFunctions.vary(statement) || readsDefaults(footprint),
@@ -72,7 +44,7 @@ record RowKey(List<Part> parts) {
                 .ifPresent(equal.keySet()::retainAll);
         return new RowKey(equal.entrySet().stream()
                 .map(entry -> part(footprint, entry.getKey(), entry.getValue()))
-                .filter(part -> part.form() != Form.UNKNOWN)
+                .filter(part -> part.form() != KeyForm.UNKNOWN)
                 .toList());
     }
 
@@ -105,23 +77,23 @@ record RowKey(List<Part> parts) {
 
     private static Part part(Footprint footprint, String name, int parameter) {
         TargetTable.Column column = footprint.table().columns().get(name);
-        Form form = Form.of(column.type());
+        KeyForm form = KeyForm.of(column.type());
         boolean known = column.deterministic()
-                && form == Form.of(footprint.types().get(parameter).name());
-        return new Part(name, parameter, known ? form : Form.UNKNOWN);
+                && form == KeyForm.of(footprint.types().get(parameter).name());
+        return new Part(name, parameter, known ? form : KeyForm.UNKNOWN);
     }
 
     List<String> columns() {
         return parts.stream().map(Part::column).toList();
     }
 
-    List<Form> forms() {
+    List<KeyForm> forms() {
         return parts.stream().map(Part::form).toList();
     }
 
     /** Whether there are parts, and their texts can be canonical. */
     boolean separatesRows() {
-        return !parts.isEmpty() && !forms().contains(Form.UNKNOWN);
+        return !parts.isEmpty() && !forms().contains(KeyForm.UNKNOWN);
     }
 
     /** The key of an execution as one text. No value can contain the separator. */
@@ -143,7 +115,7 @@ record RowKey(List<Part> parts) {
     boolean isCanonical(List<String> arguments) {
         for (Part part : parts) {
             String text = arguments.get(part.parameter());
-            if (text == null || !part.form().canonical.matcher(text).matches()) {
+            if (text == null || !part.form().isCanonical(text)) {
                 return false;
             }
         }

@@ -50,5 +50,22 @@ public final class RowOrder {
                         GROUP BY indrelid HAVING count(*) > 1)
             """;
 
+    /** True if a unique index takes other texts for equal than its column does, so that only a write shows which rows are one. */
+    public static final String OTHER_COLLATION = """
+            EXISTS (SELECT FROM pg_index, unnest(indkey::int2[], indcollation::oid[]) AS part (number, rules), pg_attribute, pg_collation o
+                    WHERE indrelid = ANY (family) AND indisunique AND attrelid = indrelid AND attnum = number
+                        AND rules <> attcollation AND o.oid IN (rules, attcollation) AND NOT collisdeterministic)
+            """;
+
+    /** The replication slots that need no publication, and so may read every table. */
+    static final String SLOTS_OF_ALL_TABLES =
+            " FROM pg_replication_slots WHERE database = current_database() AND plugin <> 'pgoutput'";
+
+    /** True if logical decoding may read the table. Its readers see each change, in the order in which the sink wrote them. */
+    public static final String DECODED = """
+            (EXISTS (SELECT FROM pg_publication, pg_get_publication_tables(pubname::text) AS member
+                     WHERE member.relid = ANY (family) OR member.relid IN (SELECT relid FROM pg_partition_ancestors(c.oid)))
+             OR EXISTS (SELECT""" + SLOTS_OF_ALL_TABLES + "))";
+
     private RowOrder() {}
 }

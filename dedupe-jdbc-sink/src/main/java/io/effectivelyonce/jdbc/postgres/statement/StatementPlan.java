@@ -108,6 +108,10 @@ final class StatementPlan {
                     value.getValue().bareParameter().isEmpty(),
                     "the value of " + value.getKey() + " is no plain parameter");
         }
+        // COPY collects the rows of each partition before it writes them
+        refuseIf(
+                known.table().decoded() && known.table().partitioned(),
+                "logical decoding would see the rows sorted by partition");
         refuseIf(hasOnConflict() && !known.sources().isEmpty(), "it has ON CONFLICT");
         return TextCopy.of(
                         connection,

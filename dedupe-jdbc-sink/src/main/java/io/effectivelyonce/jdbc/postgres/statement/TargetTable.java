@@ -14,8 +14,9 @@ import java.util.Set;
  *     exclusion, generated column, special comparison or key of a single partition
  * @param referenced whether a foreign key refers to the table
  * @param inherited whether other tables than partitions inherit from it
- * @param published whether a publication shows others the order in which rows are inserted
+ * @param partitioned whether it has partitions
  * @param derives whether the server computes something from a row: its partition, a generated column or the expression of an index
+ * @param decoded see {@link RowOrder#DECODED}
  */
 record TargetTable(
         long root,
@@ -26,8 +27,9 @@ record TargetTable(
         boolean plainKeys,
         boolean referenced,
         boolean inherited,
-        boolean published,
-        boolean derives) {
+        boolean partitioned,
+        boolean derives,
+        boolean decoded) {
     /**
      * @param type the name of a built-in type, {@code enum}, or empty
      * @param modifier the length or precision as the catalog stores it; -1 for none

@@ -26,12 +26,11 @@ final class TargetTableReader {
                                                         AND attcollation = rules AND o.oid = class AND opcdefault))),
                 EXISTS (SELECT FROM pg_constraint WHERE confrelid = ANY (family)),
                 relkind = 'r' AND relhassubclass,
-                EXISTS (SELECT FROM pg_publication, pg_get_publication_tables(pubname::text) AS member
-                        WHERE member.relid = ANY (family) OR member.relid = pg_partition_root(c.oid)),
+                relkind = 'p',
                 relkind = 'p' OR relispartition
                     OR EXISTS (SELECT FROM pg_attribute WHERE attrelid = c.oid AND attgenerated <> '')
-                    OR EXISTS (SELECT FROM pg_index WHERE indrelid = c.oid AND (indexprs IS NOT NULL OR indpred IS NOT NULL))
-            """ + RowOrder.FROM_TABLE + OF_TABLE;
+                    OR EXISTS (SELECT FROM pg_index WHERE indrelid = c.oid AND (indexprs IS NOT NULL OR indpred IS NOT NULL)),
+            """ + RowOrder.DECODED + RowOrder.FROM_TABLE + OF_TABLE;
 
     private static final String COLUMNS = """
             SELECT attname, CASE WHEN typtype = 'e' THEN 'enum' WHEN typnamespace = 'pg_catalog'::regnamespace THEN typname ELSE '' END,
@@ -93,7 +92,8 @@ final class TargetTableReader {
                 row.getBoolean(3),
                 row.getBoolean(4),
                 row.getBoolean(5),
-                row.getBoolean(6));
+                row.getBoolean(6),
+                row.getBoolean(7));
     }
 
     private static TargetTable.Column column(ResultSet row) throws SQLException {

@@ -135,7 +135,7 @@ final class PostgresDeletedRows extends DeletedRowsTable {
                     TableDefinition.ColumnShape column = table.column(names.get(i));
                     return COMPARABLE
                             .getOrDefault(column.type().name(), Function.identity())
-                            .apply("s.c" + i + "::" + column.sqlType());
+                            .apply(RowKeys.given(table, names.get(i), i));
                 })
                 + ")";
     }

@@ -54,8 +54,7 @@ final class RowLocker {
         return "WITH requested AS (SELECT ord, "
                 + SqlFragments.listed(
                         size,
-                        i -> "s.c" + i + "::"
-                                + row.definition().column(row.keyNames().get(i)).sqlType() + " AS k" + i)
+                        i -> RowKeys.given(row.definition(), row.keyNames().get(i), i) + " AS k" + i)
                 + " FROM " + SqlFragments.numberedRows(size, "s") + "), held AS (SELECT "
                 + SqlFragments.listed(size, i -> "t." + column(row, i) + " AS k" + i) + ", "
                 + versionColumn.map(name -> "t." + SqlIdentifier.quoted(name)).orElse("NULL::bigint")

@@ -63,8 +63,8 @@ final class RowLookup {
         return SqlFragments.joined(
                 columns.size(),
                 " AND ",
-                i -> "o." + SqlIdentifier.quoted(others.get(i)) + " = s.c" + (first + i) + "::"
-                        + table.column(columns.get(i)).sqlType());
+                i -> "o." + SqlIdentifier.quoted(others.get(i)) + " = "
+                        + RowKeys.given(table, columns.get(i), first + i));
     }
 
     /**

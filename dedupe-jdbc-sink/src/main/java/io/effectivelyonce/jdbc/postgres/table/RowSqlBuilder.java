@@ -94,7 +94,9 @@ final class RowSqlBuilder {
                 + SqlFragments.joined(
                         form.keyColumns(),
                         " AND ",
-                        i -> "t." + SqlIdentifier.quoted(form.columns().get(i)) + " = " + cast(form, i))
+                        i -> "t." + SqlIdentifier.quoted(form.columns().get(i)) + " = "
+                                + RowKeys.given(
+                                        form.definition(), form.columns().get(i), i))
                 + guard.map(column -> " AND "
                                 + higher(column, cast(form, form.columns().indexOf(column))))
                         .orElse("");

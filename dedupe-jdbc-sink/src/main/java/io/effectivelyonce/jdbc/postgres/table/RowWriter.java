@@ -59,7 +59,7 @@ final class RowWriter {
                 continue;
             }
             TableDefinition table = step.write().definition();
-            if (keepOrder || table.hasForeignKeys()) {
+            if (keepOrder || table.hasForeignKeys() || table.decoded()) {
                 if (!inEventOrder.isEmpty()
                         && !inEventOrder.get(0).write().definition().sql().equals(table.sql())) {
                     writeTable(inEventOrder, locked);
@@ -87,12 +87,14 @@ final class RowWriter {
             return;
         }
         boolean counts = steps.stream().anyMatch(step -> step.write().isNumbered());
-        if (counts && steps.stream().anyMatch(step -> step.write().kind() == Kind.DELETE)) {
+        if (table.decoded()
+                || (counts && steps.stream().anyMatch(step -> step.write().kind() == Kind.DELETE))) {
             writeInOrder(steps, locked);
             return;
         }
-        List<List<WritePlanner.Step>> batches =
-                DistinctKeyBatches.of(steps, step -> step.write().keyColumns() == 0 ? null : step.key());
+        List<List<WritePlanner.Step>> batches = DistinctKeyBatches.of(
+                locked ? steps : RowKeys.identified(connection, steps),
+                step -> step.write().keyColumns() == 0 ? null : step.key());
         int batch = 0;
         if (counts) {
             // the first write of a key creates the row, and only a new row takes a number from a sequence
@@ -142,7 +144,9 @@ final class RowWriter {
     /** Inserts the rows of upserts of one form, and fails if one exists. */
     void insertNew(List<WritePlanner.Step> steps) throws SQLException, DatabaseException {
         target = "table " + steps.get(0).write().definition().sql();
-        writeAsOne(sorted(steps.stream().map(step -> step.write().asInsert()).toList()), false);
+        List<RowWrite> inserts =
+                steps.stream().map(step -> step.write().asInsert()).toList();
+        writeAsOne(inserts.get(0).definition().decoded() ? inserts : sorted(inserts), false);
     }
 
     /** Drops what was prepared for tables, because they may have been altered. */
@@ -160,10 +164,17 @@ final class RowWriter {
 
     private void writeAsOne(List<RowWrite> writes, boolean locked) throws SQLException, DatabaseException {
         RowWrite first = writes.get(0);
+        TableDefinition table = first.definition();
+        if (table.decoded() && (first.kind() == Kind.UPDATE || first.kind() == Kind.DELETE)) {
+            // the plan of a join would decide the order
+            writeBatch(writes, locked);
+            return;
+        }
+        // COPY collects the rows of each partition before it writes them
+        boolean mayCopy = first.kind() == Kind.INSERT && !(table.decoded() && table.partitioned());
         // also for COPY, because the builder remembers which columns were written
         String text = sql.of(first);
-        Optional<TextCopy> copy =
-                first.kind() == Kind.INSERT && writes.size() >= TextCopy.FEW ? copy(first.form()) : Optional.empty();
+        Optional<TextCopy> copy = mayCopy && writes.size() >= TextCopy.FEW ? copy(first.form()) : Optional.empty();
         if (copy.isPresent()) {
             copy.get().run(writes);
             return;

@@ -27,8 +27,9 @@ import java.util.stream.Collectors;
 /** Reads the definition of a table from the server's catalog. */
 final class TableDefinitionReader implements TableCatalog {
     private static final String TABLE = "SELECT quote_ident(nspname) || '.' || quote_ident(relname), "
-            + RowOrder.IRRELEVANT + " AND " + RowOrder.ONE_KEY
-            + ", EXISTS (SELECT FROM pg_constraint WHERE contype = 'f' AND family && ARRAY[conrelid, confrelid]), relkind = 'v'"
+            + RowOrder.IRRELEVANT + " AND " + RowOrder.ONE_KEY + " AND NOT " + RowOrder.OTHER_COLLATION
+            + ", EXISTS (SELECT FROM pg_constraint WHERE contype = 'f' AND family && ARRAY[conrelid, confrelid]), relkind = 'v', relkind = 'p', "
+            + RowOrder.DECODED
             + RowOrder.FROM_TABLE + " JOIN pg_namespace n ON n.oid = relnamespace WHERE c.oid = to_regclass(?)";
 
     /** For a view, the catalog has only the types of columns. The rest is read from the underlying column of the same name. */
@@ -106,6 +107,15 @@ final class TableDefinitionReader implements TableCatalog {
     }
 
     @Override
+    public Optional<String> makingExact(TableDefinition table, String column) {
+        ColumnShape shape = table.column(column);
+        return shape.textual() && !shape.type().name().equals("citext")
+                ? Optional.empty()
+                : Optional.of("ALTER TABLE " + table.sql() + " ALTER COLUMN " + SqlIdentifier.quoted(column)
+                        + " TYPE text COLLATE \"default\"");
+    }
+
+    @Override
     public String role() throws SQLException {
         return Catalog.currentRole(connection);
     }
@@ -146,6 +156,8 @@ final class TableDefinitionReader implements TableCatalog {
                 row.getBoolean(3),
                 numbered,
                 row.getBoolean(4),
+                row.getBoolean(5),
+                row.getBoolean(6),
                 true,
                 Optional.empty());
     }

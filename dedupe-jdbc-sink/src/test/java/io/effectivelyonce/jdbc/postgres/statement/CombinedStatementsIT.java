@@ -2,23 +2,17 @@ package io.effectivelyonce.jdbc.postgres.statement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
+import io.effectivelyonce.jdbc.comparison.Case;
+import io.effectivelyonce.jdbc.comparison.Comparison;
+import io.effectivelyonce.jdbc.comparison.Events;
 import io.effectivelyonce.jdbc.statement.OptimisticWrites;
 import io.effectivelyonce.localstack.PostgresExtension;
-import io.effectivelyonce.sink.testing.LogCapture;
-import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Random;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
@@ -28,113 +22,27 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Seeded events leave the same rows and dead letters in large batches as with a transaction for each. {@code -Dseed} tries others. */
 class CombinedStatementsIT {
-    private static final int BATCH = 80;
-    private static final List<String> TABLES = List.of("orders", "stock", "totals");
-
-    private static final String SCHEMA = """
-            DROP SCHEMA public CASCADE; CREATE SCHEMA public;
-            CREATE TABLE orders (n int PRIMARY KEY, k int, note text);
-            CREATE TABLE stock (k int PRIMARY KEY, n int DEFAULT 0, moves int DEFAULT 0, note text DEFAULT '');
-            CREATE TABLE totals (LIKE stock INCLUDING ALL);
-            INSERT INTO stock SELECT generate_series(0, 11)""";
+    private static final int BATCH = Comparison.BATCH;
 
     @RegisterExtension
     static final PostgresExtension postgres = new PostgresExtension();
 
-    /** A paragraph of the file of cases. */
-    record Case(List<String> lines) {
-        List<String> values(String label) {
-            return lines.stream()
-                    .filter(line -> line.startsWith(label + ": "))
-                    .map(line -> line.substring(label.length() + 2))
-                    .toList();
-        }
-
-        JdbcSinkProperties properties() {
-            JdbcSinkProperties setup = JdbcSinkProperties.oneStatement(postgres).set("foreign.key.wait.ms", "0");
-            List<String> names = new ArrayList<>();
-            for (String line : lines) {
-                String[] parts = line.split(": ", 2);
-                if (parts[0].matches("all|A|B")) {
-                    String name = "s" + names.size();
-                    names.add(name);
-                    setup.set("statements." + name + ".sql", parts[1])
-                            .set("statements." + name + ".when.in", parts[0].replace("all", "A,B"));
-                    values("rows").forEach(rows -> setup.set("statements." + name + ".rows", rows));
-                }
-            }
-            return setup.set("statements", String.join(",", names));
-        }
-
-        @Override
-        public String toString() {
-            return lines.get(0);
-        }
-    }
-
-    static Stream<Case> cases() throws IOException {
-        try (InputStream file = CombinedStatementsIT.class.getResourceAsStream("/combined-statements.txt")) {
-            String text = new String(file.readAllBytes(), StandardCharsets.UTF_8).replaceAll("(?m)^#.*\n", "");
-            return Stream.of(text.strip().split("\n\n"))
-                    .map(paragraph -> new Case(paragraph.lines().toList()));
-        }
+    static Stream<Case> cases() {
+        return Case.in("/combined-statements.txt");
     }
 
     @ParameterizedTest
     @MethodSource("cases")
     void theResultIsThatOfTheEventsOneByOneAndTheLogSaysHowTheyWereSent(Case given) {
-        List<SinkRecord> events = events(2 * BATCH);
-        List<String> oneByOne = result(given, events, 1);
-        try (LogCapture log = new LogCapture()) {
-            assertThat(result(given, events, BATCH)).isEqualTo(oneByOne);
-            assertThat(log.text().replace("\n", "$")).contains(given.values("log"));
-        }
+        new Comparison(postgres).check(given);
     }
 
     private static List<SinkRecord> events(int count) {
-        Random random = new Random(Long.getLong("seed", 8));
-        List<SinkRecord> events = new ArrayList<>();
-        for (int n = 0; n < count; n++) {
-            int k = random.nextInt(12);
-            String kind = random.nextInt(3) == 0 ? "B" : "A";
-            Map<String, Object> value = new HashMap<>(Map.of("n", n, "k", k, "kind", kind));
-            value.put("q", 1 + random.nextInt(9));
-            value.put("signed", random.nextInt(7) - 2);
-            value.put("version", random.nextInt(n + 1));
-            value.put("text", "\"a\\, {" + n);
-            value.put("spelt", (random.nextInt(4) == 0 ? "0" : "") + k);
-            value.put("ahead", n > BATCH && n % 30 == 0 ? n + 1 : n);
-            events.add(SinkRecords.event(n, SinkRecords.id(n), kind, value));
-        }
-        return events;
-    }
-
-    private static List<String> result(Case given, List<SinkRecord> events, int batchSize) {
-        postgres.run(SCHEMA);
-        given.values("given").forEach(postgres::run);
-        List<String> result = new ArrayList<>();
-        try (SinkTaskHarness task = start(given.properties(), batchSize)) {
-            task.write(events.subList(0, BATCH));
-            given.values("later").forEach(postgres::run);
-            task.write(events.subList(BATCH, events.size()));
-            task.deadLetters().forEach(letter -> result.add(letter.record().originalKafkaOffset() + letter.reason()));
-        }
-        assertThat(result).as("dead letters").hasSizeLessThan(BATCH);
-        TABLES.forEach(table ->
-                result.addAll(postgres.rows("SELECT '" + table + "' || t::text FROM " + table + " t ORDER BY 1")));
-        return result;
-    }
-
-    /** Lingers, so that batches are full even on a busy machine. */
-    private static SinkTaskHarness start(JdbcSinkProperties setup, int batchSize) {
-        return setup.set("batch.size", Integer.toString(batchSize))
-                .set("linger.ms", "2000")
-                .start();
+        return Events.forStatements(count);
     }
 
     private static SinkTaskHarness start(int batchSize, String... lines) {
-        postgres.run(SCHEMA);
-        return start(new Case(List.of(lines)).properties(), batchSize);
+        return new Comparison(postgres).start(new Case(List.of(lines)), batchSize);
     }
 
     @Test

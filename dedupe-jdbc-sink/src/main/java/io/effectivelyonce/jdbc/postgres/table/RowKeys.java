@@ -1,0 +1,105 @@
+package io.effectivelyonce.jdbc.postgres.table;
+
+import io.effectivelyonce.database.ConnectionFactory;
+import io.effectivelyonce.jdbc.postgres.statement.KeyForm;
+import io.effectivelyonce.jdbc.postgres.statement.SqlFragments;
+import io.effectivelyonce.jdbc.table.EncodedChange;
+import io.effectivelyonce.jdbc.table.RowWrite;
+import io.effectivelyonce.jdbc.table.TableDefinition;
+import io.effectivelyonce.jdbc.table.WritePlanner.Step;
+import io.effectivelyonce.postgres.SqlIdentifier;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Two keys are the same if the table says so: by their type, their collation, and the digits that the column keeps. */
+final class RowKeys {
+
+    /** What the catalog adds to a length or a precision. */
+    private static final int HEADER = 4;
+
+    private RowKeys() {}
+
+    /**
+     * The SQL for a value as the column would store and compare it. A value that the column would refuse stays as it is, and finds no row.
+     *
+     * @param value SQL of the column's type, without its length or precision
+     */
+    static String stored(TableDefinition table, String column, String value) {
+        TableDefinition.ColumnShape shape = table.column(column);
+        String stored = shape.modifier() < 0 ? value : fitted(shape.type().name(), shape.modifier(), value);
+        // a field of the table's row type has the column's collation
+        return shape.textual()
+                ? stored
+                : "coalesce((NULL::" + table.sql() + ")." + SqlIdentifier.quoted(column) + ", " + stored + ")";
+    }
+
+    private static String fitted(String type, int modifier, String value) {
+        int size = modifier - HEADER;
+        return switch (type) {
+            // the scale is a signed number of 11 bits
+            case "numeric" -> "round(" + value + ", " + (((size & 2047) ^ 1024) - 1024) + ")";
+            case "timestamp", "timestamptz", "time", "timetz", "interval" ->
+                "pg_catalog.\"" + type + "\"(" + value + ", " + modifier + ")";
+            case "varchar" -> "left(" + value + ", greatest(" + size + ", length(rtrim(" + value + "))))";
+            default -> value;
+        };
+    }
+
+    /** The SQL for the value of a column, which is given as the text {@code s.c<index>}. */
+    static String given(TableDefinition table, String column, int index) {
+        return stored(table, column, "s.c" + index + "::" + table.column(column).sqlType());
+    }
+
+    /**
+     * The steps of one table, with equal keys for all that write the same row. Asks the server only if the texts leave a doubt that
+     * matters.
+     */
+    static List<Step> identified(Connection connection, List<Step> steps) throws SQLException {
+        if (steps.size() == 1 || needNoKeys(steps) || steps.stream().allMatch(step -> isCanonical(step.row()))) {
+            return steps;
+        }
+        EncodedChange first = steps.get(0).row();
+        int size = first.key().size();
+        String sql = "SELECT dense_rank() OVER (ORDER BY "
+                + SqlFragments.listed(
+                        size, i -> given(first.definition(), first.keyNames().get(i), i)) + ") FROM "
+                + SqlFragments.numberedRows(size, "s") + " ORDER BY ord";
+        List<Step> identified = new ArrayList<>(steps.size());
+        try (PreparedStatement query = connection.prepareStatement(sql)) {
+            query.setFetchSize(ConnectionFactory.ALL_ROWS);
+            SqlFragments.bindRows(query, 1, steps, step -> step.row().key(), size);
+            try (ResultSet ranks = query.executeQuery()) {
+                for (Step step : steps) {
+                    ranks.next();
+                    identified.add(new Step(step.row(), ranks.getLong(1), step.write()));
+                }
+            }
+        }
+        return identified;
+    }
+
+    /** Writes of one form begin with a statement that has each text once. If it changes a row twice, the server refuses it. */
+    private static boolean needNoKeys(List<Step> steps) {
+        RowWrite first = steps.get(0).write();
+        RowWrite.Form form = first.form();
+        return first.keyColumns() == 0
+                || ((first.kind() != RowWrite.Kind.UPSERT || first.setsAnyColumn())
+                        && steps.stream().allMatch(step -> step.write().form().equals(form)));
+    }
+
+    private static boolean isCanonical(EncodedChange row) {
+        for (int i = 0; i < row.key().size(); i++) {
+            TableDefinition.ColumnShape column =
+                    row.definition().column(row.keyNames().get(i));
+            if (!column.textual()
+                    || !KeyForm.of(column.type().name()).isCanonical(row.key().get(i))) {
+                return false;
+            }
+        }
+        return true;
+    }
+}

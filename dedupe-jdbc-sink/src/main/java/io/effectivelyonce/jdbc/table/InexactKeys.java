@@ -1,0 +1,62 @@
+package io.effectivelyonce.jdbc.table;
+
+import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.jdbc.row.ColumnValue;
+import io.effectivelyonce.jdbc.row.RowChange;
+import io.effectivelyonce.sink.selector.SelectorRoot;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Warns of a copy whose key takes different texts for equal. When a key changes from {@code Ann} to {@code ann}, the source sends a delete
+ * and an insert. Kafka puts them into different partitions and keeps no order between them, so the delete may remove the new row.
+ */
+final class InexactKeys {
+
+    private static final Logger LOG = LoggerFactory.getLogger(InexactKeys.class);
+
+    private final TableAccess access;
+    private final Set<String> warned = new HashSet<>();
+
+    InexactKeys(TableAccess access) {
+        this.access = access;
+    }
+
+    /** Logs the warning, once for each table. */
+    void warn(TableDefinition table, RowChange change) throws SQLException {
+        warning(table, change).filter(warned::add).ifPresent(LOG::warn);
+    }
+
+    Optional<String> warning(TableDefinition table, RowChange change) throws SQLException {
+        if (!mayBeCopy(change)) {
+            return Optional.empty();
+        }
+        List<String> remedies = new ArrayList<>();
+        for (ColumnValue column : change.key()) {
+            access.catalog().makingExact(table, column.name()).ifPresent(remedies::add);
+        }
+        return remedies.isEmpty()
+                ? Optional.empty()
+                : Optional.of("The key of table " + table.sql()
+                        + " takes different texts for equal, by their case, accents or trailing spaces. If the source changes only"
+                        + " the spelling of a key, the row can get lost, because Kafka keeps no order between the two spellings."
+                        + " If the table is a copy, make its key exact, and the columns that refer to it: "
+                        + String.join("; ", remedies));
+    }
+
+    private boolean mayBeCopy(RowChange change) {
+        TableConfig config = access.config();
+        return config.keyed()
+                && (change.followed()
+                        || config.deletes().isPresent()
+                        || config.guard()
+                                .filter(guard -> guard.from().root() == SelectorRoot.OFFSET)
+                                .isPresent());
+    }
+}

@@ -1,0 +1,99 @@
+package io.effectivelyonce.jdbc.comparison;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
+import io.effectivelyonce.localstack.DatabaseExtension;
+import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.sink.testing.LogCapture;
+import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.connect.sink.SinkRecord;
+
+/** Applies the same events in two large batches, and with a transaction for each, and compares the rows and the dead letters. */
+public final class Comparison {
+
+    /** More than a COPY or a combined message needs. */
+    public static final int BATCH = 80;
+
+    private static final String TABLES =
+            """
+            CREATE TABLE orders (n int PRIMARY KEY, k int, note text);
+            CREATE TABLE stock (k int PRIMARY KEY, n int DEFAULT 0, moves int DEFAULT 0, note varchar(999) DEFAULT '');
+            CREATE TABLE totals (k int PRIMARY KEY, n int DEFAULT 0, moves int DEFAULT 0, note varchar(999) DEFAULT '');
+            INSERT INTO stock (k) VALUES\s""" + IntStream.range(0, 12).mapToObj(k -> "(" + k + ")").collect(Collectors.joining(", "));
+
+    private final DatabaseExtension db;
+
+    public Comparison(DatabaseExtension db) {
+        this.db = db;
+    }
+
+    /** Asserts that the results are equal, and that the log of the batches says what the case expects. */
+    public void check(Case given) {
+        List<String> oneByOne = result(given, 1);
+        try (LogCapture log = new LogCapture()) {
+            assertThat(result(given, given.batch()))
+                    .as(String.join("\n", given.lines()))
+                    .isEqualTo(oneByOne);
+            String text = log.text().replace("\n", "$");
+            given.values("log").forEach(part -> assertThat(text).contains(part));
+            given.values("not").forEach(part -> assertThat(text).doesNotContain(part));
+        }
+    }
+
+    /** Starts a task on new tables. It lingers, so that batches are full even on a busy machine. */
+    public SinkTaskHarness start(Case given, int batchSize) {
+        if (db instanceof PostgresExtension) {
+            db.run("SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots");
+            db.run("DROP PUBLICATION IF EXISTS p; DROP SCHEMA public CASCADE; CREATE SCHEMA public; "
+                    + TABLES.replace("varchar(999)", "text"));
+        } else {
+            db.newDatabase();
+            db.run(TABLES);
+        }
+        given.values("given").forEach(db::run);
+        return given.configure(JdbcSinkProperties.rows(db))
+                .set("batch.size", Integer.toString(batchSize))
+                .set("linger.ms", "2000")
+                .start();
+    }
+
+    private List<String> result(Case given, int batchSize) {
+        int batch = given.batch();
+        // one backlog suffices, because its events take long one by one
+        int count = batch > BATCH ? batch : 2 * batch;
+        List<SinkRecord> events = given.value("table")
+                .map(key ->
+                        Events.forTable(count, key, given.values("set").contains("delete.enabled=true"), batch > BATCH))
+                .orElseGet(() -> Events.forStatements(count));
+        List<String> result = new ArrayList<>();
+        try (SinkTaskHarness task = start(given, batchSize)) {
+            task.write(events.subList(0, batch));
+            given.values("later").forEach(db::run);
+            task.write(events.subList(batch, count));
+            task.deadLetters().forEach(letter -> result.add(letter.record().originalKafkaOffset() + letter.reason()));
+        }
+        assertThat(result).as("dead letters").hasSizeLessThan(count / 2);
+        for (String query : queries(given)) {
+            List<String> rows = db.rows(query);
+            if (given.value("read").isPresent()) {
+                assertThat(rows).as(query).isNotEmpty();
+            }
+            result.addAll(rows);
+        }
+        return result;
+    }
+
+    private static List<String> queries(Case given) {
+        return given.value("read").isPresent()
+                ? given.values("read")
+                : Stream.of("orders", "stock", "totals")
+                        .map(table -> "SELECT '" + table + "', t.* FROM " + table + " t ORDER BY 2, 3, 4")
+                        .toList();
+    }
+}

@@ -1,0 +1,67 @@
+package io.effectivelyonce.jdbc.guarantees;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.effectivelyonce.jdbc.comparison.Case;
+import io.effectivelyonce.jdbc.comparison.Comparison;
+import io.effectivelyonce.jdbc.comparison.RandomCases;
+import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
+import io.effectivelyonce.sink.testing.LogCapture;
+import io.effectivelyonce.sink.testing.SinkRecords;
+import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+
+/** A batch has the result of its events one by one, whatever a transaction shares and however keys are spelt. */
+abstract class AbstractOneByOneIT extends TableModePart {
+
+    AbstractOneByOneIT(ServerUnderTest server) {
+        super(server);
+    }
+
+    @TestFactory
+    Stream<DynamicTest> knownCasesHaveTheResultOfTheEventsOneByOne() {
+        return compared(Case.in(server.pick("/one-by-one-postgres.txt", "/one-by-one-mysql.txt")));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> randomCasesHaveTheResultOfTheEventsOneByOne() {
+        return compared(RandomCases.of(server.pick(true, false)));
+    }
+
+    /** {@code -Dcase} selects cases by a pattern for their titles. */
+    private Stream<DynamicTest> compared(Stream<Case> cases) {
+        return DynamicTest.stream(
+                cases.filter(each -> each.toString().matches(System.getProperty("case", ".*"))),
+                Case::toString,
+                new Comparison(db)::check);
+    }
+
+    @Test
+    void aCopyWhoseKeyIgnoresCaseGetsTheStatementThatKeepsItsRows() {
+        db.run(server.pick("CREATE EXTENSION citext; ", "") + "CREATE TABLE orders (id "
+                + server.pick("citext", "varchar(9)") + " PRIMARY KEY, v text)");
+        String warning = LogCapture.during(() -> write(upserts(), 0, "Ann", "first"));
+        assertThat(warning).contains("the row can get lost");
+
+        db.run(warning.lines()
+                .filter(line -> line.contains("ALTER TABLE"))
+                .findFirst()
+                .orElseThrow()
+                .replaceFirst(".*?(?=ALTER TABLE)", ""));
+
+        // the insert under the new spelling overtakes the delete of the old one
+        assertThat(LogCapture.during(() -> write(upserts(), 1, "ann", "second")))
+                .doesNotContain("can get lost");
+        write(upserts(), 2, "Ann", null);
+        assertThat(orders()).containsExactly("ann second");
+    }
+
+    private static void write(JdbcSinkProperties setup, int offset, String key, String value) {
+        try (SinkTaskHarness task = setup.start()) {
+            task.write(SinkRecords.row(offset, key, value == null ? null : SinkRecords.fields("v", value)));
+        }
+    }
+}
