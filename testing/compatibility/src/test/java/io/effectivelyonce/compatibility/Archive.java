@@ -4,6 +4,7 @@ import io.effectivelyonce.localstack.ShippedModules;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -25,15 +26,28 @@ public record Archive(Path file) {
     /** The contents of archives that were already read, because many tests use the same ones. */
     private static final Map<Path, Map<String, byte[]>> READ = new ConcurrentHashMap<>();
 
-    /** The archives that the build of a module has created. */
+    /** The archives that the build of a module has created, in this checkout or in the one that {@code -Darchives.of} names. */
     public static Stream<Archive> of(String module) throws IOException {
-        try (Stream<Path> files = Files.list(Path.of(System.getProperty("project.root"), module, "target"))) {
+        String checkout = System.getProperty("archives.of", System.getProperty("project.root"));
+        try (Stream<Path> files = Files.list(Path.of(checkout, module, "target"))) {
             return files
                     .filter(file -> file.getFileName().toString().matches("effective.*\\.(zip|tar\\.gz)"))
                     .sorted()
                     .map(Archive::new)
                     .toList()
                     .stream();
+        }
+    }
+
+    /** The zip archive of a module. */
+    public static Archive zipOf(String module) {
+        try {
+            return of(module)
+                    .filter(archive -> archive.name().endsWith(".zip"))
+                    .findFirst()
+                    .orElseThrow(() -> new IllegalStateException(module + " is not built"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(module + " is not built", e);
         }
     }
 
@@ -89,7 +103,7 @@ public record Archive(Path file) {
     }
 
     /** Unpacks the archive into a folder. */
-    void unpack(Path folder) throws IOException {
+    public void unpack(Path folder) throws IOException {
         for (Map.Entry<String, byte[]> each : files().entrySet()) {
             Path target = folder.resolve(each.getKey());
             Files.createDirectories(target.getParent());

@@ -8,7 +8,6 @@ import io.effectivelyonce.localstack.database.Database;
 import io.effectivelyonce.localstack.kafka.KafkaBroker;
 import io.effectivelyonce.localstack.postgres.PostgresServer;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -62,7 +61,7 @@ public final class Servers implements AutoCloseable {
         worker.part(line.part())
                 .properties(root.resolve("connect-configs/worker.properties"))
                 .plugin("debezium-postgres")
-                .plugin(bundle(root))
+                .plugin(Archive.zipOf("bundle").file())
                 .exporter(root.resolve("connect-configs/monitoring/jmx-exporter.yml"))
                 .set("plugin.discovery", VersionMatrix.discovery())
                 // no test kills them, and they must keep their tasks if the machine stalls for a moment
@@ -72,15 +71,6 @@ public final class Servers implements AutoCloseable {
                 .set("config.storage.topic", "configs-" + line.suffix())
                 .set("offset.storage.topic", "offsets-" + line.suffix())
                 .set("status.storage.topic", "status-" + line.suffix());
-    }
-
-    private static Path bundle(Path root) {
-        Path folder = root.resolve("bundle/target");
-        try (DirectoryStream<Path> archives = Files.newDirectoryStream(folder, "effectively-once-*.zip")) {
-            return archives.iterator().next();
-        } catch (IOException e) {
-            throw new IllegalStateException("The plugins are not built: " + folder, e);
-        }
     }
 
     public KafkaBroker kafka() {
@@ -95,7 +85,7 @@ public final class Servers implements AutoCloseable {
         return main.workers().get(VersionMatrix.workers().indexOf(line));
     }
 
-    PostgresServer postgres(PostgresVersion line) {
+    public PostgresServer postgres(PostgresVersion line) {
         return databases.get(line);
     }
 

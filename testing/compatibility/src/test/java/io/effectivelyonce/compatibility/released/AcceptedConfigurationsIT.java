@@ -21,7 +21,9 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 class AcceptedConfigurationsIT {
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "OUTBOX")
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"OUTBOX", "SOURCE"})
     void everyConfigurationThatTheReleasedSinkAcceptedIsStillAccepted(Plugin plugin, @TempDir Path folder)
             throws Exception {
         List<String> refusals = new ArrayList<>();

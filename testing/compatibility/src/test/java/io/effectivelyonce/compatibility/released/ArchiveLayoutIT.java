@@ -35,6 +35,14 @@ class ArchiveLayoutIT {
         }
     }
 
+    @Test
+    void everyReleasedFileIsInTheArchiveOfTheCommand() throws Exception {
+        for (ReleasedFile release : ReleasedFile.ofEachRelease("archives/cli.json")) {
+            assertThat(files(Archive.zipOf("cli"), Plugin.OUTBOX))
+                    .containsAll(strings(release.json().path("files")));
+        }
+    }
+
     @ParameterizedTest
     @EnumSource
     void theManifestKeepsEveryReleasedFieldAndTheNameOfThePlugin(Plugin plugin) throws Exception {

@@ -51,8 +51,7 @@ class MetricsIT {
                 .forEach((bean, attributes) ->
                         attributes.forEach(attribute -> metrics.add((attribute + " " + tag(bean)).strip())));
 
-        assertThat(metrics)
-                .containsAll(ReleasedFile.of("metrics/" + sink + ".txt").lines());
+        assertThat(metrics).containsAll(ReleasedFile.linesOfEachRelease("metrics/" + sink + ".txt"));
     }
 
     @Test
@@ -60,7 +59,7 @@ class MetricsIT {
         Set<String> series = new TreeSet<>(scraped(Plugin.JDBC));
         series.addAll(scraped(Plugin.ELASTICSEARCH));
 
-        assertThat(series).containsAll(ReleasedFile.of("metrics/prometheus.txt").lines());
+        assertThat(series).containsAll(ReleasedFile.linesOfEachRelease("metrics/prometheus.txt"));
     }
 
     private Set<String> scraped(Plugin sink) throws IOException, InterruptedException {

@@ -2,6 +2,8 @@ package io.effectivelyonce.compatibility.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.sink.testing.FakeCluster;
+import io.effectivelyonce.sink.testing.FakeSinkTaskContext;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.time.Instant;
 import java.util.HashMap;
@@ -23,7 +25,7 @@ record PackagedSink(Callable<Object> connectors) {
     static final String TOPIC = "released";
 
     /** The timestamp of all records, shortly before the releases wrote them. */
-    private static final long CREATED = Instant.parse("2026-12-25T05:00:00Z").toEpochMilli();
+    static final long CREATED = Instant.parse("2026-12-25T05:00:00Z").toEpochMilli();
 
     private static final Map<String, String> COMMON = Map.of(
             "name",
@@ -37,6 +39,11 @@ record PackagedSink(Callable<Object> connectors) {
 
     /** Validates the options and starts a task with them. */
     SinkTaskHarness start(Map<String, String> options) throws Exception {
+        return start(options, new FakeCluster());
+    }
+
+    /** The same for a task that can read this cluster's records again. */
+    SinkTaskHarness start(Map<String, String> options, FakeCluster cluster) throws Exception {
         Map<String, String> config = new HashMap<>(COMMON);
         config.putAll(options);
         Connector connector = (Connector) connectors.call();
@@ -46,7 +53,8 @@ record PackagedSink(Callable<Object> connectors) {
         connector.start(config);
         try {
             SinkTask task = (SinkTask) connector.taskClass().getConstructor().newInstance();
-            return SinkTaskHarness.start(() -> task, connector.taskConfigs(1).get(0));
+            return SinkTaskHarness.start(
+                    () -> task, new FakeSinkTaskContext(connector.taskConfigs(1).get(0), cluster));
         } finally {
             connector.stop();
         }
@@ -54,6 +62,10 @@ record PackagedSink(Callable<Object> connectors) {
 
     /** A record whose event id ends in this number. */
     static SinkRecord record(long offset, int event, String key, SchemaAndValue value) {
+        return record(offset, event, key, value, CREATED);
+    }
+
+    static SinkRecord record(long offset, int event, String key, SchemaAndValue value, long timestamp) {
         ConnectHeaders headers = new ConnectHeaders();
         headers.addString("id", "0193df2a-6c00-7000-8000-%012d".formatted(event));
         headers.addString("eventType", "OrderPaid");
@@ -65,7 +77,7 @@ record PackagedSink(Callable<Object> connectors) {
                 value.schema(),
                 value.value(),
                 offset,
-                CREATED,
+                timestamp,
                 TimestampType.CREATE_TIME,
                 headers);
     }

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 /** The plugins that were released. */
 enum Plugin {
     OUTBOX("outbox-smt", "io.effectivelyonce.outbox.OutboxEventRouter"),
+    SOURCE("outbox-source", "io.effectivelyonce.source.PollingOutboxSourceConnector"),
     JDBC("dedupe-jdbc-sink", "io.effectivelyonce.jdbc.DedupeJdbcSinkConnector"),
     ELASTICSEARCH("es-versioned-sink", "io.effectivelyonce.elasticsearch.VersionedElasticsearchSinkConnector"),
     HTTP("idempotent-http-sink", "io.effectivelyonce.http.IdempotentHttpSinkConnector");
@@ -25,15 +26,12 @@ enum Plugin {
     }
 
     /** The zip archive of the plugin. */
-    Archive archive() throws IOException {
-        return Archive.of(label)
-                .filter(archive -> archive.name().endsWith(".zip"))
-                .findFirst()
-                .orElseThrow();
+    Archive archive() {
+        return Archive.zipOf(label);
     }
 
     /** The version in the name of the archive. */
-    String version() throws IOException {
+    String version() {
         return archive().name().replace("effectivelyonce-" + label + "-", "").replace(".zip", "");
     }
 

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.apache.kafka.connect.source.SourceConnector;
 import org.apache.kafka.connect.storage.Converter;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -27,6 +28,10 @@ final class PluginExtension implements BeforeAllCallback, AfterAllCallback {
 
     PackagedSink sink() {
         return new PackagedSink(() -> loaded.instance(plugin.type()));
+    }
+
+    SourceConnector source() throws ReflectiveOperationException {
+        return (SourceConnector) loaded.instance(plugin.type());
     }
 
     Converter exactJsonConverter() throws ReflectiveOperationException {

@@ -47,6 +47,13 @@ final class RecordingReceiver implements AutoCloseable {
         return "http://127.0.0.1:" + server.getAddress().getPort();
     }
 
+    /** Replaces the address and the secrets in a sample of the HTTP sink. */
+    void standInForTheServiceOf(Map<String, String> sample) {
+        sample.replace("http.api.url", url());
+        sample.replace("bearer.token", "token");
+        sample.replace("webhook.secrets", "whsec_" + "A".repeat(32));
+    }
+
     List<Request> requests() {
         return requests;
     }

@@ -27,11 +27,16 @@ record ReleasedFile(Path path) {
 
     /** The file with this name of each release that has one, the oldest first. */
     static List<ReleasedFile> ofEachRelease(String name) {
-        List<ReleasedFile> files = Stream.of(of(name), of("20a29de4/" + name))
-                .filter(file -> Files.exists(file.path()))
-                .toList();
+        List<ReleasedFile> files = existingOfEachRelease(name);
         assertThat(files).as(name).isNotEmpty();
         return files;
+    }
+
+    /** The same if there may be none. */
+    static List<ReleasedFile> existingOfEachRelease(String name) {
+        return Stream.of(of(name), of("20a29de4/" + name), of("cc7c8925/" + name))
+                .filter(file -> Files.exists(file.path()))
+                .toList();
     }
 
     /** The elements of the JSON arrays with this name of all releases. */
@@ -41,6 +46,15 @@ record ReleasedFile(Path path) {
             file.json().forEach(elements::add);
         }
         return elements;
+    }
+
+    /** The lines of the files with this name of all releases. */
+    static List<String> linesOfEachRelease(String name) throws IOException {
+        List<String> lines = new ArrayList<>();
+        for (ReleasedFile file : ofEachRelease(name)) {
+            lines.addAll(file.lines());
+        }
+        return lines;
     }
 
     /** The files in a folder. */

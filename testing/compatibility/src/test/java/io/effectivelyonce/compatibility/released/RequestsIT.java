@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.connect.storage.Converter;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
@@ -39,9 +40,7 @@ class RequestsIT {
             "request", Map.of(), "as JsonConverter", Map.of("date.format", "numeric", "json.decimal.format", "base64"));
 
     static Stream<Named<JsonNode>> cases() throws IOException {
-        return FOLDER.resolve("cases.json")
-                .json()
-                .valueStream()
+        return ReleasedFile.elementsOfEachRelease("requests/cases.json").stream()
                 .map(one -> Named.of(one.path("what").asText(), one));
     }
 
@@ -68,8 +67,22 @@ class RequestsIT {
     @Test
     void everyReleasedMetricStillExists() throws Exception {
         assertThat(metrics(plugin.sink()))
-                .containsAll(ReleasedFile.of("20a29de4/metrics/" + Plugin.HTTP + ".txt")
-                        .lines());
+                .containsAll(ReleasedFile.linesOfEachRelease("metrics/" + Plugin.HTTP + ".txt"));
+    }
+
+    /** The released command reads the first five words. */
+    @Test
+    void theNoteBesideAnOffsetBeginsAsReleased() throws Exception {
+        try (RecordingReceiver receiver = new RecordingReceiver(request -> 429);
+                SinkTaskHarness task = plugin.sink().start(Map.of("http.api.url", receiver.url()))) {
+            task.put(PackagedSink.orders(1)).awaitWaiting();
+
+            assertThat(task.task().preCommit(task.currentOffsets()).values())
+                    .map(OffsetAndMetadata::metadata)
+                    .singleElement()
+                    .asString()
+                    .matches("eo1 WAITING THROTTLED \\d+ \\d+( .*)?");
+        }
     }
 
     /** Every case has a path, which replaces the address of its sample. */

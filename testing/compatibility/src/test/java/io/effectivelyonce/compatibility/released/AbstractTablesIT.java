@@ -1,0 +1,299 @@
+package io.effectivelyonce.compatibility.released;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.effectivelyonce.localstack.DatabaseExtension;
+import io.effectivelyonce.sink.testing.FakeCluster;
+import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.connect.data.SchemaAndValue;
+import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.json.JsonConverter;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.apache.kafka.connect.source.SourceRecord;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Tests the plugins with the tables that cc7c8925 left in one kind of database, as a role that may not create or alter tables. The constants
+ * say what the release had done by then.
+ */
+abstract class AbstractTablesIT {
+    @RegisterExtension
+    static final PluginExtension jdbc = new PluginExtension(Plugin.JDBC);
+
+    @RegisterExtension
+    static final PluginExtension http = new PluginExtension(Plugin.HTTP);
+
+    @RegisterExtension
+    static final PluginExtension source = new PluginExtension(Plugin.SOURCE);
+
+    /** A time before the cutoffs. */
+    static final long LONG_AGO = Instant.parse("2026-11-01T00:00:00Z").toEpochMilli();
+
+    /** Began at offset 2, and wrote the orders 2, 4 and 5 while the dead letter of order 3 was on its way. */
+    static final Map<String, String> INVOICES = Map.of(
+            "dedupe.consumer", "invoices",
+            "statements", "invoice",
+            "statements.invoice.sql", "insert into invoices values (:order)");
+
+    /** Wrote the orders 10 and 11 from the offsets 0 and 1. */
+    static final Map<String, String> BY_OFFSET = Map.of(
+            "dedupe.consumer", "by-offset",
+            "event.id.from", "topic,partition,offset",
+            "statements", "invoice",
+            "statements.invoice.sql", "insert into invoices values (:order)");
+
+    /** Wrote order 21 with a retention of 30 days, which gave it a cutoff. Now no claim expires before a test run. */
+    static final Map<String, String> EXPIRING = Map.of(
+            "dedupe.consumer", "expiring",
+            "dedupe.table.name", "expiring_events",
+            "dedupe.retention.ms", Long.toString(Duration.ofDays(36_500).toMillis()),
+            "event.time.from", "value.at",
+            "statements", "invoice",
+            "statements.invoice.sql", "insert into invoices values (:order)");
+
+    /** Wrote version 3 of the lamp, and deleted the desk in version 4. The events had these numbers. */
+    static final Map<String, String> PRODUCTS = Map.of(
+            "dedupe.consumer", "products",
+            "insert.mode", "upsert",
+            "pk.mode", "record_key",
+            "pk.fields", "sku",
+            "table.name.format", "products",
+            "delete.enabled", "true",
+            "version.from", "header.version",
+            "version.column", "version");
+
+    /** Sent order 1. Order 2 was rejected, order 3 is unknown, and the result of order 4 of long ago has expired. */
+    static final Map<String, String> MAILS = Map.of(
+            "delivery.table", "deliveries",
+            "delivery.response.fields", "id",
+            "response.rules", "reject:402",
+            "behavior.on.unknown", "skip");
+
+    /** Read the rows a to e as one batch, and was killed. */
+    static final Map<String, String> OUTBOX = Map.of(
+            "name", "released",
+            "table.name", "outbox",
+            "order.column", "seq",
+            "poll.interval.ms", "10",
+            "errors.retry.timeout", "-1",
+            "transforms", "outbox",
+            "transforms.outbox.type", Plugin.OUTBOX.type(),
+            "transforms.outbox.table.field.event.key", "tenant",
+            "transforms.outbox.route.by.field", "type",
+            "transforms.outbox.binary.id.handling.mode", "text");
+
+    final DatabaseExtension database;
+    private final ReleasedFile folder;
+
+    AbstractTablesIT(DatabaseExtension database, String folder) {
+        this.database = database;
+        this.folder = ReleasedFile.of("cc7c8925/" + folder);
+    }
+
+    /** The statements that create a role whose name and password are {@code %1$s}, which is also the name of the database. */
+    abstract String restrictedRole();
+
+    @BeforeEach
+    void restore() throws IOException {
+        database.run(folder.resolve("tables.sql").text());
+        database.run(restrictedRole().formatted(database.name()));
+    }
+
+    @Test
+    void aReplayWritesOnlyTheNewEvent() throws Exception {
+        List<String> markers = markers();
+
+        write(INVOICES, order(2, 2), order(4, 4), order(5, 5), order(6, 6));
+
+        assertThat(invoices()).containsExactly("2", "4", "5", "6", "10", "11", "21");
+        assertThat(database.rows(
+                        "select next_offset from processed_offsets where consumer = 'invoices' and topic = 'released'"))
+                .containsExactly("7");
+        assertThat(markers).isNotEmpty();
+        assertThat(Long.parseLong(markers().get(0))).isGreaterThanOrEqualTo(Long.parseLong(markers.get(0)));
+    }
+
+    /** After a failover that lost commits, Kafka's offset is ahead of the database's. */
+    @Test
+    void aSinkContinuesAtTheStoredOffset() throws Exception {
+        TopicPartition partition = new TopicPartition(PackagedSink.TOPIC, 0);
+        FakeCluster cluster = new FakeCluster();
+        IntStream.range(0, 8).forEach(offset -> cluster.append(order(offset, offset)));
+        cluster.commit(partition, 7);
+
+        try (SinkTaskHarness task = jdbc.sink().start(connected("connection.", INVOICES), cluster)) {
+            task.assign(partition).awaitOutcomes();
+        }
+        assertThat(invoices()).containsExactly("2", "4", "5", "6", "7", "10", "11", "21");
+    }
+
+    @Test
+    void aRecordBelowTheBeginningOfTheClaimsStopsTheTask() {
+        assertStops(INVOICES, order(1, 1), "behavior.on.too.old");
+    }
+
+    @Test
+    void idsFromOffsetsAreKnownAgain() throws Exception {
+        write(BY_OFFSET, order(0, 10), order(1, 11), order(2, 12));
+
+        assertThat(invoices()).containsExactly("2", "4", "5", "10", "11", "12", "21");
+    }
+
+    @Test
+    void anotherFirstRecordShowsThatTheTopicWasRecreated() {
+        assertStops(BY_OFFSET, order(0, 12, PackagedSink.CREATED + 60_000), "recreated");
+    }
+
+    @Test
+    void anEventFromBeforeTheCutoffStopsTheTask() throws Exception {
+        write(EXPIRING, order(0, 21));
+
+        assertThat(invoices()).containsOnlyOnce("21");
+        assertStops(EXPIRING, order(1, 20, LONG_AGO), "behavior.on.too.old");
+    }
+
+    @Test
+    void lateEventsChangeNoRowAndBringBackNoDeletedOne() throws Exception {
+        write(PRODUCTS, product(2, 1, "lamp", "late"), product(3, 2, "desk", "late"));
+        assertThat(products()).containsExactly("lamp current 3");
+
+        write(PRODUCTS, product(4, 5, "desk", "new"));
+        assertThat(products()).containsExactly("desk new 5", "lamp current 3");
+    }
+
+    @Test
+    void aReplaySendsOnlyWhatCertainlyHadNoEffect() throws Exception {
+        try (RecordingReceiver receiver = new RecordingReceiver(request -> 200)) {
+            Map<String, String> config = connected("delivery.connection.", MAILS);
+            config.put("http.api.url", receiver.url() + "/${key}");
+            config.put("behavior.on.too.old", "skip");
+            try (SinkTaskHarness task = http.sink().start(config)) {
+                task.write(order(1, 1), order(2, 2), order(3, 3), order(4, 4, LONG_AGO), order(5, 5));
+            }
+            assertThat(receiver.requests())
+                    .map(RecordingReceiver.Request::line)
+                    .containsExactlyInAnyOrder("POST /order-2", "POST /order-5");
+        }
+        assertThat(database.rows("select response from deliveries where response is not null"))
+                .anyMatch(response -> response.contains("mail-1"));
+    }
+
+    /** In format 1, Kafka has the first two rows. In format 2 it has the first four, except the second. */
+    @ParameterizedTest
+    @CsvSource({"1, cde", "2, be"})
+    void theSourcePublishesOnlyTheRowsThatKafkaLacks(int format, String rows) throws Exception {
+        try (PackagedSource task =
+                new PackagedSource(source.source(), connected("connection.", OUTBOX), offset(format))) {
+            assertThat(task.publishUntil(this::allAreMarked))
+                    .map(record -> PackagedSource.row(record).getString("type"))
+                    .containsExactly(rows.split(""));
+        }
+    }
+
+    @Test
+    void theSourceKeepsItsRecordsAndMetrics() throws Exception {
+        try (PackagedSource task = new PackagedSource(source.source(), connected("connection.", OUTBOX), Map.of())) {
+            String row = new String(json(task.publishUntil(this::allAreMarked).get(0)), UTF_8);
+            // in MySQL, the name of the row's schema has that of the database
+            assertThat(new ObjectMapper().readTree(row.replace(database.name() + ".", "test1.")))
+                    .isEqualTo(folder.resolve("row.json").json());
+            assertThat(task.metricNames())
+                    .containsAll(ReleasedFile.linesOfEachRelease("metrics/" + Plugin.SOURCE + ".txt"));
+        }
+    }
+
+    @Test
+    void theOutboxKeepsItsOwner() throws Exception {
+        Map<String, String> second = connected("connection.", OUTBOX);
+        second.put("name", "second");
+
+        assertThat(PackagedSource.errors(source.source(), second)).anyMatch(error -> error.contains("released"));
+    }
+
+    private void assertStops(Map<String, String> options, SinkRecord record, String because) {
+        List<String> before = invoices();
+        assertThatThrownBy(() -> write(options, record)).hasStackTraceContaining(because);
+        assertThat(invoices()).isEqualTo(before);
+    }
+
+    void write(Map<String, String> options, SinkRecord... records) throws Exception {
+        try (SinkTaskHarness task = jdbc.sink().start(connected("connection.", options))) {
+            task.write(records);
+        }
+    }
+
+    Map<String, String> connected(String prefix, Map<String, String> options) {
+        Map<String, String> config = new HashMap<>(options);
+        config.put(prefix + "url", database.url());
+        config.put(prefix + "user", database.name());
+        config.put(prefix + "password", database.name());
+        return config;
+    }
+
+    /** Connect reads every whole number of an offset as a long. */
+    private Map<String, Object> offset(int format) throws IOException {
+        return new ObjectMapper()
+                .enable(DeserializationFeature.USE_LONG_FOR_INTS)
+                .readValue(folder.resolve("offset-" + format + ".json").text(), new TypeReference<>() {});
+    }
+
+    private boolean allAreMarked() {
+        return database.count("outbox where published_at is null") == 0;
+    }
+
+    private List<String> invoices() {
+        return database.rows("select * from invoices order by 1");
+    }
+
+    List<String> products() {
+        return database.rows("select sku, name, version from products order by 1");
+    }
+
+    private List<String> markers() {
+        return database.rows(
+                "select next_offset from processed_offsets where consumer = 'invoices' and topic = 'released (writer 1)'");
+    }
+
+    /** The row of a record, with its schema. */
+    private static byte[] json(SourceRecord record) {
+        try (JsonConverter converter = new JsonConverter()) {
+            converter.configure(Map.of("schemas.enable", "true"), false);
+            Struct row = PackagedSource.row(record);
+            return converter.fromConnectData(record.topic(), row.schema(), row);
+        }
+    }
+
+    static SinkRecord order(long offset, int number) {
+        return order(offset, number, PackagedSink.CREATED);
+    }
+
+    static SinkRecord order(long offset, int number, long time) {
+        return PackagedSink.record(
+                offset, number, "order-" + number, new SchemaAndValue(null, Map.of("order", number, "at", time)), time);
+    }
+
+    /** @param name null for a delete */
+    static SinkRecord product(long offset, int version, String sku, String name) {
+        SinkRecord record = PackagedSink.record(
+                offset, version, sku, new SchemaAndValue(null, name == null ? null : Map.of("name", name)));
+        record.headers().addString("version", Integer.toString(version));
+        return record;
+    }
+}

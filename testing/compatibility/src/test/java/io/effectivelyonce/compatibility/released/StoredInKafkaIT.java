@@ -1,0 +1,118 @@
+package io.effectivelyonce.compatibility.released;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.effectivelyonce.compatibility.Servers;
+import io.effectivelyonce.compatibility.SharedServers;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Tests the command with what cc7c8925 left in Kafka: dead letters, the decisions about them, and the notes beside committed offsets. */
+@ExtendWith(SharedServers.class)
+class StoredInKafkaIT {
+    @RegisterExtension
+    static final PackagedCommand command = new PackagedCommand();
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ReleasedFile FOLDER = ReleasedFile.of("cc7c8925/decisions");
+    private static final Instant SINCE = Instant.parse("2026-12-25T05:00:00Z");
+
+    private final Servers servers;
+
+    StoredInKafkaIT(Servers servers) {
+        this.servers = servers;
+    }
+
+    /**
+     * Two sinks, of which one has no claims, rejected the amounts 701 to 705. Both re-drove 701 and dismissed 702. The one with claims also
+     * dismissed and then reapplied 703, and lacks the last record of dismissing 704, as after a kill.
+     */
+    @Test
+    void decisionsAboutDeadLettersStillHold() throws Exception {
+        OperatedSink sink = OperatedSink.payments(servers, "decided").withQueue();
+        sink.keepForEver(sink.queue() + ".resolved", "compact");
+        sink.database().run(FOLDER.resolve("tables.sql").text());
+        restore(FOLDER.resolve("records.jsonl"));
+
+        try (ReleasedAnswers answers = new ReleasedAnswers("decisions")) {
+            for (String connector : List.of("decided", "decided-without-claims")) {
+                sink.commit(connector, 6, "");
+                sink.config.put("name", connector);
+                sink.config.put("dedupe.mode", connector.equals(sink.name) ? "table" : "none");
+                answers.compare("open of " + connector, run("dead-letters list --all", sink));
+                answers.compare("trace in " + connector, run("trace --key k702 --key k705", sink));
+                if (connector.equals(sink.name)) {
+                    answers.compare("trace of the others", run("trace --key k701 --key k703 --key k704", sink));
+                }
+            }
+        }
+    }
+
+    /** A note counts only while it is recent, so it is written now. */
+    @Test
+    void statusStillReadsEveryNote() throws Exception {
+        OperatedSink sink = OperatedSink.payments(servers, "noted").withTable();
+        try (KafkaProducer<String, String> producer = producer()) {
+            producer.send(new ProducerRecord<>(sink.name, 0, SINCE.toEpochMilli(), "k1", "{\"amount\":1}"))
+                    .get();
+        }
+
+        try (ReleasedAnswers answers = new ReleasedAnswers("notes")) {
+            for (String note : ReleasedFile.linesOfEachRelease("notes.txt")) {
+                sink.commit(
+                        sink.name,
+                        note.contains("ALL_") ? 1 : 0,
+                        note.replace(
+                                        "SINCE",
+                                        Long.toString(SINCE.plusSeconds(60).getEpochSecond()))
+                                .replace("NOW", Long.toString(Instant.now().getEpochSecond())));
+                JsonNode status = answers.compare(note, run("status", sink));
+                if (note.contains("SINCE")) {
+                    assertThat(status.at("/connectors/0/since").asText())
+                            .as("%s: %s", note, status)
+                            .isEqualTo(SINCE.plusSeconds(60).toString());
+                }
+            }
+        }
+    }
+
+    private PackagedCommand.Answer run(String line, OperatedSink sink) throws Exception {
+        return command.run(line + " " + command.file(sink.configAsJson()) + " --json --worker-config "
+                + command.workerConfig(servers));
+    }
+
+    private void restore(ReleasedFile records) throws Exception {
+        try (KafkaProducer<String, String> producer = producer()) {
+            for (String line : records.lines()) {
+                JsonNode stored = JSON.readTree(line);
+                ProducerRecord<String, String> record = new ProducerRecord<>(
+                        stored.get("topic").asText(),
+                        0,
+                        stored.get("timestamp").asLong(),
+                        stored.get("key").asText(),
+                        stored.get("value").asText());
+                stored.get("headers")
+                        .forEachEntry((name, value) ->
+                                record.headers().add(name, value.asText().getBytes(UTF_8)));
+                producer.send(record).get();
+            }
+        }
+    }
+
+    private KafkaProducer<String, String> producer() {
+        return new KafkaProducer<>(
+                Map.of("bootstrap.servers", servers.kafka().bootstrapServers()),
+                new StringSerializer(),
+                new StringSerializer());
+    }
+}
