@@ -94,10 +94,10 @@ final class LogicalTypeEncoder {
             return Optional.of(NumberEncoder.of(struct.schema(), number, type));
         }
         if (logical == LogicalType.CIRCLE && type.name().equals("circle")) {
-            return Optional.of("<" + point(struct.getStruct("center")) + "," + struct.get("radius") + ">");
+            return Optional.of("<" + point(part(struct, "center", Struct.class)) + "," + number(struct, "radius") + ">");
         }
         if (logical == LogicalType.LINE && type.name().equals("line")) {
-            return Optional.of("{" + struct.get("a") + "," + struct.get("b") + "," + struct.get("c") + "}");
+            return Optional.of("{" + number(struct, "a") + "," + number(struct, "b") + "," + number(struct, "c") + "}");
         }
         return logical == LogicalType.GEOMETRY ? geometry(struct, type) : branch(struct, type);
     }
@@ -121,7 +121,21 @@ final class LogicalTypeEncoder {
     }
 
     private static String point(Struct struct) {
-        return "(" + struct.get("x") + "," + struct.get("y") + ")";
+        return "(" + number(struct, "x") + "," + number(struct, "y") + ")";
+    }
+
+    /** The server checks that it is one. */
+    private static Object number(Struct struct, String field) {
+        return part(struct, field, Object.class);
+    }
+
+    private static <T> T part(Struct struct, String field, Class<T> type) {
+        Object value = ConnectValues.part(struct, field);
+        if (!type.isInstance(value)) {
+            throw new RecordException("a geometric struct lacks its field " + field
+                    + ", or has another type there than Debezium sends; correct the record, or make the column jsonb");
+        }
+        return type.cast(value);
     }
 
     /** Converts well-known binary to the extended form with this SRID; returns extended WKB unchanged. */
