@@ -36,6 +36,10 @@ public record ConnectionConfig(
         return Database.of(url);
     }
 
+    public DatabaseKind kind() {
+        return database().kind();
+    }
+
     public boolean hasPassword() {
         return password.isPresent() && !password.get().value().isEmpty();
     }

@@ -13,6 +13,8 @@ public interface Database {
         return Databases.named(url).orElse(Databases.FIRST);
     }
 
+    DatabaseKind kind();
+
     /** The beginnings of its URLs. */
     List<String> urlPrefixes();
 

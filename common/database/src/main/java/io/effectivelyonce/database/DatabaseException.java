@@ -32,16 +32,18 @@ public final class DatabaseException extends Exception {
 
     private final FailureCause reason;
     private final transient DatabaseError failure;
+    private final transient String serverText;
 
     /** @param sqlState the SQLSTATE; empty if there is none */
     public DatabaseException(FailureCause reason, String sqlState, String message) {
-        this(reason, Databases.errorOf(new SQLException("", sqlState)), message);
+        this(reason, DatabaseKind.POSTGRES.database().errorOf(new SQLException("", sqlState)), message, "");
     }
 
-    DatabaseException(FailureCause reason, DatabaseError failure, String message) {
+    DatabaseException(FailureCause reason, DatabaseError failure, String message, String serverText) {
         super(message, null, false, true);
         this.reason = reason;
         this.failure = failure;
+        this.serverText = serverText;
     }
 
     /** The configuration doesn't match the database, so one of them has to be changed. */
@@ -72,6 +74,11 @@ public final class DatabaseException extends Exception {
         return failure.code();
     }
 
+    /** What the server said about a statement; empty if nothing. It may quote values, so it must not be logged. */
+    public String serverText() {
+        return serverText;
+    }
+
     /** The column that caused the failure; empty if it wasn't a single column. */
     public Optional<String> column() {
         return failure.column();
@@ -90,7 +97,10 @@ public final class DatabaseException extends Exception {
     /** The same failure, after a check has shown that the column or key which caused it gets no value from the record. */
     public DatabaseException notFromRecord() {
         return new DatabaseException(
-                FailureCause.RECORD_OR_TABLE, failure, getMessage() + ", which gets no value from the record");
+                FailureCause.RECORD_OR_TABLE,
+                failure,
+                getMessage() + ", which gets no value from the record",
+                serverText);
     }
 
     /** Whether the login was refused, possibly because the credentials have changed. */

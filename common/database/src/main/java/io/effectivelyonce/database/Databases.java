@@ -22,11 +22,11 @@ final class Databases {
     }
 
     /** An exception that no driver has thrown is judged by its SQLSTATE, as the first kind does. */
-    static DatabaseError errorOf(SQLException thrown) {
+    static DatabaseKind kindOf(SQLException thrown) {
         return ALL.stream()
                 .filter(database -> database.hasThrown(thrown))
                 .findFirst()
                 .orElse(FIRST)
-                .errorOf(thrown);
+                .kind();
     }
 }

@@ -25,7 +25,9 @@ public enum FailureCause {
     TOO_MANY_ROWS(Kind.RECORD),
     INVALID_DATA(Kind.RECORD),
     NO_DEFAULT(Kind.UNDECIDED),
-    RECORD_OR_TABLE(Kind.UNDECIDED);
+    RECORD_OR_TABLE(Kind.UNDECIDED),
+    /** Nothing says whose fault it is. It may be an outage, so it never fails a task. */
+    UNKNOWN(Kind.UNDECIDED);
 
     private final Kind kind;
 

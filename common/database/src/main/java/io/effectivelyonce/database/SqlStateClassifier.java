@@ -12,13 +12,13 @@ public final class SqlStateClassifier {
     private SqlStateClassifier() {}
 
     /** The cause of a failed statement. */
-    public static FailureCause causeOf(SQLException thrown) {
-        return Databases.errorOf(thrown).cause();
+    public static FailureCause causeOf(DatabaseKind kind, SQLException thrown) {
+        return kind.database().errorOf(thrown).cause();
     }
 
     /** Classifies a failure of a statement, or of {@code COMMIT}, inside a transaction. */
-    public static DatabaseException ofStatement(String doing, SQLException thrown) {
-        return ofStatement(doing, List.of(), thrown);
+    public static DatabaseException ofStatement(DatabaseKind kind, String doing, SQLException thrown) {
+        return ofStatement(kind, doing, List.of(), thrown);
     }
 
     /**
@@ -26,38 +26,65 @@ public final class SqlStateClassifier {
      *
      * @param values the values of the statement in the order of its parameters; empty if it was run several times
      */
-    public static DatabaseException ofStatement(String doing, List<BoundValue> values, SQLException thrown) {
-        DatabaseError error = Databases.errorOf(thrown);
+    public static DatabaseException ofStatement(
+            DatabaseKind kind, String doing, List<BoundValue> values, SQLException thrown) {
+        DatabaseError error = kind.database().errorOf(thrown);
         return new DatabaseException(
                 error.cause(),
                 error,
                 doing + " failed with " + error.title()
                         + error.details(values).stream()
                                 .map(detail -> ", " + detail)
-                                .collect(Collectors.joining()));
+                                .collect(Collectors.joining()),
+                error.textOf(thrown));
     }
 
     /** Classifies a failure to insert claims. */
-    public static DatabaseException ofClaim(String doing, SQLException thrown) {
-        DatabaseError error = Databases.errorOf(thrown);
-        FailureCause cause = error.causeOfClaim().orElse(FailureTable.withoutRecord(error.cause()));
-        DatabaseException plain = ofStatement(doing, thrown);
+    public static DatabaseException ofClaim(DatabaseKind kind, String doing, SQLException thrown) {
+        DatabaseError error = kind.database().errorOf(thrown);
+        FailureCause cause = error.causeOfClaim().orElse(withoutRecord(error.cause()));
+        DatabaseException plain = ofStatement(kind, doing, thrown);
         String remedy = cause == FailureCause.MISCONFIGURED && cause != plain.reason()
                 ? "; look at the columns, the constraints and the triggers of the claims table"
                 : "";
-        return new DatabaseException(cause, error, plain.getMessage() + remedy);
+        return new DatabaseException(cause, error, plain.getMessage() + remedy, "");
     }
 
     /**
      * Classifies a failure to connect or to describe a statement. No value of a record has been sent yet, so no record can be the cause,
      * and the server's message can be quoted.
      */
-    public static DatabaseException beforeAnyRecord(String doing, SQLException thrown) {
-        DatabaseError error = Databases.errorOf(thrown);
+    public static DatabaseException beforeAnyRecord(DatabaseKind kind, String doing, SQLException thrown) {
+        DatabaseError error = kind.database().errorOf(thrown);
         return new DatabaseException(
-                FailureTable.withoutRecord(error.cause()),
+                withoutRecord(error.cause()),
                 error,
                 doing + " failed with " + error.title() + ": "
-                        + error.textOf(thrown).replaceFirst("\\.$", ""));
+                        + error.textOf(thrown).replaceFirst("\\.$", ""),
+                "");
+    }
+
+    private static FailureCause withoutRecord(FailureCause cause) {
+        return cause == FailureCause.UNKNOWN ? FailureCause.UNAVAILABLE : FailureTable.withoutRecord(cause);
+    }
+
+    public static FailureCause causeOf(SQLException thrown) {
+        return causeOf(Databases.kindOf(thrown), thrown);
+    }
+
+    public static DatabaseException ofStatement(String doing, SQLException thrown) {
+        return ofStatement(Databases.kindOf(thrown), doing, thrown);
+    }
+
+    public static DatabaseException ofStatement(String doing, List<BoundValue> values, SQLException thrown) {
+        return ofStatement(Databases.kindOf(thrown), doing, values, thrown);
+    }
+
+    public static DatabaseException ofClaim(String doing, SQLException thrown) {
+        return ofClaim(Databases.kindOf(thrown), doing, thrown);
+    }
+
+    public static DatabaseException beforeAnyRecord(String doing, SQLException thrown) {
+        return beforeAnyRecord(Databases.kindOf(thrown), doing, thrown);
     }
 }

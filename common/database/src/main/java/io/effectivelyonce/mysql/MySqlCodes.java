@@ -2,6 +2,7 @@ package io.effectivelyonce.mysql;
 
 import io.effectivelyonce.database.DatabaseError.LoginProblem;
 import io.effectivelyonce.database.FailureCause;
+import io.effectivelyonce.database.SqlStateClass;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
@@ -11,13 +12,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The cause of each error of MySQL and MariaDB, by its number. SQLSTATEs differ between the drivers, and put unlike errors together. The
- * manual shows the rows.
+ * The cause of each error of MySQL and MariaDB, by its number. SQLSTATEs differ between the drivers, and put unlike errors together, so
+ * their class judges only a number that has no row. The manual shows both tables.
  */
 final class MySqlCodes {
     static final int DUPLICATE = 1062;
     static final int PACKET_TOO_LARGE = 1153;
     static final int LOCK_TIMEOUT = 1205;
+    static final int NOT_SUPPORTED = 1235;
     static final int READ_ONLY = 1290;
     static final int INTERRUPTED = 1317;
     static final int AUTO_INCREMENT = 1467;
@@ -58,6 +60,17 @@ final class MySqlCodes {
                     FailureCause.INVALID_DATA,
                     "character not in the character set",
                     ""),
+            new Row(
+                    List.of(3616, 3617, 3731, 3732),
+                    FailureCause.INVALID_DATA,
+                    "longitude or latitude out of range",
+                    ""),
+            new Row(
+                    List.of(3752, 3903, 3904, 3905, 3906, 3907),
+                    FailureCause.INVALID_DATA,
+                    "the value doesn't fit a functional index",
+                    ""),
+            new Row(List.of(1339), FailureCause.INVALID_DATA, "CASE has no branch for the value", ""),
             new Row(List.of(1643, SIGNAL), FailureCause.INVALID_DATA, "raised by the database", ""),
             new Row(
                     List.of(PACKET_TOO_LARGE, 1301),
@@ -79,13 +92,16 @@ final class MySqlCodes {
                     FailureCause.RECORD_OR_TABLE,
                     "collations don't match",
                     "convert the columns to utf8mb4 with one collation"),
+            // statements are checked before any record, so a value has made this one: a search text, or SQL that a
+            // procedure builds
+            new Row(List.of(1064), FailureCause.RECORD_OR_TABLE, "syntax error", ""),
             new Row(
                     List.of(1213, 1614),
                     FailureCause.DEADLOCK,
                     "deadlock",
                     "if this continues, see the other session in SHOW ENGINE INNODB STATUS"),
             new Row(
-                    List.of(1020),
+                    List.of(1020, 3101),
                     FailureCause.LASTING_CONFLICT,
                     "another session changed the same rows",
                     "if this continues, find out which one"),
@@ -100,10 +116,25 @@ final class MySqlCodes {
                     "statement cancelled or timed out",
                     "find out what the statement waits for (SHOW PROCESSLIST)"),
             new Row(
-                    List.of(NO_CONNECTION, 1047, 1053, 1927, 4031),
+                    List.of(NO_CONNECTION, 1047, 1053, 1927, 2006, 3169, 4031),
                     FailureCause.UNAVAILABLE,
                     "no connection",
                     "{network}"),
+            new Row(
+                    List.of(2002, 2003, 9001, 9002),
+                    FailureCause.UNAVAILABLE,
+                    "a router or proxy has no server",
+                    "it continues automatically when the proxy reaches a server that accepts writes"),
+            new Row(
+                    List.of(3032),
+                    FailureCause.UNAVAILABLE,
+                    "server is in offline mode",
+                    "it continues automatically after SET GLOBAL offline_mode = OFF"),
+            new Row(
+                    List.of(3100),
+                    FailureCause.UNAVAILABLE,
+                    "the replication group refused the commit",
+                    "look at the server's log, and at the state of the group's members"),
             new Row(
                     List.of(READ_ONLY, 1792, 1836),
                     FailureCause.UNAVAILABLE,
@@ -159,11 +190,13 @@ final class MySqlCodes {
                     FailureCause.NO_PRIVILEGE,
                     "insufficient privilege",
                     "grant the user the missing privilege"),
+            new Row(List.of(OF_DRIVER), FailureCause.MISCONFIGURED, "refused by the driver", ""),
+            new Row(List.of(NOT_SUPPORTED), FailureCause.RECORD_OR_TABLE, "not supported by this server", ""),
             new Row(List.of(1049), FailureCause.MISCONFIGURED, "no such database", ""),
             new Row(List.of(1146), FailureCause.MISCONFIGURED, "no such table", ""),
             new Row(List.of(1054), FailureCause.MISCONFIGURED, "no such column", ""),
             new Row(List.of(1305), FailureCause.MISCONFIGURED, "no such function or procedure", ""),
-            new Row(List.of(1064, 1136), FailureCause.MISCONFIGURED, "invalid statement", ""),
+            new Row(List.of(1136), FailureCause.MISCONFIGURED, "not as many values as columns", ""),
             new Row(List.of(1071, 1170), FailureCause.MISCONFIGURED, "key too long", ""),
             new Row(List.of(1906, 3105), FailureCause.MISCONFIGURED, "value for a generated column", ""),
             new Row(
@@ -192,6 +225,16 @@ final class MySqlCodes {
                     "a table has no transactions",
                     "change its engine to InnoDB"));
 
+    /** The cause of a number without a row, by the classes of SQLSTATE. */
+    record ByClass(List<String> classes, FailureCause cause) {}
+
+    static final List<ByClass> BY_CLASS = List.of(
+            new ByClass(List.of("02", "20", "22", "23", "44"), FailureCause.INVALID_DATA),
+            new ByClass(List.of("0A", "21", "2F", "42"), FailureCause.RECORD_OR_TABLE),
+            new ByClass(List.of("25", "40", "70"), FailureCause.UNAVAILABLE),
+            new ByClass(List.of("28"), FailureCause.LOGIN_REFUSED),
+            new ByClass(List.of("3D"), FailureCause.MISCONFIGURED));
+
     /** MySQL goes on with the highest {@code int} when the numbers are used up, and reports it as a duplicate. */
     private static final Pattern LAST_NUMBER =
             Pattern.compile("Duplicate entry '(2147483647|4294967295)' for key '[^']+\\.PRIMARY'$");
@@ -202,16 +245,21 @@ final class MySqlCodes {
         return ROWS.stream().filter(row -> row.numbers().contains(number)).findFirst();
     }
 
-    /** An unknown error never rejects a record. */
-    static FailureCause causeOf(int number) {
-        return row(number).map(Row::cause).orElse(FailureCause.MISCONFIGURED);
+    static FailureCause causeOf(int number, String state) {
+        return row(number)
+                .map(Row::cause)
+                .or(() -> BY_CLASS.stream()
+                        .filter(row -> row.classes().contains(SqlStateClass.of(state)))
+                        .map(ByClass::cause)
+                        .findFirst())
+                .orElse(FailureCause.UNKNOWN);
     }
 
-    static Optional<LoginProblem> loginProblem(int number) {
+    static Optional<LoginProblem> loginProblem(int number, String state) {
         if (List.of(PASSWORD_UNPROTECTED, TLS_REQUIRED, TLS_FAILED, READ_ONLY).contains(number)) {
             return Optional.of(LoginProblem.SETTING);
         }
-        return causeOf(number) == FailureCause.LOGIN_REFUSED
+        return causeOf(number, state) == FailureCause.LOGIN_REFUSED
                 ? Optional.of(LoginProblem.WRONG_CREDENTIALS)
                 : Optional.empty();
     }

@@ -5,6 +5,7 @@ import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.Database;
 import io.effectivelyonce.database.DatabaseCheck;
 import io.effectivelyonce.database.DatabaseError;
+import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.database.IdentifierSyntax;
 import io.effectivelyonce.database.Sql;
@@ -18,6 +19,11 @@ import java.util.Optional;
 
 /** MySQL and MariaDB. Either kind of URL works with either server. */
 public final class MySqlDatabase implements Database {
+    @Override
+    public DatabaseKind kind() {
+        return DatabaseKind.MYSQL;
+    }
+
     @Override
     public List<String> urlPrefixes() {
         return List.of("jdbc:mysql:", "jdbc:mariadb:");

@@ -5,6 +5,7 @@ import io.effectivelyonce.database.ConnectionOptionNames;
 import io.effectivelyonce.database.DatabaseError;
 import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.IdentifierSyntax;
+import io.effectivelyonce.database.SqlStateClass;
 import io.effectivelyonce.database.SqlStateHints;
 import io.effectivelyonce.database.TableName;
 import java.sql.SQLException;
@@ -17,7 +18,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** An error of MySQL or MariaDB. The server sends names only as part of a text that also quotes values, so they are cut out of it. */
-record MySqlError(int number, Optional<TableName> tableName, Optional<String> column, Optional<String> constraint)
+record MySqlError(
+        int number, String state, Optional<TableName> tableName, Optional<String> column, Optional<String> constraint)
         implements DatabaseError {
 
     // Each pattern starts at the beginning of a message without a value, or ends at the end of one, after the value.
@@ -45,6 +47,7 @@ record MySqlError(int number, Optional<TableName> tableName, Optional<String> co
         List<String> table = names(TABLE, text);
         return new MySqlError(
                 number,
+                Objects.requireNonNullElse(cause.getSQLState(), "HY000"),
                 table.isEmpty() ? Optional.empty() : Optional.of(new TableName(table, IdentifierSyntax.MYSQL)),
                 names(COLUMN, text).stream().findFirst(),
                 names(CONSTRAINT, text).stream().findFirst());
@@ -87,15 +90,16 @@ record MySqlError(int number, Optional<TableName> tableName, Optional<String> co
 
     @Override
     public String title() {
-        return "error " + number
+        return "error " + number + " ("
                 + MySqlCodes.row(number)
-                        .map(row -> " (" + row.description() + ")")
-                        .orElse("");
+                        .map(MySqlCodes.Row::description)
+                        .orElseGet(() -> "SQLSTATE " + state + ": " + SqlStateClass.nameOf(state))
+                + ")";
     }
 
     @Override
     public FailureCause cause() {
-        return MySqlCodes.causeOf(number);
+        return MySqlCodes.causeOf(number, state);
     }
 
     @Override
@@ -120,11 +124,15 @@ record MySqlError(int number, Optional<TableName> tableName, Optional<String> co
 
     @Override
     public Optional<LoginProblem> loginProblem() {
-        return MySqlCodes.loginProblem(number);
+        return MySqlCodes.loginProblem(number, state);
     }
 
     @Override
     public Optional<String> hint(ConnectionOptionNames options) {
+        if (cause() == FailureCause.UNKNOWN) {
+            return Optional.of(
+                    "look the number up in the server's manual, or with its program perror, and see its log");
+        }
         return MySqlCodes.row(number)
                 .map(MySqlCodes.Row::hint)
                 .filter(hint -> !hint.isEmpty())

@@ -48,6 +48,13 @@ final class PostgresCodes {
                         && !failure.routine().equals(ServerFailure.FUNCTION));
         static final Clue OF_A_VALUE =
                 new Clue("caused by a value, such as a text search query", failure -> !failure.inFunction());
+        static final Clue CLOSED = new Clue(
+                "the database accepts no connections",
+                failure -> failure.routine().equals("CheckMyDatabase"));
+        static final Clue OF_A_PARAMETER = new Clue(
+                "while a parameter is read", failure -> failure.parameter().isPresent());
+        static final Clue OF_THE_DRIVER =
+                new Clue("from the driver", failure -> failure.routine().isEmpty());
         static final Clue OWN_CLASS = new Clue(
                 "a class that PostgreSQL itself doesn't use",
                 failure -> !SERVER_CLASSES.contains(failure.state().substring(0, 2)));
@@ -67,6 +74,7 @@ final class PostgresCodes {
             row("08004 08P01", Clue.LOGIN_REFUSED, FailureCause.LOGIN_REFUSED, "a wrong password or startup parameter"),
             row("28", Clue.ANYTHING, FailureCause.LOGIN_REFUSED, "a wrong user or password"),
             row("54000", Clue.TRANSACTION_IDS, FailureCause.UNAVAILABLE, "the server needs a vacuum"),
+            row("55000", Clue.CLOSED, FailureCause.UNAVAILABLE, "maintenance"),
             row("2200H", Clue.ANYTHING, FailureCause.UNAVAILABLE, "a sequence is used up"),
             row("23503 23001", Clue.CONSTRAINT, FailureCause.MISSING_REFERENCE, "foreign key violation"),
             row("23505 23P01", Clue.CONSTRAINT, FailureCause.DUPLICATE_KEY, "another row has the value"),
@@ -76,12 +84,9 @@ final class PostgresCodes {
             row("23514", Clue.ANYTHING, FailureCause.RECORD_OR_TABLE, "there is no partition for the row"),
             row("42501", Clue.ROW_SECURITY, FailureCause.RECORD_OR_TABLE, "the row is not allowed"),
             row("21000", Clue.ANYTHING, FailureCause.TOO_MANY_ROWS, "more than one row, or the same row twice"),
-            row("XX000", Clue.ANYTHING, FailureCause.RECORD_OR_TABLE, "an error inside the server or an extension"),
-            row(
-                    "22 23001 23503 23505 23P01 27000 44000 54000 54001 P0001 P0002 P0003 P0004",
-                    Clue.ANYTHING,
-                    FailureCause.INVALID_DATA,
-                    "the data breaks a rule"),
+            row("XX000", Clue.ANYTHING, FailureCause.UNKNOWN, "an error inside the server, an extension or a proxy"),
+            row("99999", Clue.OF_THE_DRIVER, FailureCause.UNKNOWN, "a login plugin has failed"),
+            row("20 22 23 27 44 54000 54001 P0", Clue.ANYTHING, FailureCause.INVALID_DATA, "the data breaks a rule"),
             row("42704", Clue.SETTING, FailureCause.UNKNOWN_SETTING, "a trigger, default or policy reads it"),
             row(
                     "42704",
@@ -101,7 +106,21 @@ final class PostgresCodes {
                     "connection, resources, shutdown, disk, read-only"),
             row("42501", Clue.ANYTHING, FailureCause.NO_PRIVILEGE, "a missing privilege"),
             row("42P10", Clue.ANYTHING, FailureCause.NO_CONFLICT_KEY, "no unique index matches ON CONFLICT"),
-            row("", Clue.ANYTHING, FailureCause.MISCONFIGURED, "a wrong statement or a missing table"));
+            row(
+                    "3F 42",
+                    Clue.OF_A_PARAMETER,
+                    FailureCause.RECORD_OR_TABLE,
+                    "the value names something that doesn't exist"),
+            row(
+                    "26 2D 3D 3F 42 55 F0 XX",
+                    Clue.ANYTHING,
+                    FailureCause.MISCONFIGURED,
+                    "a wrong statement or a missing table"),
+            row(
+                    "",
+                    Clue.ANYTHING,
+                    FailureCause.RECORD_OR_TABLE,
+                    "a value or a statement that a function doesn't support"));
 
     private PostgresCodes() {}
 

@@ -4,6 +4,7 @@ import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.Database;
 import io.effectivelyonce.database.DatabaseCheck;
 import io.effectivelyonce.database.DatabaseError;
+import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.database.IdentifierSyntax;
 import io.effectivelyonce.database.Sql;
@@ -29,6 +30,11 @@ public final class PostgresDatabase implements Database {
 
     private static final String READ_ONLY =
             "SELECT pg_is_in_recovery() OR current_setting('transaction_read_only')::boolean";
+
+    @Override
+    public DatabaseKind kind() {
+        return DatabaseKind.POSTGRES;
+    }
 
     @Override
     public List<String> urlPrefixes() {

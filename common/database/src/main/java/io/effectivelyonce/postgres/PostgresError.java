@@ -4,6 +4,7 @@ import io.effectivelyonce.database.BoundValue;
 import io.effectivelyonce.database.ConnectionOptionNames;
 import io.effectivelyonce.database.DatabaseError;
 import io.effectivelyonce.database.FailureCause;
+import io.effectivelyonce.database.SqlStateClass;
 import io.effectivelyonce.database.TableName;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -68,8 +69,9 @@ record PostgresError(ServerFailure failure) implements DatabaseError {
 
     @Override
     public String title() {
-        String name = NAMES.get(code());
-        return "SQLSTATE " + (code().isEmpty() ? "unknown" : code()) + (name == null ? "" : " (" + name + ")");
+        return code().isEmpty()
+                ? "SQLSTATE unknown"
+                : "SQLSTATE " + code() + " (" + NAMES.getOrDefault(code(), SqlStateClass.nameOf(code())) + ")";
     }
 
     @Override

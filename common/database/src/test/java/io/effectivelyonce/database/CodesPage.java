@@ -2,7 +2,6 @@ package io.effectivelyonce.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.effectivelyonce.database.DatabaseException.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,12 +26,12 @@ public final class CodesPage {
                 .isEqualTo(expected);
     }
 
-    public static String text(Kind kind) {
-        return switch (kind) {
+    public static String text(FailureCause cause) {
+        return switch (cause.kind()) {
             case RECORD -> "the record";
             case ENVIRONMENT, CONFLICT -> "the server";
             case CONFIGURATION -> "the configuration";
-            case UNDECIDED -> "the record or its table";
+            case UNDECIDED -> cause == FailureCause.UNKNOWN ? "the record or the server" : "the record or its table";
         };
     }
 

@@ -8,6 +8,7 @@ import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.Database;
 import io.effectivelyonce.database.DatabaseCheck;
 import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.Sql;
@@ -17,6 +18,9 @@ import io.effectivelyonce.localstack.MySqlExtension;
 import io.effectivelyonce.localstack.mysql.MySqlVersion;
 import io.effectivelyonce.localstack.proxy.TcpProxy;
 import io.effectivelyonce.localstack.server.TestCertificates;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -179,7 +183,7 @@ abstract class AbstractMySqlDatabaseIT {
             SELECT * FROM missing | MISCONFIGURED | table test1.missing
             USE test_missing | MISCONFIGURED | 1049
             CALL missing() | MISCONFIGURED | 1305
-            SELEC 'Private' | MISCONFIGURED | 1064
+            SELEC 'Private' | RECORD_OR_TABLE | 1064
             INSERT INTO parts VALUES (1, 1) | MISCONFIGURED | 1136
             CREATE TABLE wide (id varchar(999) PRIMARY KEY) | MISCONFIGURED | 1071
             CREATE TABLE wide (id text PRIMARY KEY) | MISCONFIGURED | 1170
@@ -325,6 +329,30 @@ abstract class AbstractMySqlDatabaseIT {
         } finally {
             database.run("DROP TABLE old" + (gtids ? "; SET GLOBAL enforce_gtid_consistency = DEFAULT" : ""));
         }
+    }
+
+    /** Routers and proxies answer in place of the server's greeting, and without a SQLSTATE. */
+    @ParameterizedTest
+    @ValueSource(ints = {2003, 9001, 1129, 7777})
+    void anErrorInPlaceOfTheGreetingIsAnOutage(int number) throws Exception {
+        try (ServerSocket router = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            CompletableFuture<DatabaseException> refused =
+                    CompletableFuture.supplyAsync(() -> loginFailure(config("127.0.0.1:" + router.getLocalPort(), "")));
+            try (Socket client = router.accept()) {
+                client.getOutputStream()
+                        .write(new byte[] {7, 0, 0, 0, -1, (byte) number, (byte) (number >> 8), 'd', 'o', 'w', 'n'});
+                assertThat(refused.join().reason())
+                        .as(refused.join().getMessage())
+                        .isEqualTo(FailureCause.UNAVAILABLE);
+            }
+        }
+    }
+
+    private static DatabaseException loginFailure(ConnectionConfig config) {
+        return SqlStateClassifier.beforeAnyRecord(
+                DatabaseKind.MYSQL,
+                "connecting",
+                assertThrows(SQLException.class, () -> ConnectionFactory.connect(config)));
     }
 
     @Test

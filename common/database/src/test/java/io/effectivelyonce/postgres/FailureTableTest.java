@@ -33,7 +33,11 @@ class FailureTableTest {
         "23514, Rexec_stmt_raise,       INVALID_DATA",
         "23514, RExecFindPartition,     RECORD_OR_TABLE",
         "42501, RExecWithCheckOptions,  RECORD_OR_TABLE",
-        "XX000, Rlwgeom_from_text,      RECORD_OR_TABLE",
+        "XX000, Rlwgeom_from_text,      UNKNOWN",
+        "99999, '',                     UNKNOWN",
+        "55000, RCheckMyDatabase,       UNAVAILABLE",
+        "42P01, Wportal parameter $1,   RECORD_OR_TABLE",
+        "2F005, '',                     RECORD_OR_TABLE",
         "22P02, Rstring_to_uuid,        INVALID_DATA",
         "42601, Rtsquery_yyerror,       INVALID_DATA",
         "42704, Rfind_option,           UNKNOWN_SETTING",
@@ -91,7 +95,7 @@ class FailureTableTest {
                                                 .collect(Collectors.joining(", ")),
                                 row.clue().text(),
                                 row.description(),
-                                CodesPage.text(row.cause().kind())))
+                                CodesPage.text(row.cause())))
                         .collect(Collectors.joining());
     }
 }

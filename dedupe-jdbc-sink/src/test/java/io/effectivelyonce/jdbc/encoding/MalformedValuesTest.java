@@ -7,6 +7,7 @@ import io.effectivelyonce.jdbc.mysql.value.MySqlType;
 import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.selector.SelectedValue;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
@@ -30,8 +31,9 @@ class MalformedValuesTest {
             List.of("center radius x y a b c wkb srid scale value year month day hour nanos".split(" "));
 
     private static final List<ColumnType> COLUMNS = Stream.<ColumnType>concat(
-                    Stream.of("circle line point geometry bytea text jsonb date time timestamptz interval numeric varbit _text hstore"
-                                    .split(" "))
+                    Stream.of(
+                                    "circle line point geometry bytea text jsonb date time timestamptz interval numeric varbit _text hstore"
+                                            .split(" "))
                             .map(PostgresType::new),
                     Stream.of("geometry blob vector text json date time(6) datetime(6) decimal(9,2) bit(8) set('a')"
                                     .split(" "))
@@ -44,14 +46,17 @@ class MalformedValuesTest {
                 SelectedValue.of(SchemaBuilder.string().name(name).build(), "x"),
                 SelectedValue.of(SchemaBuilder.string().name(name).build(), ""),
                 SelectedValue.of(SchemaBuilder.int64().name(name).build(), Long.MIN_VALUE + 1),
-                SelectedValue.of(SchemaBuilder.int64().name(name).build(), new Date(0)),
+                SelectedValue.of(SchemaBuilder.int64().name(name).build(), Date.from(Instant.EPOCH)),
                 SelectedValue.of(SchemaBuilder.int32().name(name).build(), Integer.MAX_VALUE),
                 SelectedValue.of(SchemaBuilder.float64().name(name).build(), Double.NaN),
                 SelectedValue.of(SchemaBuilder.bool().name(name).build(), true),
                 SelectedValue.of(SchemaBuilder.bytes().name(name).build(), new byte[0]),
-                SelectedValue.of(SchemaBuilder.array(Schema.STRING_SCHEMA).name(name).build(), List.of("x")),
                 SelectedValue.of(
-                        SchemaBuilder.map(Schema.STRING_SCHEMA, Schema.STRING_SCHEMA).name(name).build(),
+                        SchemaBuilder.array(Schema.STRING_SCHEMA).name(name).build(), List.of("x")),
+                SelectedValue.of(
+                        SchemaBuilder.map(Schema.STRING_SCHEMA, Schema.STRING_SCHEMA)
+                                .name(name)
+                                .build(),
                         Map.of("x", "y")))) {
             shapes.add(plain);
             if (!(plain.value() instanceof Date)) {
@@ -97,7 +102,8 @@ class MalformedValuesTest {
 
     @Test
     void theErrorNamesTheFieldThatAShapeLacks() {
-        SelectedValue circle = struct("io.debezium.data.geometry.Circle", List.of("radius"), Schema.FLOAT64_SCHEMA, 1.0);
+        SelectedValue circle =
+                struct("io.debezium.data.geometry.Circle", List.of("radius"), Schema.FLOAT64_SCHEMA, 1.0);
         assertThatThrownBy(() -> new PostgresType("circle").encode(circle, false, warning -> {}))
                 .isInstanceOf(RecordException.class)
                 .hasMessageContaining("lacks its field center");

@@ -31,7 +31,7 @@ class SqlStatesIT {
             "58030");
 
     private static final List<String> OF_CONFIGURATIONS =
-            List.of("0A000", "26000", "28P01", "3D000", "3F000", "42P01", "42P10", "XX001");
+            List.of("42703", "26000", "28P01", "3D000", "3F000", "42P01", "42P10", "XX001");
 
     /** Raises the SQLSTATEs in the table faults for payments of the amounts there. */
     private static final int MARKED = 666;

@@ -94,7 +94,8 @@ final class LogicalTypeEncoder {
             return Optional.of(NumberEncoder.of(struct.schema(), number, type));
         }
         if (logical == LogicalType.CIRCLE && type.name().equals("circle")) {
-            return Optional.of("<" + point(part(struct, "center", Struct.class)) + "," + number(struct, "radius") + ">");
+            return Optional.of(
+                    "<" + point(part(struct, "center", Struct.class)) + "," + number(struct, "radius") + ">");
         }
         if (logical == LogicalType.LINE && type.name().equals("line")) {
             return Optional.of("{" + number(struct, "a") + "," + number(struct, "b") + "," + number(struct, "c") + "}");
