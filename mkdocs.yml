@@ -72,6 +72,7 @@ nav:
       - operating/worker-configuration.md
       - operating/kubernetes.md
       - operating/monitoring.md
+      - operating/retention.md
       - operating/errors.md
       - operating/command.md
       - operating/by-rest.md

@@ -9,6 +9,10 @@ groups:
       - record: effectively_once:replay_window_ms
         expr: vector(7 * 86400000)
 
+      # The shortest retention.ms of the topics that the sinks read. Set your own; here Kafka's default.
+      - record: effectively_once:retention_ms
+        expr: vector(168 * 3600000)
+
       - alert: ConnectWorkerDown
         expr: up{job="connect"} == 0
         for: 2m
@@ -60,6 +64,58 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: '{{ $labels.connector }} takes new events of a recreated topic for old ones'
+
+      - alert: RecordsLost
+        expr: |
+          sum by (connector) (increase(kafka_connect_plugins_lost_records_total[1h])) > 0
+            or sum by (connector) (kafka_connect_plugins_lost_records_total unless kafka_connect_plugins_lost_records_total offset 1h) > 0
+            or max by (connector) (effectively_once_needs_attention{kind="lost"})
+        labels: {severity: critical}
+        annotations:
+          summary: 'Kafka has removed records that {{ $labels.connector }} had not read'
+
+      - alert: UnreadRecordsExpire
+        # the seconds left, once half of the retention is over; status knows each topic's own, also of a stopped sink
+        expr: |
+          min by (connector) (effectively_once_retention_left_seconds and on (connector) effectively_once_needs_attention{kind="expires"})
+            or clamp_min(
+              scalar(effectively_once:retention_ms)
+                - (max by (connector) (kafka_connect_plugins_pending_record_age_ms) > scalar(effectively_once:retention_ms) / 2),
+              0) / 1000
+        for: 15m
+        labels: {severity: critical}
+        annotations:
+          summary: 'Kafka may remove unread records of {{ $labels.connector }} in {{ $value | humanizeDuration }}'
+
+      - alert: SinkStoppedTooLong
+        # shorten the time if a topic's retention or the brokers' offsets.retention.minutes is less than a week
+        expr: |
+          max by (connector) (kafka_connect_connector_status{status=~"stopped|paused"})
+            and on (connector) kafka_connect_connector_connector_type{connector_type="sink"}
+        for: 72h
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $labels.connector }} has read nothing for three days; by default Kafka forgets its records and offsets in four more'
+
+      # These three need the metrics of effectively-once status --prometheus: no worker knows of their causes.
+      - alert: HangingTransaction
+        expr: max by (connector) (effectively_once_needs_attention{kind="transaction"})
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: '{{ $labels.connector }} can''t read past a transaction that doesn''t end'
+
+      - alert: DeadLettersExpire
+        expr: max by (connector) (effectively_once_needs_attention{kind="queue"})
+        labels: {severity: warning}
+        annotations:
+          summary: 'The queue of {{ $labels.connector }} has lost dead letters, or will lose open ones'
+
+      - alert: OffsetsExpired
+        expr: max by (connector) (effectively_once_needs_attention{kind="offsets"})
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $labels.connector }} doesn''t run and has no committed offsets'
 
       - alert: SinkStalled
         # lag without progress: records wait, in Kafka or in the task, and for ten minutes none got an outcome

@@ -29,6 +29,18 @@ rules:
     labels: {connector: "$1", task: "$2", status: "$3"}
     type: GAUGE
 
+  # So are the state and the type of a connector. A stopped one has no tasks.
+  - pattern: 'kafka\.connect<type=connector-metrics, connector=([^,>]+)><>status: ([a-z_-]+)'
+    name: kafka_connect_connector_status
+    value: 1
+    labels: {connector: "$1", status: "$2"}
+    type: GAUGE
+  - pattern: 'kafka\.connect<type=connector-metrics, connector=([^,>]+)><>connector-type: ([a-z]+)'
+    name: kafka_connect_connector_connector_type
+    value: 1
+    labels: {connector: "$1", connector_type: "$2"}
+    type: GAUGE
+
   # What Connect measures of each task.
   - pattern: 'kafka\.connect<type=(sink-task|source-task|connector-task|task-error)-metrics, connector=([^,>]+), task=([0-9]+)><>([a-z0-9-]+)-total:'
     name: kafka_connect_$1_$4_total

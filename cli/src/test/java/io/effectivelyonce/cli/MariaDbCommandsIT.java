@@ -63,7 +63,7 @@ class MariaDbCommandsIT extends AbstractCommandIT {
     }
 
     @Test
-    void debeziumIsStuckWhileItsDatabaseIsDownButNotOnAReplica() throws Exception {
+    void debeziumIsStuckIfItsLoginIsRefusedButNotOnAReplica() throws Exception {
         try (TcpProxy proxy = new TcpProxy(mariadb.server().port())) {
             useDatabase("database.");
             set(
@@ -81,7 +81,7 @@ class MariaDbCommandsIT extends AbstractCommandIT {
             set("database.password=" + stack.secret("token"));
             run("status " + configFile()).exits(1).prints("stuck", "refuses the credentials");
             proxy.disconnect();
-            run(status).exits(1).prints("stuck", "the server is down");
+            run(status).exits(1).prints("cannot-know", "127.0.0.1:" + proxy.port());
         }
     }
 }

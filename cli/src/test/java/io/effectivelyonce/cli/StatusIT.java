@@ -41,7 +41,7 @@ class StatusIT extends AbstractCommandIT {
                 awaitStatus("stuck", "a lock", "pg_stat_activity");
                 assertThat(trace("--key k1 --key k2 --key k3")).containsExactly("filtered", "applied", "not-read-yet");
                 proxy.disconnect();
-                awaitStatus("the server is down");
+                awaitStatus("the server is down or can't be reached: 127.0.0.1:" + proxy.port());
                 run("trace NAME --key k3").exits(3).prints("cannot-know");
             }
             sql("alter role NAME nologin");
@@ -101,6 +101,12 @@ class StatusIT extends AbstractCommandIT {
 
         set("connection.user=nobody");
         run("status " + configFile()).exits(1).prints("stuck", "checked from this machine");
+
+        try (TcpProxy closed = new TcpProxy(stack.servers.postgres().port())) {
+            closed.disconnect();
+            set("connection.url=jdbc:postgresql://127.0.0.1:" + closed.port() + "/command");
+            run("status " + configFile()).exits(1).prints("cannot-know", "127.0.0.1:" + closed.port());
+        }
     }
 
     @Test
@@ -172,7 +178,7 @@ class StatusIT extends AbstractCommandIT {
     }
 
     @Test
-    void aSourceIsStuckWhileItsDatabaseIsDownOrRefusesItsLogin() throws Exception {
+    void aSourceIsStuckIfItsLoginIsRefusedButNotForWhatThisMachineCannotReach() throws Exception {
         try (TcpProxy proxy = new TcpProxy(stack.servers.postgres().port())) {
             polledOutbox();
             set("connection.url=jdbc:postgresql://127.0.0.1:" + proxy.port() + "/command");
@@ -190,10 +196,10 @@ class StatusIT extends AbstractCommandIT {
             proxy.disconnect();
             assertThat(run(both + " --json")
                             .exits(1)
-                            .prints("the server is down")
+                            .prints("127.0.0.1:" + proxy.port() + " is down or can't be reached from this machine")
                             .json()
                             .findValuesAsText("state"))
-                    .containsExactly("stuck", "stuck");
+                    .containsExactly("cannot-know", "cannot-know");
         }
     }
 

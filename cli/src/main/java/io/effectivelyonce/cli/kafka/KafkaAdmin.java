@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
@@ -76,6 +77,10 @@ public final class KafkaAdmin implements AutoCloseable {
                             .configs(Map.of("cleanup.policy", "compact"))))
                     .all());
         }
+    }
+
+    <T> T ask(Function<Admin, Future<T>> request) {
+        return result(request.apply(admin));
     }
 
     /** Waits for the result of a request to these brokers. */

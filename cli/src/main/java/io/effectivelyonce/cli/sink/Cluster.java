@@ -113,9 +113,15 @@ public final class Cluster implements AutoCloseable {
         return readers.computeIfAbsent(settings, absent -> new TopicReader(settings, report));
     }
 
+    /** For a command that asks again and again, each time with the connectors' present configurations. */
+    public void closeSinks() {
+        sinks.forEach(Sink::close);
+        sinks.clear();
+    }
+
     @Override
     public void close() {
-        sinks.forEach(Sink::close);
+        closeSinks();
         readers.values().forEach(TopicReader::close);
         admins.values().forEach(KafkaAdmin::close);
     }

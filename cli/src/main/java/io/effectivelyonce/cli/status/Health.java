@@ -2,10 +2,19 @@ package io.effectivelyonce.cli.status;
 
 import io.effectivelyonce.cli.connect.Connector;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** What {@code status} says of a connector. */
-public record Health(State state, Optional<Long> lag, Optional<Instant> since, String why, String remedy) {
+public record Health(
+        State state,
+        Optional<Long> lag,
+        Optional<Instant> since,
+        String why,
+        String remedy,
+        List<Notice> notices,
+        Map<Figure, Number> figures) {
     /** RUNNING is Connect's word, for a connector whose progress the command can't see. */
     public enum State {
         MOVING,
@@ -14,10 +23,19 @@ public record Health(State state, Optional<Long> lag, Optional<Instant> since, S
         CANNOT_KNOW,
         BEHIND,
         STUCK,
+        LOST,
         UNASSIGNED,
         FAILED,
         PAUSED,
         STOPPED
+    }
+
+    /** The numbers that are known of some connectors. Their names are those of the metrics. */
+    public enum Figure {
+        OPEN_DEAD_LETTERS,
+        REQUESTS_IN_DOUBT,
+        RETENTION_LEFT_SECONDS,
+        BACKLOG_SECONDS
     }
 
     /** For a connector about which Kafka could not be asked. */
@@ -27,18 +45,30 @@ public record Health(State state, Optional<Long> lag, Optional<Instant> since, S
     }
 
     static Health of(State state, String why, String remedy) {
-        return new Health(state, Optional.empty(), Optional.empty(), why, remedy);
+        return new Health(state, Optional.empty(), Optional.empty(), why, remedy, List.of(), Map.of());
     }
 
     Health withLag(long records) {
-        return new Health(state, Optional.of(records), since, why, remedy);
+        return new Health(state, Optional.of(records), since, why, remedy, notices, figures);
     }
 
     Health beginning(Instant time) {
-        return new Health(state, lag, Optional.of(time), why, remedy);
+        return new Health(state, lag, Optional.of(time), why, remedy, notices, figures);
+    }
+
+    Health withState(State other) {
+        return new Health(other, lag, since, why, remedy, notices, figures);
+    }
+
+    Health withRemedy(String other) {
+        return new Health(state, lag, since, why, other, notices, figures);
+    }
+
+    Health with(List<Notice> found, Map<Figure, Number> known) {
+        return new Health(state, lag, since, why, remedy, List.copyOf(found), known);
     }
 
     public boolean isFine() {
-        return remedy.isEmpty();
+        return remedy.isEmpty() && notices.stream().noneMatch(Notice::urgent);
     }
 }

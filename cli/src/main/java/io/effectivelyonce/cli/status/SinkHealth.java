@@ -1,8 +1,5 @@
 package io.effectivelyonce.cli.status;
 
-import io.effectivelyonce.cli.deadletters.DeadLetterQueue;
-import io.effectivelyonce.cli.deadletters.Resolutions;
-import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.Place;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.sink.OffsetMove;
@@ -17,78 +14,40 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
-import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.TopicPartition;
 
 /** Finds out whether a sink moves, from Connect's state, its offsets and the notes of its tasks, and at last from its server. */
-public final class SinkHealth {
-    /** A note's time is rounded down to minutes. */
-    private static final Duration NOTE_AGE = Duration.ofMinutes(1);
-
+final class SinkHealth {
     /** The time that resumed tasks get to start and to join their group. */
     private static final Duration TASK_START = Duration.ofSeconds(30);
 
-    private static final int MOST_DEAD_LETTERS = 1_000;
-
     private final Sink sink;
-    private final Map<TopicPartition, OffsetAndMetadata> commits;
-    private final List<OffsetRange> ranges;
-    /** The first uncommitted record of each partition that has one. */
-    private final List<ConsumerRecord<byte[], byte[]>> waiting;
-    /** A healthy task has committed what came before this time. */
-    private final Instant overdue;
+    private final Backlog backlog;
+    private final Servers servers;
+    private final OpenEvents open;
 
-    private SinkHealth(Sink sink) {
+    SinkHealth(Sink sink, Backlog backlog, Servers servers, OpenEvents open) {
         this.sink = sink;
-        this.overdue = Instant.now()
-                .minus(sink.worker().commitInterval().multipliedBy(2))
-                .minusSeconds(5);
-        this.ranges = sink.reader().ranges(sink.topics());
-        this.commits = sink.commits();
-        this.waiting = sink.reader()
-                .firstOfEach(ranges.stream()
-                        .map(range -> commits.containsKey(range.partition())
-                                ? range.notBefore(commits.get(range.partition()).offset())
-                                : range)
-                        .toList());
+        this.backlog = backlog;
+        this.servers = servers;
+        this.open = open;
     }
 
-    public static Health of(Sink sink) {
-        SinkHealth facts = new SinkHealth(sink);
+    Health find() {
         return ConnectHealth.of(sink.connector())
-                .or(facts::notedWait)
-                .or(facts::silent)
-                .or(facts::missingTopic)
-                .orElseGet(facts::working)
-                .withLag(facts.lag());
-    }
-
-    private long lag() {
-        Map<TopicPartition, Long> ends =
-                ranges.stream().collect(Collectors.toMap(OffsetRange::partition, OffsetRange::until));
-        return waiting.stream()
-                .map(Place::of)
-                .mapToLong(first -> ends.get(first.partition()) - first.offset())
-                .sum();
-    }
-
-    private Optional<TaskNote> note(TopicPartition partition) {
-        return Optional.ofNullable(commits.get(partition)).flatMap(commit -> TaskNote.parse(commit.metadata()));
-    }
-
-    private Optional<TaskNote> recentNote(Place place) {
-        return note(place.partition())
-                .filter(note -> note.written().plus(NOTE_AGE).isAfter(overdue));
+                .or(this::notedWait)
+                .or(this::hangingTransaction)
+                .or(this::silent)
+                .or(this::missingTopic)
+                .orElseGet(this::working);
     }
 
     private Optional<Health> notedWait() {
-        return waiting.stream()
+        return backlog.waiting.stream()
                 .sorted(Comparator.comparingLong(ConsumerRecord::timestamp))
                 .map(Place::of)
-                .flatMap(place -> recentNote(place)
+                .flatMap(place -> backlog
+                        .recentNote(place.partition())
                         .filter(note -> note.state() == TaskNote.State.WAITING)
                         .map(note -> explain(note.cause(), place).beginning(note.since()))
                         .stream())
@@ -98,10 +57,16 @@ public final class SinkHealth {
     private Health explain(WaitCause cause, Place first) {
         return switch (cause) {
             case UNAVAILABLE ->
-                stuck("the server is down or can't be reached", "bring it back; the task continues on its own");
+                stuck(
+                        "the server is down or can't be reached: " + servers.names(),
+                        "bring it back; the task continues on its own");
+            case SERVER_ERROR ->
+                stuck(
+                        "the server answers with a status of 500 or above: " + servers.targetName(),
+                        "see its log, and the worker's; the task tries again on its own");
             case CREDENTIALS ->
                 stuck(
-                        "the server refuses the credentials",
+                        "the server refuses the credentials: " + servers.names(),
                         "correct the secret or the user's rights; the task tries again on its own");
             case LOCK ->
                 stuck(
@@ -132,24 +97,47 @@ public final class SinkHealth {
         return url.contains("mysql:") || url.contains("mariadb:") ? "SHOW PROCESSLIST" : "the database";
     }
 
+    private Optional<Health> hangingTransaction() {
+        return backlog.transactions.stream()
+                .filter(backlog::hangs)
+                .findFirst()
+                .map(hanging -> stuck(
+                                "a producer hasn't ended its transaction, and the sink can't read past it",
+                                "stop or restart that producer; if none is left, run kafka-transactions.sh"
+                                        + " --bootstrap-server $KAFKA find-hanging --topic "
+                                        + hanging.heldBack().partition().topic() + ", and abort what it lists")
+                        .beginning(hanging.since().orElseThrow()));
+    }
+
     /** A task that starts during an outage has no offset to which it could add a note. */
     private Optional<Health> silent() {
-        return waiting.stream()
-                .filter(first -> first.timestamp() < overdue.toEpochMilli()
-                        && recentNote(Place.of(first)).isEmpty())
+        return backlog.waiting.stream()
+                .filter(first -> first.timestamp() < backlog.overdue.toEpochMilli()
+                        && backlog.recentNote(Place.of(first).partition()).isEmpty())
                 .min(Comparator.comparing((ConsumerRecord<byte[], byte[]> first) ->
                                 recentMove(first).isPresent())
                         .thenComparingLong(ConsumerRecord::timestamp))
-                .map(first -> probe().map(problem -> stuck(
-                                "checked from this machine: " + problem, "repair that; the task continues on its own"))
+                .map(first -> checkedHere(first)
                         .orElseGet(() -> uncommitted(first))
                         .beginning(recentMove(first).orElse(Instant.ofEpochMilli(first.timestamp()))));
     }
 
+    /** That this machine can't reach a server says nothing about the worker's. */
+    private Optional<Health> checkedHere(ConsumerRecord<byte[], byte[]> first) {
+        return servers.unreachable()
+                .map(server -> Health.of(
+                        Health.State.CANNOT_KNOW,
+                        "record " + Place.of(first) + " is not committed, and " + server
+                                + " can't be reached from this machine",
+                        "check that server, or ask from a worker's machine"))
+                .or(() -> probe().map(problem ->
+                        stuck("checked from this machine: " + problem, "repair that; the task continues on its own")));
+    }
+
     private Optional<Instant> recentMove(ConsumerRecord<byte[], byte[]> first) {
-        return Optional.ofNullable(commits.get(Place.of(first).partition()))
+        return Optional.ofNullable(backlog.commits.get(Place.of(first).partition()))
                 .flatMap(OffsetMove::timeOf)
-                .filter(time -> time.plus(TASK_START).isAfter(overdue));
+                .filter(time -> time.plus(TASK_START).isAfter(backlog.overdue));
     }
 
     private Health uncommitted(ConsumerRecord<byte[], byte[]> first) {
@@ -192,11 +180,14 @@ public final class SinkHealth {
     }
 
     private Health working() {
-        Health.State state = waiting.isEmpty() ? Health.State.IDLE : Health.State.MOVING;
-        List<Optional<TaskNote>> notes = ranges.stream()
+        Health.State state = backlog.lag() == 0 ? Health.State.IDLE : Health.State.MOVING;
+        List<Optional<TaskNote>> notes = backlog.ranges.stream()
                 .filter(range -> range.until() > 0)
-                .map(range -> note(range.partition()))
+                .map(range -> backlog.note(range.partition()))
                 .toList();
+        if (notes.isEmpty() && backlog.lag() > 0) {
+            return Health.of(state, "", "");
+        }
         if (notes.isEmpty()) {
             // brokers that create topics on demand also create a misspelt one
             return Health.of(
@@ -212,7 +203,7 @@ public final class SinkHealth {
                             "check when.in with: effectively-once preview " + sink.name())
                     .beginning(notes.get(0).orElseThrow().since());
         }
-        if (allSay(notes, TaskNote.State.ALL_REJECTED) && !deadLettersAreResolved()) {
+        if (allSay(notes, TaskNote.State.ALL_REJECTED) && !open.areSettled()) {
             return Health.of(
                             state,
                             "records were rejected, and none applied, since the tasks started",
@@ -220,27 +211,6 @@ public final class SinkHealth {
                     .beginning(notes.get(0).orElseThrow().since());
         }
         return Health.of(state, "", "");
-    }
-
-    /** A task knows nothing of what the command has sent again or dismissed. False if that can't be found out quickly. */
-    private boolean deadLettersAreResolved() {
-        try {
-            long queued = sink
-                    .reader()
-                    .ranges(DeadLetterQueue.topic(sink).stream().toList())
-                    .stream()
-                    .mapToLong(OffsetRange::size)
-                    .sum();
-            if (queued > MOST_DEAD_LETTERS) {
-                return false;
-            }
-            DeadLetterQueue queue = new DeadLetterQueue(sink, Instant.EPOCH, original -> true);
-            try (Resolutions resolutions = new Resolutions(sink)) {
-                return !queue.originals().isEmpty() && queue.open(resolutions).isEmpty();
-            }
-        } catch (CommandException | KafkaException e) {
-            return false;
-        }
     }
 
     private static boolean allSay(List<Optional<TaskNote>> notes, TaskNote.State state) {

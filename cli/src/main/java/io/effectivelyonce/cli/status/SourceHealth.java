@@ -31,7 +31,9 @@ public final class SourceHealth {
             }
             return DebeziumHealth.of(connector, worker).orElseGet(() -> Health.of(Health.State.RUNNING, "", ""));
         } catch (SQLException e) {
-            return refused(SqlStateClassifier.beforeAnyRecord("asking its database from this machine", e));
+            return refused(
+                    SqlStateClassifier.beforeAnyRecord("asking its database from this machine", e),
+                    new Servers(connector, worker).names());
         } catch (CommandException | KafkaException e) {
             return Health.of(
                     Health.State.CANNOT_KNOW,
@@ -40,18 +42,19 @@ public final class SourceHealth {
         }
     }
 
-    private static Health refused(DatabaseException failure) {
+    private static Health refused(DatabaseException failure, String server) {
         String detail = ": " + failure.getMessage();
         return switch (failure.waitCause()) {
+            // that this machine can't reach it says nothing about the worker's
             case UNAVAILABLE ->
                 Health.of(
-                        Health.State.STUCK,
-                        "the server is down or can't be reached" + detail,
-                        "bring it back, or ask from a worker's machine");
+                        Health.State.CANNOT_KNOW,
+                        server + " is down or can't be reached from this machine" + detail,
+                        "check that server, or ask from a worker's machine");
             case CREDENTIALS ->
                 Health.of(
                         Health.State.STUCK,
-                        "the server refuses the credentials" + detail,
+                        server + " refuses the credentials" + detail,
                         "correct the secret or the user's rights, or ask from a worker's machine");
             default -> Health.of(Health.State.STUCK, failure.getMessage(), "repair that, and see the worker's log");
         };

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -176,6 +177,16 @@ final class OffsetTracker<E> {
                 .filter(state -> !state.pendingRecords.isEmpty())
                 .mapToLong(state -> state.pendingRecords.first().since())
                 .reduce((one, other) -> one - other < 0 ? one : other);
+    }
+
+    /** The earliest timestamp among the first pending records of the partitions. */
+    OptionalLong oldestTimestamp() {
+        return states.values().stream()
+                .filter(state -> !state.pendingRecords.isEmpty())
+                .map(state -> state.pendingRecords.first().record().timestamp())
+                .filter(Objects::nonNull)
+                .mapToLong(Long::longValue)
+                .min();
     }
 
     /** The largest distance of all partitions from the lowest offset without an outcome to the one after the last delivered. */

@@ -23,18 +23,29 @@ public final class OutcomeMetrics {
     private static final Metric OLDEST_PENDING = Metric.of(
             "oldest-pending-ms",
             "Milliseconds since the oldest record without an outcome was delivered; 0 if there is none.");
+    private static final Metric RECORD_AGE = Metric.of(
+            "pending-record-age-ms",
+            "Age, by its timestamp, of the oldest record that a partition waits at, in milliseconds; 0 if there is none."
+                    + " Kafka may remove the record when this reaches the topic's retention.ms.");
     private static final Metric WATERMARK_LAG = Metric.of(
             "watermark-lag",
             "Largest distance, over the task's partitions, from the watermark to the last delivered offset, in offsets.");
 
     /** The metrics of every sink. */
-    public static final List<Metric> METRICS =
-            List.of(RECORDS, DEAD_LETTERS, OLDEST_PENDING, WATERMARK_LAG, WaitingMetrics.WAITING, WaitingMetrics.SINCE);
+    public static final List<Metric> METRICS = List.of(
+            RECORDS,
+            DEAD_LETTERS,
+            OLDEST_PENDING,
+            RECORD_AGE,
+            WATERMARK_LAG,
+            WaitingMetrics.WAITING,
+            WaitingMetrics.SINCE);
 
     private final Map<Outcome, LongAdder> counts = new EnumMap<>(Outcome.class);
     private Optional<TaskMetrics> metrics = Optional.empty();
     private Optional<TaggedCounter> deadLetters = Optional.empty();
     private volatile OptionalLong oldestSince = OptionalLong.empty();
+    private volatile OptionalLong oldestTimestamp = OptionalLong.empty();
     private volatile long lag;
 
     public OutcomeMetrics() {
@@ -49,7 +60,13 @@ public final class OutcomeMetrics {
         deadLetters = Optional.of(new TaggedCounter(DEAD_LETTERS, shown));
         counts.forEach((outcome, count) -> shown.show(RECORDS, outcome.label(), count::sum));
         shown.show(OLDEST_PENDING, this::oldestPendingMillis);
+        shown.show(RECORD_AGE, this::recordAgeMillis);
         shown.show(WATERMARK_LAG, () -> lag);
+    }
+
+    private long recordAgeMillis() {
+        long now = System.currentTimeMillis();
+        return Math.max(0, now - oldestTimestamp.orElse(now));
     }
 
     private long oldestPendingMillis() {
@@ -70,8 +87,10 @@ public final class OutcomeMetrics {
      * Updates the metrics of pending records.
      *
      * @param since when the oldest record without an outcome was delivered, on the clock of {@link System#nanoTime()}
+     * @param timestamp that of the oldest record that a partition waits at
      */
-    void pending(OptionalLong since, long offsets) {
+    void pending(OptionalLong since, OptionalLong timestamp, long offsets) {
+        oldestTimestamp = timestamp;
         oldestSince = since;
         lag = offsets;
         metrics.ifPresent(TaskMetrics::showWaiting);

@@ -96,7 +96,12 @@ public final class StartedSinkTask<E> {
         if (tracker.hasPending() || committable.isBehind()) {
             context.timeout(POLL_WHILE_PENDING.toMillis());
         }
-        outcomes.pending(tracker.oldestPending(), tracker.lag());
+        outcomes.pending(tracker.oldestPending(), tracker.oldestTimestamp(), tracker.lag());
+    }
+
+    /** Whether a delivered record has no outcome yet. */
+    public boolean hasPending() {
+        return tracker.hasPending();
     }
 
     /**

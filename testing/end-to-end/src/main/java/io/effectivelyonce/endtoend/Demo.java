@@ -104,6 +104,7 @@ public final class Demo implements Callable<Integer> {
             terminal.tell("Seed " + chosen + "; logs in " + fromHere(stack.resolve("logs")));
             terminal.tell("Starting PostgreSQL, Kafka, Elasticsearch and a Connect worker");
             try (Pipeline pipeline = Pipeline.start(checkout, stack)) {
+                pipeline.createQueues();
                 return new DemoScenario(pipeline, orders, chosen, terminal).run(source, began);
             }
         }

@@ -105,6 +105,7 @@ public final class StackCommand implements Runnable {
             description = "Runs the stack until the process is ended. The command up starts this in the background.")
     void keep() throws IOException, SQLException, InterruptedException {
         try (Pipeline pipeline = Pipeline.start(Checkout.find(), folder.resolve("servers"))) {
+            pipeline.createQueues();
             state().remember(pipeline);
             new CountDownLatch(1).await();
         }

@@ -6,6 +6,7 @@ import io.effectivelyonce.core.metrics.Metric;
 import io.effectivelyonce.sink.OutcomeMetrics;
 import io.effectivelyonce.sink.replay.ReusedOffsets;
 import io.effectivelyonce.sink.replay.TooOldRecords;
+import io.effectivelyonce.sink.task.LostRecords;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
@@ -40,7 +41,9 @@ class MetricsPageTest {
         Map<String, List<Metric>> sections = new LinkedHashMap<>();
         sections.put(
                 "Every sink",
-                Stream.concat(OutcomeMetrics.METRICS.stream(), Stream.of(TooOldRecords.METRIC, ReusedOffsets.METRIC))
+                Stream.concat(
+                                OutcomeMetrics.METRICS.stream(),
+                                Stream.of(TooOldRecords.METRIC, ReusedOffsets.METRIC, LostRecords.METRIC))
                         .toList());
         sections.put("dedupe-jdbc-sink", metrics("io.effectivelyonce.jdbc.writer.WriterMetrics"));
         sections.put("es-versioned-sink", metrics("io.effectivelyonce.elasticsearch.bulk.BulkMetrics"));

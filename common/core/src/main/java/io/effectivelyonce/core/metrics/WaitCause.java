@@ -3,6 +3,8 @@ package io.effectivelyonce.core.metrics;
 /** Why records wait, in terms that are the same for every server. */
 public enum WaitCause {
     UNAVAILABLE,
+    /** The server answers, with an error of its own. */
+    SERVER_ERROR,
     CREDENTIALS,
     LOCK,
     THROTTLED,
@@ -18,7 +20,7 @@ public enum WaitCause {
             case "401", "403", "407" -> CREDENTIALS;
             case "429" -> THROTTLED;
             case "408" -> UNAVAILABLE;
-            default -> status.startsWith("4") ? RECORD : UNAVAILABLE;
+            default -> status.startsWith("4") ? RECORD : status.startsWith("5") ? SERVER_ERROR : UNAVAILABLE;
         };
     }
 }

@@ -31,6 +31,7 @@ public abstract class AbstractSinkTask<E> extends SinkTask {
 
     private final SinkOptions options;
     private StartedSinkTask<E> started;
+    private LostRecords lost;
     private Optional<TaskNotes> notes = Optional.empty();
 
     protected AbstractSinkTask(SinkOptions options) {
@@ -56,7 +57,7 @@ public abstract class AbstractSinkTask<E> extends SinkTask {
         TaskMetrics metrics = TaskMetrics.of(context);
         startWith(props, metrics, outcomes, RedriveOptions.isEnabled(props));
         if (Boolean.parseBoolean(props.getOrDefault(TaskNote.OPTION, "true"))) {
-            notes = Optional.of(new TaskNotes(outcomes, metrics.waiting()));
+            notes = Optional.of(new TaskNotes(outcomes, metrics.waiting(), lost));
         }
     }
 
@@ -64,6 +65,7 @@ public abstract class AbstractSinkTask<E> extends SinkTask {
             Map<String, String> props, TaskMetrics metrics, OutcomeMetrics outcomes, boolean readsDeadLetters) {
         ErrorTolerance tolerance = ErrorTolerance.of(props, context);
         outcomes.showIn(metrics);
+        lost = new LostRecords(context, new ConsumerLead(props), metrics);
         Parts<E> parts = startParts(props, tolerance, metrics);
         RecordConverter<E> converter = EventFilter.around(props, parts.converter());
         if (readsDeadLetters) {
@@ -75,23 +77,33 @@ public abstract class AbstractSinkTask<E> extends SinkTask {
 
     @Override
     public final void open(Collection<TopicPartition> partitions) {
+        lost.open(partitions);
         started.open(partitions);
     }
 
     @Override
     public final void put(Collection<SinkRecord> records) {
         refreshIfRefused(() -> options.normalize(context.configs()));
+        Map<TopicPartition, OffsetSpan> batch = OffsetSpan.of(records);
+        lost.check(batch);
+        notes.ifPresent(task -> task.delivered(batch));
         started.put(records);
+        if (records.isEmpty() && !started.hasPending()) {
+            lost.idle();
+        }
     }
 
     @Override
     public final Map<TopicPartition, OffsetAndMetadata> preCommit(Map<TopicPartition, OffsetAndMetadata> delivered) {
+        lost.committing(delivered);
         Map<TopicPartition, OffsetAndMetadata> safe = started.preCommit(delivered);
         return notes.map(task -> task.addTo(safe, delivered)).orElse(safe);
     }
 
     @Override
     public final void close(Collection<TopicPartition> partitions) {
+        lost.close(partitions);
+        notes.ifPresent(task -> task.close(partitions));
         started.close(partitions);
     }
 

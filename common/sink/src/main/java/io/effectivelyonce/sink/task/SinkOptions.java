@@ -2,6 +2,7 @@ package io.effectivelyonce.sink.task;
 
 import io.effectivelyonce.core.RetryConfig;
 import io.effectivelyonce.core.config.OptionGroup;
+import io.effectivelyonce.core.config.OptionText;
 import io.effectivelyonce.core.connector.ConnectorOptions;
 import io.effectivelyonce.sink.ErrorTolerance;
 import io.effectivelyonce.sink.config.RedriveOptions;
@@ -17,6 +18,7 @@ import org.apache.kafka.common.config.ConfigDef;
 
 /** The options of a sink: those that every sink has, with their problems and warnings, and its own. */
 public abstract class SinkOptions extends ConnectorOptions {
+    private static final String GROUP_PROTOCOL = "consumer.override.group.protocol";
 
     private final ConfigDef definitions = new ConfigDef();
 
@@ -66,6 +68,11 @@ public abstract class SinkOptions extends ConnectorOptions {
         ErrorTolerance.warning(props).ifPresent(warnings::add);
         RetryConfig.of(values).warning().ifPresent(warnings::add);
         warnings.addAll(EventFilter.warnings(props));
+        if (OptionText.text(props, GROUP_PROTOCOL).equalsIgnoreCase("consumer")) {
+            warnings.add(
+                    GROUP_PROTOCOL + " is consumer. With it, Connect 4.3.1 fails a task that loses a partition"
+                            + " (UnsupportedOperationException in WorkerSinkTask), though no record is lost; remove the option");
+        }
         return warnings;
     }
 }

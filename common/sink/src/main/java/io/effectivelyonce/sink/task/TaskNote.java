@@ -4,7 +4,13 @@ import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.core.metrics.WaitCause;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.config.ConfigDef;
 
 /**
@@ -13,17 +19,60 @@ import org.apache.kafka.common.config.ConfigDef;
  *
  * @param since when the task began to wait, or else when it started
  * @param written rounded down to minutes, because Connect commits whenever the text changes
+ * @param reading what it adds about this partition, as in {@code rate=12.50 lost=17-20}
  */
-public record TaskNote(State state, WaitCause cause, Instant since, Instant written) {
+public record TaskNote(State state, WaitCause cause, Instant since, Instant written, Reading reading) {
     static final String OPTION = "offset.notes";
     private static final String FORMAT = "eo1";
 
-    /** A partition that has no pending records has no note, unless no record of the task has had an effect. */
+    /** A partition without pending records has no note, unless it has a reading or no record of the task has had an effect. */
     public enum State {
         WORKING,
         WAITING,
         ALL_FILTERED,
         ALL_REJECTED
+    }
+
+    /** The offsets from one to before another, which Kafka removed before the task read them. */
+    public record Gap(long from, long until) {
+        public long size() {
+            return until - from;
+        }
+    }
+
+    /**
+     * How the task reads a partition.
+     *
+     * @param rate the offsets that it commits in a second; 0 if none
+     * @param passed from the committed offset to before this one there are only markers and aborted records; 0 if that isn't known
+     * @param lost the largest gaps since the task started
+     */
+    public record Reading(double rate, long passed, List<Gap> lost) {
+        static final Reading NONE = new Reading(0, 0, List.of());
+
+        private static final Pattern WORD = Pattern.compile(" (rate|passed|lost)=([\\d.]+)(?:-(\\d+))?");
+
+        private static Reading parse(String metadata) {
+            double rate = 0;
+            long passed = 0;
+            List<Gap> lost = new ArrayList<>();
+            for (Matcher word = WORD.matcher(metadata); word.find(); ) {
+                switch (word.group(1)) {
+                    case "rate" -> rate = Double.parseDouble(word.group(2));
+                    case "passed" -> passed = Long.parseLong(word.group(2));
+                    default -> lost.add(new Gap(Long.parseLong(word.group(2)), Long.parseLong(word.group(3))));
+                }
+            }
+            return new Reading(rate, passed, List.copyOf(lost));
+        }
+
+        private String text() {
+            return (rate > 0 ? String.format(Locale.ROOT, " rate=%.2f", rate) : "")
+                    + (passed > 0 ? " passed=" + passed : "")
+                    + lost.stream()
+                            .map(gap -> " lost=" + gap.from() + "-" + gap.until())
+                            .collect(Collectors.joining());
+        }
     }
 
     static void define(OptionGroup group) {
@@ -33,8 +82,8 @@ public record TaskNote(State state, WaitCause cause, Instant since, Instant writ
                 true,
                 null,
                 ConfigDef.Importance.LOW,
-                "Whether a task notes why it waits in the metadata of its committed offsets, in at most 64 bytes. The command"
-                        + " effectively-once status reads these notes.");
+                "Whether a task notes why it waits, its rate and lost records in the metadata of its committed offsets, in at"
+                        + " most 256 bytes. The command effectively-once status reads these notes.");
     }
 
     /** Empty for metadata in another format. */
@@ -48,13 +97,15 @@ public record TaskNote(State state, WaitCause cause, Instant since, Instant writ
                     State.valueOf(words[1]),
                     WaitCause.valueOf(words[2]),
                     Instant.ofEpochSecond(Long.parseLong(words[3])),
-                    Instant.ofEpochSecond(Long.parseLong(words[4]))));
+                    Instant.ofEpochSecond(Long.parseLong(words[4])),
+                    Reading.parse(metadata)));
         } catch (IllegalArgumentException | DateTimeException e) {
             return Optional.empty();
         }
     }
 
     String text() {
-        return FORMAT + " " + state + " " + cause + " " + since.getEpochSecond() + " " + written.getEpochSecond();
+        return FORMAT + " " + state + " " + cause + " " + since.getEpochSecond() + " " + written.getEpochSecond()
+                + reading.text();
     }
 }

@@ -6,6 +6,7 @@ import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.OutcomeMetrics;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -16,34 +17,54 @@ import org.apache.kafka.common.TopicPartition;
 final class TaskNotes {
     private final OutcomeMetrics outcomes;
     private final WaitingMetrics waiting;
+    private final LostRecords lost;
+    private final CommitRates rates = new CommitRates(System::nanoTime);
     private final Instant started = Instant.now();
 
-    TaskNotes(OutcomeMetrics outcomes, WaitingMetrics waiting) {
+    TaskNotes(OutcomeMetrics outcomes, WaitingMetrics waiting, LostRecords lost) {
         this.outcomes = outcomes;
         this.waiting = waiting;
+        this.lost = lost;
+    }
+
+    void delivered(Map<TopicPartition, OffsetSpan> batch) {
+        batch.forEach((partition, span) -> rates.delivered(partition, span.first()));
+    }
+
+    void close(Collection<TopicPartition> partitions) {
+        rates.close(partitions);
     }
 
     Map<TopicPartition, OffsetAndMetadata> addTo(
             Map<TopicPartition, OffsetAndMetadata> safe, Map<TopicPartition, OffsetAndMetadata> delivered) {
         Map<TopicPartition, OffsetAndMetadata> noted = new HashMap<>(safe);
-        String busy = busy().text();
-        Optional<String> idle =
-                withoutEffect().map(state -> new TaskNote(state, WaitCause.OTHER, started, started).text());
-        safe.forEach((partition, next) -> {
-            boolean pending = next.offset() < delivered.get(partition).offset();
-            Optional<String> note = pending ? Optional.of(busy) : idle.filter(text -> next.offset() > 0);
-            note.ifPresent(
-                    text -> noted.put(partition, new OffsetAndMetadata(next.offset(), next.leaderEpoch(), text)));
-        });
+        safe.forEach((partition, next) -> note(
+                        partition,
+                        next.offset(),
+                        next.offset() < delivered.get(partition).offset())
+                .ifPresent(note ->
+                        noted.put(partition, new OffsetAndMetadata(next.offset(), next.leaderEpoch(), note.text()))));
         return noted;
     }
 
-    private TaskNote busy() {
+    private Optional<TaskNote> note(TopicPartition partition, long offset, boolean pending) {
+        long passed = lost.passed(partition);
+        TaskNote.Reading reading = new TaskNote.Reading(
+                rates.committed(partition, offset, pending),
+                !pending && passed > offset ? passed : 0,
+                lost.gaps(partition));
         Instant now = Instant.now().truncatedTo(ChronoUnit.MINUTES);
-        return waiting.longest()
-                .map(wait ->
-                        new TaskNote(TaskNote.State.WAITING, wait.cause(), Instant.ofEpochMilli(wait.since()), now))
-                .orElseGet(() -> new TaskNote(TaskNote.State.WORKING, WaitCause.OTHER, started, now));
+        if (pending) {
+            return Optional.of(waiting.longest()
+                    .map(wait -> new TaskNote(
+                            TaskNote.State.WAITING, wait.cause(), Instant.ofEpochMilli(wait.since()), now, reading))
+                    .orElseGet(() -> new TaskNote(TaskNote.State.WORKING, WaitCause.OTHER, started, now, reading)));
+        }
+        return withoutEffect()
+                .filter(state -> offset > 0)
+                .or(() -> Optional.of(TaskNote.State.WORKING).filter(state -> !reading.equals(TaskNote.Reading.NONE)))
+                .map(state ->
+                        new TaskNote(state, WaitCause.OTHER, started, reading.rate() > 0 ? now : started, reading));
     }
 
     private Optional<TaskNote.State> withoutEffect() {

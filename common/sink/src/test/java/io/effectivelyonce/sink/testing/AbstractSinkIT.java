@@ -177,6 +177,7 @@ public abstract class AbstractSinkIT {
         "when.in, Placed|Paid, separate several values with commas",
         "when.from, value.name, no effect without when.in",
         "retry.backoff.ms, 60, is above retry.backoff.max.ms",
+        "consumer.override.group.protocol, CONSUMER, fails a task that loses a partition",
         "errors.tolerance, none, set errors.tolerance=all"
     })
     void aLikelyMistakeIsLoggedByValidationAndByTheTask(String key, String value, String warning) {
@@ -255,7 +256,7 @@ public abstract class AbstractSinkIT {
                             .extracting(TaskNote::cause)
                             .containsExactly(WaitCause.UNAVAILABLE));
             reconnect();
-            assertThat(running.awaitOutcomes().notes()).isEmpty();
+            assertThat(running.awaitOutcomes().notes()).allMatch(note -> note.state() == TaskNote.State.WORKING);
         }
     }
 
@@ -268,7 +269,8 @@ public abstract class AbstractSinkIT {
             assertThat(running.write(event(1, "Placed")).notes())
                     .extracting(TaskNote::state)
                     .isEqualTo(notes ? List.of(TaskNote.State.ALL_FILTERED) : List.of());
-            assertThat(running.write(event(2, "Paid")).notes()).isEmpty();
+            assertThat(running.write(event(2, "Paid")).notes())
+                    .allMatch(note -> note.state() == TaskNote.State.WORKING);
         }
     }
 

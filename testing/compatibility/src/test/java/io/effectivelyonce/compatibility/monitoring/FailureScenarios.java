@@ -17,6 +17,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.common.TopicPartition;
 
 /** The sinks on one worker: one without problems, and one for each problem that raises an alert. */
 final class FailureScenarios {
@@ -60,6 +63,8 @@ final class FailureScenarios {
     void start() throws Exception {
         toDatabase("quiet");
         toDatabase("troubled");
+        toDatabase("late");
+        toDatabase("abandoned");
         toDatabase("forgetful")
                 .putAll(Map.of(
                         "dedupe.table.create", "true",
@@ -93,12 +98,12 @@ final class FailureScenarios {
      * sink.
      */
     private void warmUp() throws Exception {
-        for (String each : List.of("quiet", "troubled", "forgetful", "recreated")) {
+        for (String each : List.of("quiet", "troubled", "forgetful", "recreated", "late")) {
             flow.sendOrder(name(each), "first", uuidv7(Duration.ZERO));
         }
         flow.sendProduct(name("frozen"), "lamp", 1_000);
         flow.sendMail(name("doubtful"), "first-order", UUID.randomUUID().toString());
-        for (String each : List.of("quiet", "troubled", "forgetful", "recreated", "frozen", "doubtful")) {
+        for (String each : List.of("quiet", "troubled", "forgetful", "recreated", "frozen", "doubtful", "late")) {
             await().atMost(START).until(() -> applied(name(each)) > 0);
         }
     }
@@ -185,6 +190,22 @@ final class FailureScenarios {
         flow.sendMail(name("doubtful"), MailServer.UNKNOWN, UUID.randomUUID().toString());
         flow.sendOrder(name("forgetful"), "too-old", uuidv7(Duration.ofDays(3)));
         reuseAnOffset(name("recreated"));
+        rest.stop(name("abandoned"));
+        removeUnreadRecords(name("late"));
+    }
+
+    private void removeUnreadRecords(String sink) throws Exception {
+        rest.stop(sink);
+        flow.sendOrders(
+                sink,
+                Stream.generate(UUID::randomUUID).limit(4).map(UUID::toString).toList(),
+                1);
+        try (Admin admin = servers.kafka().admin()) {
+            admin.deleteRecords(Map.of(new TopicPartition(sink, 0), RecordsToDelete.beforeOffset(4)))
+                    .all()
+                    .get();
+        }
+        rest.resume(sink);
     }
 
     /** Sends a record to an offset that, by the tables, an earlier topic of that name had an hour ago. */

@@ -42,8 +42,10 @@ final class MonitoringFiles {
     }
 
     private static String quickened(String rules) {
-        Matcher spans =
-                SPAN.matcher(rules.replace("for: 50h", "for: 5m").replace("_seconds_ago > 30", "_seconds_ago > 10"));
+        Matcher spans = SPAN.matcher(rules.replace("for: 50h", "for: 5m")
+                .replace("for: 72h", "for: 20m")
+                .replace("168 * 3600000", "20000")
+                .replace("_seconds_ago > 30", "_seconds_ago > 10"));
         return spans.replaceAll(
                 span -> span.group(1) + span.group(2) + (span.group(3).equals("h") ? "m" : "s"));
     }

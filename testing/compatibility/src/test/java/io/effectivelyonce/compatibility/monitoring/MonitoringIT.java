@@ -51,8 +51,19 @@ class MonitoringIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
 
     /** The alerts that a machine raises if it stalls for some seconds, which count as minutes here. They must end again. */
-    private static final Set<String> OF_A_SLOW_MACHINE =
-            Set.of("ConnectWorkerDown", "ConnectRebalancing", "ServerWaiting", "SinkStalled");
+    private static final Set<String> OF_A_SLOW_MACHINE = Set.of(
+            "ConnectWorkerDown",
+            "ConnectRebalancing",
+            "ServerWaiting",
+            "SinkStalled",
+            "UnreadRecordsExpire",
+            "SinkStoppedTooLong");
+
+    /** The metrics of {@code status --prometheus}, which the command's tests check, and the alerts that have no other source. */
+    private static final String OF_THE_COMMAND = "effectively_once_";
+
+    private static final Set<String> ALERTS_OF_THE_COMMAND =
+            Set.of("HangingTransaction", "DeadLettersExpire", "OffsetsExpired");
 
     /** An alert, and the sink or address that raised it. */
     private record Raised(String alert, String about) {}
@@ -141,6 +152,8 @@ class MonitoringIT {
             expected.add(new Raised("OutboxBacklog", each.name("backlog")));
             expected.add(new Raised("ServerWaiting", each.name("backlog")));
             expected.add(new Raised("ReusedOffsets", each.name("recreated")));
+            expected.add(new Raised("RecordsLost", each.name("late")));
+            expected.add(new Raised("SinkStoppedTooLong", each.name("abandoned")));
         }
         theseAreRaisedAndNoOther(expected);
 
@@ -148,6 +161,7 @@ class MonitoringIT {
             each.fillTheDisk();
             expected.add(new Raised("ServerWaiting", each.name("troubled")));
             expected.add(new Raised("SinkStalled", each.name("troubled")));
+            expected.add(new Raised("UnreadRecordsExpire", each.name("troubled")));
         }
         theseAreRaisedAndNoOther(expected);
     }
@@ -177,7 +191,9 @@ class MonitoringIT {
     @Test
     @Order(2)
     void everyQueryOfTheDashboardReturnsDataOnEveryWorker() throws Exception {
-        List<PanelQuery> queries = PanelQuery.all();
+        List<PanelQuery> queries = PanelQuery.all().stream()
+                .filter(query -> !query.expression().contains(OF_THE_COMMAND))
+                .toList();
         assertThat(queries).hasSizeGreaterThan(20);
         List<String> empty = new ArrayList<>();
         for (WorkerVersion line : VersionMatrix.workers()) {
@@ -223,7 +239,9 @@ class MonitoringIT {
     void everyAlertHasFired() throws Exception {
         assertThat(prometheus.seriesSince(begin, "ALERTS{alertstate=\"firing\"}"))
                 .extracting(alert -> alert.get("alertname"))
-                .containsAll(RulesIT.alerts());
+                .containsAll(RulesIT.alerts().stream()
+                        .filter(alert -> !ALERTS_OF_THE_COMMAND.contains(alert))
+                        .toList());
     }
 
     private Set<String> workers() {
@@ -240,7 +258,10 @@ class MonitoringIT {
     @Test
     @Order(3)
     void everyMetricInTheTestsOfTheRulesIsScraped() throws Exception {
-        assertThat(prometheus.names()).containsAll(RuleTests.read().metrics());
+        assertThat(prometheus.names())
+                .containsAll(RuleTests.read().metrics().stream()
+                        .filter(name -> !name.startsWith(OF_THE_COMMAND))
+                        .toList());
     }
 
     @Test

@@ -19,8 +19,10 @@ record RuleTests(List<Map<String, Object>> tests) {
     private static final Path FOLDER =
             Path.of(System.getProperty("project.root"), "testing/compatibility/src/test/resources/monitoring");
 
-    static final List<Path> FILES =
-            List.of(FOLDER.resolve("alerts-test.yml"), FOLDER.resolve("alerts-of-claims-test.yml"));
+    static final List<Path> FILES = List.of(
+            FOLDER.resolve("alerts-test.yml"),
+            FOLDER.resolve("alerts-of-claims-test.yml"),
+            FOLDER.resolve("alerts-of-kafka-test.yml"));
 
     @SuppressWarnings("unchecked") // promtool refuses files with another structure
     static RuleTests read() throws IOException {

@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 
 /** Real servers with the packaged plugins and the tables of both databases, on which connectors can be registered. */
@@ -93,6 +95,14 @@ public final class Pipeline implements AutoCloseable {
                 .env("MAIL_API_KEY", mail.apiKey())
                 .plugin("debezium-postgres")
                 .plugin(checkout.bundle());
+    }
+
+    /** Creates the samples' dead letter queues, as create-queues.sh does. */
+    public void createQueues() {
+        Connector.SHIPPED.stream()
+                .map(connector -> checkout.config(connector).get("errors.deadletterqueue.topic.name"))
+                .filter(Objects::nonNull)
+                .forEach(queue -> stack.kafka().createTopic(queue, 1, Map.of("retention.ms", "-1")));
     }
 
     /** Registers the connectors as they are in connect-configs, and waits until they run. */

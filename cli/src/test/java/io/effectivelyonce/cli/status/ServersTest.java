@@ -1,0 +1,31 @@
+package io.effectivelyonce.cli.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.effectivelyonce.cli.connect.Connector;
+import io.effectivelyonce.cli.connect.WorkerConfig;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ServersTest {
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "jdbc:postgresql://a,b:6432/shop?password=PRIVATE | a:5432, b:6432",
+                "jdbc:mariadb:sequential://[::1]/shop | [::1]:3306",
+                "https://ann:PRIVATE@one:9200,https://two/PRIVATE | one:9200, two:443",
+                "http://one/PRIVATE,http://two | one:80, two:80",
+                "https://${tenant}.example.com/ | the host in connection.url",
+                "${env:URL} | the host in connection.url"
+            })
+    void serversAreNamedByHostAndPortAlone(String url, String names) {
+        Connector connector = new Connector(Map.of("connection.url", url), Optional.empty());
+
+        assertThat(new Servers(connector, new WorkerConfig(Optional.empty(), Optional.empty(), List.of())).names())
+                .isEqualTo(names);
+    }
+}

@@ -1,0 +1,104 @@
+package io.effectivelyonce.sink.task;
+
+import static io.effectivelyonce.sink.testing.SinkRecords.PARTITION;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.effectivelyonce.core.metrics.TaskMetrics;
+import io.effectivelyonce.sink.testing.FakeSinkTaskContext;
+import io.effectivelyonce.sink.testing.LogCapture;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.connect.errors.RetriableException;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class LostRecordsTest {
+    private final FakeSinkTaskContext context = new FakeSinkTaskContext(Map.of());
+    private OptionalLong lead = OptionalLong.empty();
+    private final LostRecords lost = new LostRecords(context, partition -> lead, TaskMetrics.of(context));
+
+    @BeforeEach
+    void open() {
+        lost.open(List.of(PARTITION));
+    }
+
+    @Test
+    void aFirstBatchFromTheBeginningWaitsForTheCommittedOffsetAndShowsTheLoss() {
+        assertThatThrownBy(() -> deliver(5, 7, 5)).isInstanceOf(RetriableException.class);
+        assertThat(context.commitRequested()).isTrue();
+        commit(2);
+
+        assertThat(LogCapture.during(() -> deliver(5, 7, 5))).contains("partition 0: Kafka removed offsets 2 to 4");
+        assertThat(lost.gaps(PARTITION)).containsExactly(new TaskNote.Gap(2, 5));
+        assertThat(count()).isEqualTo(3);
+    }
+
+    @Test
+    void aNewSinkThatStartsAtTheBeginningHasLostNothing() {
+        commit(5);
+        deliver(5, 7, 5);
+
+        assertThat(lost.gaps(PARTITION)).isEmpty();
+    }
+
+    @Test
+    void aFirstBatchFromTheMiddleIsTakenAtOnceAndALaterLossIsSeen() {
+        deliver(100, 109, 50);
+        deliver(200, 201, 200);
+
+        assertThat(lost.gaps(PARTITION)).containsExactly(new TaskNote.Gap(110, 200));
+    }
+
+    @Test
+    void gapsAfterTheBeginningAreCompactionOrTransactions() {
+        deliver(0, 3, 0);
+        deliver(50, 51, 4);
+
+        assertThat(lost.gaps(PARTITION)).isEmpty();
+    }
+
+    @Test
+    void oneOffsetIsNotedButRaisesNoAlert() {
+        deliver(0, 3, 0);
+        deliver(5, 5, 5);
+
+        assertThat(lost.gaps(PARTITION)).containsExactly(new TaskNote.Gap(4, 5));
+        assertThat(count()).isZero();
+    }
+
+    @Test
+    void whatTheConsumerHasPassedWithoutARecordIsNoLoss() {
+        deliver(0, 3, 0);
+        lead = OptionalLong.of(9);
+        lost.idle();
+        deliver(9, 9, 9);
+
+        assertThat(lost.gaps(PARTITION)).isEmpty();
+    }
+
+    @Test
+    void aTaskThatIsNeverToldItsOffsetsGoesOn() {
+        for (int attempt = 0; attempt < 3; attempt++) {
+            assertThatThrownBy(() -> deliver(5, 7, 5)).isInstanceOf(RetriableException.class);
+        }
+        deliver(5, 7, 5);
+
+        assertThat(count()).isZero();
+    }
+
+    private void deliver(long first, long last, long beginning) {
+        lead = OptionalLong.of(last + 1 - beginning);
+        lost.check(Map.of(PARTITION, new OffsetSpan(first, last)));
+    }
+
+    private void commit(long offset) {
+        lost.committing(Map.of(PARTITION, new OffsetAndMetadata(offset)));
+    }
+
+    private long count() {
+        return context.metrics().value("lost-records-total", "").orElseThrow().longValue();
+    }
+}

@@ -1,0 +1,62 @@
+# The dead letter queues of connectors.yaml. Connect would create them with the brokers' retention, and a dead letter is as old as its event.
+# Set strimzi.io/cluster to the name of your Kafka resource.
+---
+apiVersion: kafka.strimzi.io/v1
+kind: KafkaTopic
+metadata:
+  name: dead-letters.business
+  labels:
+    strimzi.io/cluster: my-cluster
+spec:
+  partitions: 1
+  config:
+    retention.ms: -1
+    retention.bytes: -1
+---
+apiVersion: kafka.strimzi.io/v1
+kind: KafkaTopic
+metadata:
+  name: dead-letters.products
+  labels:
+    strimzi.io/cluster: my-cluster
+spec:
+  partitions: 1
+  config:
+    retention.ms: -1
+    retention.bytes: -1
+---
+apiVersion: kafka.strimzi.io/v1
+kind: KafkaTopic
+metadata:
+  name: dead-letters.tables
+  labels:
+    strimzi.io/cluster: my-cluster
+spec:
+  partitions: 1
+  config:
+    retention.ms: -1
+    retention.bytes: -1
+---
+apiVersion: kafka.strimzi.io/v1
+kind: KafkaTopic
+metadata:
+  name: dead-letters.indices
+  labels:
+    strimzi.io/cluster: my-cluster
+spec:
+  partitions: 1
+  config:
+    retention.ms: -1
+    retention.bytes: -1
+---
+apiVersion: kafka.strimzi.io/v1
+kind: KafkaTopic
+metadata:
+  name: dead-letters.emails
+  labels:
+    strimzi.io/cluster: my-cluster
+spec:
+  partitions: 1
+  config:
+    retention.ms: -1
+    retention.bytes: -1

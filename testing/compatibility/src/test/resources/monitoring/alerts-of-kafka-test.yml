@@ -1,0 +1,130 @@
+# For promtool test rules: the alerts about what Kafka forgets or holds back.
+rule_files: [alerts.yml]
+evaluation_interval: 5m
+tests:
+  - name: a running task loses records
+    interval: 1m
+    input_series:
+      - {series: 'kafka_connect_plugins_lost_records_total{connector="c", task="0"}', values: '0x9 3x20'}
+    alert_rule_test:
+      - {eval_time: 5m, alertname: RecordsLost, exp_alerts: []}
+      - eval_time: 15m
+        alertname: RecordsLost
+        exp_alerts:
+          - exp_labels: {severity: critical, connector: c}
+            exp_annotations:
+              summary: "Kafka has removed records that c had not read"
+
+  - name: a resumed task has lost records before its first scrape
+    interval: 1m
+    input_series:
+      - {series: 'kafka_connect_plugins_lost_records_total{connector="c", task="0"}', values: '_x10 3x20'}
+    alert_rule_test:
+      - {eval_time: 5m, alertname: RecordsLost, exp_alerts: []}
+      - eval_time: 15m
+        alertname: RecordsLost
+        exp_alerts:
+          - exp_labels: {severity: critical, connector: c}
+            exp_annotations:
+              summary: "Kafka has removed records that c had not read"
+
+  - name: status sees the loss of a stopped sink
+    interval: 1m
+    input_series:
+      - {series: 'effectively_once_needs_attention{connector="c", kind="lost"}', values: '_x10 1x20'}
+    alert_rule_test:
+      - {eval_time: 5m, alertname: RecordsLost, exp_alerts: []}
+      - eval_time: 15m
+        alertname: RecordsLost
+        exp_alerts:
+          - exp_labels: {severity: critical, connector: c}
+            exp_annotations:
+              summary: "Kafka has removed records that c had not read"
+
+  - name: a record of five days waits; one of three days, and an old event that passes, are harmless
+    interval: 1m
+    input_series:
+      - {series: 'kafka_connect_plugins_pending_record_age_ms{connector="c", task="0"}', values: '432000000x30'}
+      - {series: 'kafka_connect_plugins_pending_record_age_ms{connector="young", task="0"}', values: '259200000x30'}
+      - {series: 'kafka_connect_plugins_pending_record_age_ms{connector="passing", task="0"}', values: '0x14 864000000x5 0x10'}
+    alert_rule_test:
+      - {eval_time: 10m, alertname: UnreadRecordsExpire, exp_alerts: []}
+      - eval_time: 20m
+        alertname: UnreadRecordsExpire
+        exp_alerts:
+          - exp_labels: {severity: critical, connector: c}
+            exp_annotations:
+              summary: "Kafka may remove unread records of c in 2d 0h 0m 0s"
+
+  - name: status knows the time left
+    interval: 1m
+    input_series:
+      - {series: 'effectively_once_needs_attention{connector="c", kind="expires"}', values: '1x30'}
+      - {series: 'effectively_once_retention_left_seconds{connector="c"}', values: '3600x30'}
+      - {series: 'effectively_once_retention_left_seconds{connector="far"}', values: '600000x30'}
+    alert_rule_test:
+      - {eval_time: 10m, alertname: UnreadRecordsExpire, exp_alerts: []}
+      - eval_time: 20m
+        alertname: UnreadRecordsExpire
+        exp_alerts:
+          - exp_labels: {severity: critical, connector: c}
+            exp_annotations:
+              summary: "Kafka may remove unread records of c in 1h 0m 0s"
+
+  - name: a sink that is stopped for three days; not a running one, nor a source
+    interval: 5m
+    input_series:
+      - {series: 'kafka_connect_connector_status{connector="c", status="stopped"}', values: '1x900'}
+      - {series: 'kafka_connect_connector_connector_type{connector="c", connector_type="sink"}', values: '1x900'}
+      - {series: 'kafka_connect_connector_status{connector="r", status="running"}', values: '1x900'}
+      - {series: 'kafka_connect_connector_connector_type{connector="r", connector_type="sink"}', values: '1x900'}
+      - {series: 'kafka_connect_connector_status{connector="s", status="stopped"}', values: '1x900'}
+      - {series: 'kafka_connect_connector_connector_type{connector="s", connector_type="source"}', values: '1x900'}
+    alert_rule_test:
+      - {eval_time: 71h, alertname: SinkStoppedTooLong, exp_alerts: []}
+      - eval_time: 73h
+        alertname: SinkStoppedTooLong
+        exp_alerts:
+          - exp_labels: {severity: warning, connector: c}
+            exp_annotations:
+              summary: "c has read nothing for three days; by default Kafka forgets its records and offsets in four more"
+
+  - name: a hanging transaction
+    interval: 1m
+    input_series:
+      - {series: 'effectively_once_needs_attention{connector="c", kind="transaction"}', values: '1x20'}
+    alert_rule_test:
+      - {eval_time: 0m, alertname: HangingTransaction, exp_alerts: []}
+      - eval_time: 10m
+        alertname: HangingTransaction
+        exp_alerts:
+          - exp_labels: {severity: critical, connector: c}
+            exp_annotations:
+              summary: "c can't read past a transaction that doesn't end"
+
+  - name: a queue that loses letters
+    interval: 1m
+    input_series:
+      - {series: 'effectively_once_needs_attention{connector="c", kind="queue"}', values: '_x10 1x20'}
+      - {series: 'effectively_once_needs_attention{connector="c", kind="rejected"}', values: '1x30'}
+    alert_rule_test:
+      - {eval_time: 5m, alertname: DeadLettersExpire, exp_alerts: []}
+      - eval_time: 15m
+        alertname: DeadLettersExpire
+        exp_alerts:
+          - exp_labels: {severity: warning, connector: c}
+            exp_annotations:
+              summary: "The queue of c has lost dead letters, or will lose open ones"
+
+  - name: an expired group
+    interval: 1m
+    input_series:
+      - {series: 'effectively_once_needs_attention{connector="c", kind="offsets"}', values: '_x10 1x20'}
+    alert_rule_test:
+      - {eval_time: 5m, alertname: OffsetsExpired, exp_alerts: []}
+      - eval_time: 15m
+        alertname: OffsetsExpired
+        exp_alerts:
+          - exp_labels: {severity: warning, connector: c}
+            exp_annotations:
+              summary: "c doesn't run and has no committed offsets"
