@@ -5,7 +5,6 @@ import io.effectivelyonce.database.RefreshableConnectionConfig;
 import io.effectivelyonce.jdbc.config.BatchOptions;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.JdbcSinkOptions;
-import io.effectivelyonce.jdbc.statement.RowPreEncoder;
 import io.effectivelyonce.jdbc.writer.JdbcEvent;
 import io.effectivelyonce.jdbc.writer.JdbcRecordConverter;
 import io.effectivelyonce.jdbc.writer.JdbcSinkWriter;
@@ -33,8 +32,7 @@ public final class DedupeJdbcSinkTask extends AbstractSinkTask<JdbcEvent> {
     protected Parts<JdbcEvent> startParts(Map<String, String> props, ErrorTolerance tolerance, TaskMetrics metrics) {
         JdbcSinkConfig config = JdbcSinkConfig.of(props);
         Limits limits = Limits.of(BatchOptions.BATCHES_HELD * config.batchSize() * config.writers(), BYTES_HELD);
-        RowPreEncoder preEncoder = new RowPreEncoder();
-        RecordConverter<JdbcEvent> converter = new JdbcRecordConverter(config, preEncoder);
+        RecordConverter<JdbcEvent> converter = new JdbcRecordConverter(config);
         connection = new RefreshableConnectionConfig(config.connection());
         JdbcSinkWriter writer = JdbcSinkWriter.start(
                 config,
@@ -42,8 +40,7 @@ public final class DedupeJdbcSinkTask extends AbstractSinkTask<JdbcEvent> {
                 connection,
                 tolerance,
                 props.getOrDefault("name", "task"),
-                new WriterMetrics(metrics),
-                preEncoder);
+                new WriterMetrics(metrics));
         return new Parts<>(converter, writer, limits);
     }
 

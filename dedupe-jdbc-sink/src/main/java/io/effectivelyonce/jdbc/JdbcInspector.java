@@ -9,7 +9,6 @@ import io.effectivelyonce.jdbc.config.OffsetOptions;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.dialect.Dialect;
 import io.effectivelyonce.jdbc.offsets.PartitionStarts;
-import io.effectivelyonce.jdbc.statement.RowPreEncoder;
 import io.effectivelyonce.jdbc.writer.JdbcEvent;
 import io.effectivelyonce.jdbc.writer.JdbcRecordConverter;
 import io.effectivelyonce.sink.inspect.Effect;
@@ -48,7 +47,7 @@ public final class JdbcInspector extends SinkInspector<JdbcEvent> {
     private final Optional<StoredClaims> claims;
 
     private JdbcInspector(Map<String, String> props, JdbcSinkConfig config) {
-        super(props, new JdbcRecordConverter(config, new RowPreEncoder()), Optional.of(config.eventId()));
+        super(props, new JdbcRecordConverter(config), Optional.of(config.eventId()));
         this.config = config;
         this.database = new OnDemandConnection(config.connection());
         JdbcSinkConfig claiming = JdbcSinkConfig.of(withoutOffsets(props));

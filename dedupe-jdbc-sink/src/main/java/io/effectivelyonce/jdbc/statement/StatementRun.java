@@ -11,10 +11,8 @@ import java.util.Optional;
  *
  * @param arguments the values to bind, in the order of the statement's parameters
  * @param sortKey the key by which executions of the same statement are sorted
- * @param preEncoded the row that it inserts, if it was encoded in advance
  */
 public record StatementRun(
         StatementConfig statement,
         List<SelectedValue> arguments,
-        SortKey sortKey,
-        Optional<RowPreEncoder.PreEncodedRow> preEncoded) {}
+        SortKey sortKey) {}

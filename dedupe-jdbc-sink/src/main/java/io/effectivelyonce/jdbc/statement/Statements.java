@@ -25,9 +25,4 @@ public interface Statements {
 
     /** What is bound to each parameter of an execution, as text; null for null. */
     List<String> arguments(StatementRun run);
-
-    /** How rows can be encoded in advance, by the names of the statements. */
-    default Map<String, RowPreEncoder.RowEncoding> encodings() {
-        return Map.of();
-    }
 }

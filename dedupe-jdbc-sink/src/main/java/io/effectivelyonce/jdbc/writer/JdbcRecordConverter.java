@@ -7,7 +7,6 @@ import io.effectivelyonce.jdbc.config.TableModeOptions;
 import io.effectivelyonce.jdbc.event.EventTimeExtractor;
 import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.row.RowChangeConverter;
-import io.effectivelyonce.jdbc.statement.RowPreEncoder;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import io.effectivelyonce.sink.RecordConverter;
 import io.effectivelyonce.sink.RecordException;
@@ -26,7 +25,6 @@ import org.apache.kafka.connect.sink.SinkRecord;
 public final class JdbcRecordConverter implements RecordConverter<JdbcEvent> {
 
     private final List<StatementConfig> statements;
-    private final RowPreEncoder preEncoder;
     private final Optional<RowChangeConverter> rows;
     private final EventIdExtractor ids;
     private final boolean needsId;
@@ -36,9 +34,7 @@ public final class JdbcRecordConverter implements RecordConverter<JdbcEvent> {
     private final Optional<Reaction> onUnmatched;
     private final FilteredTypes filtered = new FilteredTypes("statements.NAME.when.in");
 
-    /** @param preEncoder encodes the rows to insert in advance, if possible */
-    public JdbcRecordConverter(JdbcSinkConfig config, RowPreEncoder preEncoder) {
-        this.preEncoder = preEncoder;
+    public JdbcRecordConverter(JdbcSinkConfig config) {
         this.statements = config.statements();
         this.rows = config.table().map(RowChangeConverter::new);
         this.ids = config.eventId();
@@ -71,7 +67,7 @@ public final class JdbcRecordConverter implements RecordConverter<JdbcEvent> {
             for (SelectedValue item : statement.items(record)) {
                 List<SelectedValue> arguments = StatementArguments.of(statement, record, item, id);
                 runs.add(new StatementRun(
-                        statement, arguments, statement.sortKey(record, item), preEncoder.row(statement, arguments)));
+                        statement, arguments, statement.sortKey(record, item)));
             }
         }
         return new Converted<>(new JdbcEvent(id, time(record, id), runs, row), RecordSizeEstimator.of(record, runs));

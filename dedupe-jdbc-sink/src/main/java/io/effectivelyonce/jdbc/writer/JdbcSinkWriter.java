@@ -8,7 +8,6 @@ import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.dialect.Dialect;
 import io.effectivelyonce.jdbc.offsets.JdbcOffsetStore;
 import io.effectivelyonce.jdbc.statement.ExplanationLog;
-import io.effectivelyonce.jdbc.statement.RowPreEncoder;
 import io.effectivelyonce.sink.ErrorTolerance;
 import io.effectivelyonce.sink.OffsetStore;
 import io.effectivelyonce.sink.Outcome;
@@ -35,7 +34,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
     private final boolean claimsEvents;
-    private final RowPreEncoder preEncoder;
     private final Optional<JdbcOffsetStore<JdbcEvent>> offsets;
     private final Optional<ClaimsCleanerThread> cleaner;
     private final List<SlowTransactionMonitor> monitors = new ArrayList<>();
@@ -47,11 +45,9 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
 
     private JdbcSinkWriter(
             boolean claimsEvents,
-            RowPreEncoder preEncoder,
             Optional<JdbcOffsetStore<JdbcEvent>> offsets,
             Optional<ClaimsCleanerThread> cleaner) {
         this.claimsEvents = claimsEvents;
-        this.preEncoder = preEncoder;
         this.offsets = offsets;
         this.cleaner = cleaner;
     }
@@ -67,8 +63,7 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
             RefreshableConnectionConfig connection,
             ErrorTolerance tolerance,
             String task,
-            WriterMetrics metrics,
-            RowPreEncoder preEncoder) {
+            WriterMetrics metrics) {
         BatchQueue first = new BatchQueue(config.batchSize(), config.linger());
         Optional<JdbcOffsetStore<JdbcEvent>> offsets =
                 config.offsets().map(table -> new JdbcOffsetStore<>(table, first::wakeUp));
@@ -79,7 +74,7 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
                 () -> cleaner.flatMap(ClaimsCleanerThread::cutoff),
                 () -> cleaner.flatMap(ClaimsCleanerThread::oldestDay));
 
-        JdbcSinkWriter writer = new JdbcSinkWriter(config.claims().isPresent(), preEncoder, offsets, cleaner);
+        JdbcSinkWriter writer = new JdbcSinkWriter(config.claims().isPresent(), offsets, cleaner);
         ResultQueue<JdbcEvent> results = writer.results;
         ExplanationLog explanations = new ExplanationLog();
         AtomicBoolean connectedBefore = new AtomicBoolean();
@@ -89,7 +84,6 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
             BatchQueue queue = i == 0 ? first : new BatchQueue(config.batchSize(), config.linger());
 
             SessionProvider sessions = new SessionProvider(dialect, connection, connectedBefore, session -> {
-                preEncoder.useEncodings(session.statements().encodings());
                 explanations.update(session.statements().explain(config.runOrder()));
                 if (queue == first) {
                     session.warnOfSharedConsumer();
@@ -142,20 +136,7 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
     @Override
     public List<WriteResult<JdbcEvent>> takeResults() {
         monitors.forEach(SlowTransactionMonitor::logIfSlow);
-        List<WriteResult<JdbcEvent>> taken = results.takeResults();
-        preEncoder.onResults(applied(taken), taken.size());
-        return taken;
-    }
-
-    /** How many events were applied; duplicates don't count. */
-    static int applied(List<WriteResult<JdbcEvent>> results) {
-        int applied = 0;
-        for (WriteResult<JdbcEvent> result : results) {
-            if (result instanceof WriteResult.Done<JdbcEvent> done && done.outcome() == Outcome.APPLIED) {
-                applied++;
-            }
-        }
-        return applied;
+        return results.takeResults();
     }
 
     /**

@@ -28,7 +28,7 @@ final class RecordSizeEstimator {
         for (StatementRun run : runs) {
             bytes += RUN
                     + VALUE * (run.arguments().size() + run.sortKey().parts().size())
-                    + run.preEncoded().map(encoded -> encoded.row().size()).orElse(0);
+                    ;
         }
         for (Header header : record.headers()) {
             bytes += VALUE + of(header.value());

@@ -28,7 +28,7 @@ class RunOrderTest {
 
     /** Runs as "statement sku offset", in the order of a transaction with these events. */
     private static String arranged(BatchOrder order, String... events) {
-        JdbcRecordConverter converter = new JdbcRecordConverter(JdbcSinkConfig.of(CONFIG), new RowPreEncoder());
+        JdbcRecordConverter converter = new JdbcRecordConverter(JdbcSinkConfig.of(CONFIG));
         List<StatementRun> runs = new ArrayList<>();
         IdentityHashMap<StatementRun, String> names = new IdentityHashMap<>();
         for (int n = 0; n < events.length; n++) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
-import io.effectivelyonce.jdbc.statement.RowPreEncoder;
 import io.effectivelyonce.sink.RecordConverter;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.RecordException.Reaction;
@@ -43,7 +42,7 @@ class JdbcRecordConverterTest {
     }
 
     private RecordConverter.Conversion<JdbcEvent> read(SinkRecord record) {
-        return new JdbcRecordConverter(JdbcSinkConfig.of(config), new RowPreEncoder()).convert(record);
+        return new JdbcRecordConverter(JdbcSinkConfig.of(config)).convert(record);
     }
 
     private JdbcEvent event(SinkRecord record) {
@@ -108,7 +107,7 @@ class JdbcRecordConverterTest {
 
     @Test
     void aRecordWithoutAKindAndOneThatNoStatementMatchesAreLoggedOnce() {
-        RecordConverter<JdbcEvent> converter = new JdbcRecordConverter(JdbcSinkConfig.of(config), new RowPreEncoder());
+        RecordConverter<JdbcEvent> converter = new JdbcRecordConverter(JdbcSinkConfig.of(config));
         try (LogCapture log = new LogCapture()) {
             converter.convert(SinkRecords.event(0, null, "Shipped", ORDER));
             converter.convert(SinkRecords.event(1, null, "Shipped", ORDER));
@@ -161,7 +160,7 @@ class JdbcRecordConverterTest {
         for (String claims : List.of("none", "table")) {
             config.put("dedupe.mode", claims);
             RecordConverter<JdbcEvent> converter =
-                    new JdbcRecordConverter(JdbcSinkConfig.of(config), new RowPreEncoder());
+                    new JdbcRecordConverter(JdbcSinkConfig.of(config));
             converter.convert(one);
             if (claims.equals("none")) {
                 converter.convert(other);

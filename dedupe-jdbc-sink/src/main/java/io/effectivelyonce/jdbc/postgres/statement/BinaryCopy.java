@@ -79,10 +79,6 @@ final class BinaryCopy {
                 new BinaryRowFormat(formats, order)));
     }
 
-    BinaryRowFormat format() {
-        return format;
-    }
-
     /**
      * Inserts the rows before the first one that has to be sent as text.
      *
@@ -121,7 +117,7 @@ final class BinaryCopy {
         int size = 0;
         for (RowToInsert row : rows) {
             Optional<BinaryRow> encoded =
-                    size < limit ? row.preEncoded().or(() -> format.row(row.textValues())) : Optional.empty();
+                    size < limit ? format.row(row.textValues()) : Optional.empty();
             if (encoded.isEmpty()) {
                 break;
             }

@@ -6,7 +6,6 @@ import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.config.BatchOrder;
 import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.sql.TableStatement;
-import io.effectivelyonce.jdbc.statement.RowPreEncoder;
 import io.effectivelyonce.jdbc.statement.StatementExplanation;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import io.effectivelyonce.jdbc.statement.Statements;
@@ -131,15 +130,6 @@ public final class PreparedStatements implements Statements {
         } catch (SQLException e) {
             throw SqlStateClassifier.ofStatement("looking for altered tables", e);
         }
-    }
-
-    @Override
-    public Map<String, RowPreEncoder.RowEncoding> encodings() {
-        Map<String, RowPreEncoder.RowEncoding> encodings = new HashMap<>();
-        byPosition.forEach(executor -> executor.encoding()
-                .ifPresent(
-                        encoding -> encodings.put(executor.encoder().statement().name(), encoding)));
-        return encodings;
     }
 
     /** Combines several statements into one message, which the server parses for this single use. */

@@ -7,7 +7,6 @@ import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
 import io.effectivelyonce.jdbc.statement.AffectedRows;
 import io.effectivelyonce.jdbc.statement.BinaryRow;
-import io.effectivelyonce.jdbc.statement.RowPreEncoder;
 import io.effectivelyonce.jdbc.statement.RowToInsert;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import io.effectivelyonce.sink.selector.SelectedValue;
@@ -30,7 +29,6 @@ public final class StatementExecutor {
     private final boolean returnsRows;
     private final StatementPlan plan;
     private final CombinedExecution combined;
-    private final Optional<RowPreEncoder.RowEncoding> encoding;
 
     /** Describes and plans the statement. Must be called outside of transactions. */
     StatementExecutor(Connection connection, StatementConfig statement) throws SQLException {
@@ -42,7 +40,6 @@ public final class StatementExecutor {
         this.returnsRows = returnsRows(connection, statement.sql().driverText());
         this.plan = new StatementPlan(connection, statement, types);
         this.combined = new CombinedExecution(connection, this, plan);
-        this.encoding = plan.copy().flatMap(TextCopy::format).map(format -> new CopyEncoding(encoder, format));
     }
 
     /** Lets the server describe the statement, which reveals missing tables and columns before any record is written. */
@@ -124,13 +121,8 @@ public final class StatementExecutor {
         return encoder.types().size();
     }
 
-    /** How the rows that the statement inserts can be encoded in advance; empty if they can't. */
     ArgumentEncoder encoder() {
         return encoder;
-    }
-
-    Optional<RowPreEncoder.RowEncoding> encoding() {
-        return encoding;
     }
 
     /** Binds the arguments to a message that may begin with other statements, which have {@code offset} parameters. */
@@ -159,35 +151,7 @@ public final class StatementExecutor {
         } else if (oneByOne || runs.size() == 1) {
             runBatch(runs.stream().map(run -> encoder.of(run.arguments())).toList());
         } else {
-            combined.run(runs.stream().map(InsertedRow::new).toList());
-        }
-    }
-
-    private record CopyEncoding(ArgumentEncoder encoder, BinaryRowFormat format) implements RowPreEncoder.RowEncoding {
-        @Override
-        public Optional<BinaryRow> row(List<SelectedValue> arguments) {
-            return format.row(encoder.of(arguments));
-        }
-    }
-
-    /** The row that a run inserts. */
-    private final class InsertedRow implements RowToInsert {
-        private final StatementRun run;
-
-        InsertedRow(StatementRun run) {
-            this.run = run;
-        }
-
-        @Override
-        public List<String> textValues() {
-            return encoder.of(run.arguments());
-        }
-
-        @Override
-        public Optional<BinaryRow> preEncoded() {
-            return run.preEncoded()
-                    .filter(row -> encoding.filter(row.encoding()::equals).isPresent())
-                    .map(RowPreEncoder.PreEncodedRow::row);
+            combined.run(runs.stream().<RowToInsert>map(run -> () -> encoder.of(run.arguments())).toList());
         }
     }
 

@@ -70,11 +70,6 @@ public final class TextCopy {
                 + ") FROM STDIN";
     }
 
-    /** How rows are encoded in binary format; empty if it can't be used. */
-    Optional<BinaryRowFormat> format() {
-        return binary.map(BinaryCopy::format);
-    }
-
     /** Inserts the rows, in their original order if it matters. */
     public void run(List<? extends RowToInsert> rows) throws SQLException {
         int done = binary.isPresent() ? binary.get().run(rows) : 0;
