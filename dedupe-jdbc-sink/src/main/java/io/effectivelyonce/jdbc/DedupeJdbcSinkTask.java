@@ -1,16 +1,18 @@
 package io.effectivelyonce.jdbc;
 
+import io.effectivelyonce.core.Scheduler;
 import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.database.RefreshableConnectionConfig;
-import io.effectivelyonce.jdbc.config.BatchOptions;
+import io.effectivelyonce.jdbc.claims.ClaimsCleanerThread;
+import io.effectivelyonce.jdbc.claims.ClaimsTable;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.JdbcSinkOptions;
+import io.effectivelyonce.jdbc.dialect.Dialect;
+import io.effectivelyonce.jdbc.dialect.JdbcSessionSource;
 import io.effectivelyonce.jdbc.writer.JdbcEvent;
 import io.effectivelyonce.jdbc.writer.JdbcRecordConverter;
 import io.effectivelyonce.jdbc.writer.JdbcSinkWriter;
-import io.effectivelyonce.jdbc.writer.WriterMetrics;
 import io.effectivelyonce.sink.ErrorTolerance;
-import io.effectivelyonce.sink.Limits;
 import io.effectivelyonce.sink.RecordConverter;
 import io.effectivelyonce.sink.task.AbstractSinkTask;
 import java.util.Map;
@@ -18,9 +20,6 @@ import java.util.function.Supplier;
 
 /** A task of {@link DedupeJdbcSinkConnector}. Starting it needs no database: it connects when there is something to write. */
 public final class DedupeJdbcSinkTask extends AbstractSinkTask<JdbcEvent> {
-
-    /** Leaves room for the poll that reaches the limit, within the 64 MB that a task may hold. */
-    private static final long BYTES_HELD = 56L << 20;
 
     private RefreshableConnectionConfig connection;
 
@@ -31,17 +30,21 @@ public final class DedupeJdbcSinkTask extends AbstractSinkTask<JdbcEvent> {
     @Override
     protected Parts<JdbcEvent> startParts(Map<String, String> props, ErrorTolerance tolerance, TaskMetrics metrics) {
         JdbcSinkConfig config = JdbcSinkConfig.of(props);
-        Limits limits = Limits.of(BatchOptions.BATCHES_HELD * config.batchSize() * config.writers(), BYTES_HELD);
         RecordConverter<JdbcEvent> converter = new JdbcRecordConverter(config);
         connection = new RefreshableConnectionConfig(config.connection());
-        JdbcSinkWriter writer = JdbcSinkWriter.start(
+        Dialect dialect = Dialects.of(config);
+        String name = props.getOrDefault("name", "task");
+        JdbcSinkWriter writer = new JdbcSinkWriter(
                 config,
-                Dialects.of(config),
-                connection,
+                () -> new JdbcSessionSource(dialect, connection),
+                dialect.claimsTable()
+                        .flatMap(ClaimsTable::cleaner)
+                        .map(steps -> ClaimsCleanerThread.start(connection, steps, name)),
+                Scheduler.system(),
                 tolerance,
-                props.getOrDefault("name", "task"),
-                new WriterMetrics(metrics));
-        return new Parts<>(converter, writer, limits);
+                name,
+                metrics);
+        return new Parts<>(converter, writer, writer.limits());
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.effectivelyonce.core;
 
 import java.time.Duration;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.random.RandomGenerator;
 
 /**
  * Computes the pauses between attempts. The ceiling doubles with each attempt up to a limit, and each pause is random between half of it
@@ -10,6 +10,7 @@ import java.util.concurrent.ThreadLocalRandom;
 public final class Backoff {
     private final Duration first;
     private final Duration longest;
+    private final RandomGenerator random;
     private Duration ceiling;
 
     /**
@@ -17,6 +18,11 @@ public final class Backoff {
      * @param longest the highest ceiling, which also limits {@code first}
      */
     public Backoff(Duration first, Duration longest) {
+        this(first, longest, Scheduler.system().random());
+    }
+
+    public Backoff(Duration first, Duration longest, RandomGenerator random) {
+        this.random = random;
         this.first = first.compareTo(longest) < 0 ? first : longest;
         this.longest = longest;
         this.ceiling = this.first;
@@ -27,7 +33,7 @@ public final class Backoff {
         long nanos = ceiling.toNanos();
         Duration doubled = ceiling.multipliedBy(2);
         ceiling = doubled.compareTo(longest) < 0 ? doubled : longest;
-        return Duration.ofNanos(nanos / 2 + ThreadLocalRandom.current().nextLong(nanos / 2 + 1));
+        return Duration.ofNanos(nanos / 2 + random.nextLong(nanos / 2 + 1));
     }
 
     /** To be called when an attempt has succeeded: the next pause is short again. */

@@ -28,15 +28,28 @@ public final class Outage {
 
     /** The activity is the subject of the messages, such as "Writing to the database". */
     public Outage(String activity, RetryConfig retry) {
-        this(activity, retry, new RepeatedWarning(InstantSource.system()), InstantSource.system());
+        this(activity, retry, Scheduler.system());
+    }
+
+    public Outage(String activity, RetryConfig retry, Scheduler scheduler) {
+        this(
+                activity,
+                retry,
+                new Backoff(retry.first(), retry.longest(), scheduler.random()),
+                new RepeatedWarning(scheduler),
+                scheduler);
         this.warnsAlone = true;
     }
 
     /** For threads that use the same server and share a warning, so that only one of them logs it. */
     public Outage(String activity, RetryConfig retry, RepeatedWarning warning, InstantSource clock) {
+        this(activity, retry, retry.newBackoff(), warning, clock);
+    }
+
+    private Outage(String activity, RetryConfig retry, Backoff backoff, RepeatedWarning warning, InstantSource clock) {
         this.activity = activity;
         this.retry = retry;
-        this.backoff = retry.newBackoff();
+        this.backoff = backoff;
         this.warning = warning;
         this.clock = clock;
     }

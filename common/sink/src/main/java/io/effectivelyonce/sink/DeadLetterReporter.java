@@ -1,5 +1,6 @@
 package io.effectivelyonce.sink;
 
+import io.effectivelyonce.core.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +30,7 @@ final class DeadLetterReporter<E> {
      * A report in progress.
      *
      * @param unconfirmed whether Connect may have returned without having sent anything
-     * @param sentAt the {@link System#nanoTime} of this attempt
+     * @param sentAt the {@link Scheduler#nanoTime} of this attempt
      */
     private record Report<E>(
             PendingRecord<E> entry,
@@ -40,10 +41,12 @@ final class DeadLetterReporter<E> {
             long sentAt) {}
 
     private final ErrorTolerance tolerance;
+    private final Scheduler clock;
     private final LogRateLimiter logLimiter = new LogRateLimiter();
     private final List<Report<E>> inProgress = new ArrayList<>();
 
-    DeadLetterReporter(ErrorTolerance tolerance) {
+    DeadLetterReporter(ErrorTolerance tolerance, Scheduler clock) {
+        this.clock = clock;
         this.tolerance = tolerance;
     }
 
@@ -72,7 +75,7 @@ final class DeadLetterReporter<E> {
      */
     private Report<E> send(PendingRecord<E> entry, RecordException error, int attempt) {
         Future<Void> future = submit(entry, error);
-        return new Report<>(entry, error, future, tolerance.hasQueue() && future.isDone(), attempt, System.nanoTime());
+        return new Report<>(entry, error, future, tolerance.hasQueue() && future.isDone(), attempt, clock.nanoTime());
     }
 
     /** Connect converts and sends the record here, and may throw any exception. */
@@ -112,7 +115,7 @@ final class DeadLetterReporter<E> {
         if (report.attempt() == ATTEMPTS) {
             throw failed(report.entry(), null);
         }
-        boolean due = System.nanoTime() - report.sentAt() >= PAUSE.toNanos();
+        boolean due = clock.nanoTime() - report.sentAt() >= PAUSE.toNanos();
         return due ? send(report.entry(), report.error(), report.attempt() + 1) : report;
     }
 

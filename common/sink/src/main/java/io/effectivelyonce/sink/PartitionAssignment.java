@@ -52,6 +52,17 @@ public final class PartitionAssignment {
         active = false;
     }
 
+    /** Maps of assignments then have the same order in every run. */
+    @Override
+    public int hashCode() {
+        return partition.hashCode();
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return this == other;
+    }
+
     @Override
     public String toString() {
         return partition + (active ? "" : " (ended)");

@@ -1,5 +1,6 @@
 package io.effectivelyonce.sink;
 
+import io.effectivelyonce.core.Scheduler;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +12,22 @@ import org.apache.kafka.connect.errors.ConnectException;
  * @param <E> what a record is converted to
  */
 public abstract class QueuedSinkWriter<E> implements SinkWriter<E> {
-    protected final ResultQueue<E> results = new ResultQueue<>();
+    protected final ResultQueue<E> results;
+    private final Scheduler scheduler;
+
+    protected QueuedSinkWriter() {
+        this(Scheduler.system());
+    }
+
+    protected QueuedSinkWriter(Scheduler scheduler) {
+        this.results = new ResultQueue<>(scheduler);
+        this.scheduler = scheduler;
+    }
+
+    @Override
+    public final Scheduler scheduler() {
+        return scheduler;
+    }
 
     @Override
     public List<WriteResult<E>> takeResults() {

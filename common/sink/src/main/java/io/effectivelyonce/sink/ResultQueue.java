@@ -1,6 +1,6 @@
 package io.effectivelyonce.sink;
 
-import io.effectivelyonce.core.TimedWait;
+import io.effectivelyonce.core.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -14,8 +14,17 @@ import org.apache.kafka.connect.errors.ConnectException;
  * @param <E> what a record is converted to
  */
 public final class ResultQueue<E> {
+    private final Scheduler scheduler;
     private List<WriteResult<E>> results = new ArrayList<>();
     private ConnectException failure;
+
+    public ResultQueue() {
+        this(Scheduler.system());
+    }
+
+    ResultQueue(Scheduler scheduler) {
+        this.scheduler = scheduler;
+    }
 
     /** Adds results that the server has confirmed. */
     public synchronized void put(Collection<? extends WriteResult<E>> confirmed) {
@@ -44,7 +53,7 @@ public final class ResultQueue<E> {
     }
 
     /** See {@link SinkWriter#awaitResults(Duration)}. */
-    public synchronized boolean awaitResults(Duration atMost) throws InterruptedException {
-        return TimedWait.until(this, () -> !results.isEmpty() || failure != null, atMost);
+    public boolean awaitResults(Duration atMost) throws InterruptedException {
+        return scheduler.await(this, () -> !results.isEmpty() || failure != null, atMost);
     }
 }

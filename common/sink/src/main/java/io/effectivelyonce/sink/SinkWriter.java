@@ -1,5 +1,6 @@
 package io.effectivelyonce.sink;
 
+import io.effectivelyonce.core.Scheduler;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +24,11 @@ public interface SinkWriter<E> {
 
     /** Waits for results or a {@link #failure()}. False if there is neither within {@code atMost}. */
     boolean awaitResults(Duration atMost) throws InterruptedException;
+
+    /** The clock on which this writer waits, and so the task too. */
+    default Scheduler scheduler() {
+        return Scheduler.system();
+    }
 
     /** Why no further work is possible: a configuration error, or the retry timeout. Doesn't wait. */
     Optional<ConnectException> failure();

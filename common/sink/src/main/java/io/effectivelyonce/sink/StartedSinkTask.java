@@ -60,7 +60,7 @@ public final class StartedSinkTask<E> {
         this.writer = writer;
         this.limits = limits;
         this.outcomes = outcomes;
-        this.deadLetters = new DeadLetterReporter<>(tolerance);
+        this.deadLetters = new DeadLetterReporter<>(tolerance, writer.scheduler());
         this.backpressure = new Backpressure(context);
         this.committable = new CommittableOffsets<>(context, writer, tracker);
     }
@@ -278,9 +278,9 @@ public final class StartedSinkTask<E> {
      * restart would reach the same record and drop them again.
      */
     private void drainEarlierWork() {
-        long until = System.nanoTime() + limits.close().toNanos();
+        long until = writer.scheduler().nanoTime() + limits.close().toNanos();
         while (tracker.hasMorePendingThan(stoppedAt) && writer.failure().isEmpty()) {
-            long left = until - System.nanoTime();
+            long left = until - writer.scheduler().nanoTime();
             if (left <= 0 || !awaitResults(Duration.ofNanos(left))) {
                 return;
             }
@@ -296,11 +296,11 @@ public final class StartedSinkTask<E> {
      * Waits briefly while the task is full, and then pauses or resumes its partitions, including new ones, which Connect assigns unpaused.
      */
     private void waitForRoom() {
-        long until = System.nanoTime() + limits.put().toNanos();
+        long until = writer.scheduler().nanoTime() + limits.put().toNanos();
         while (Backpressure.isFull(tracker, limits, writer)
                 && failure.isEmpty()
                 && writer.failure().isEmpty()) {
-            long left = until - System.nanoTime();
+            long left = until - writer.scheduler().nanoTime();
             if (left <= 0 || !awaitResults(Duration.ofNanos(left))) {
                 break;
             }

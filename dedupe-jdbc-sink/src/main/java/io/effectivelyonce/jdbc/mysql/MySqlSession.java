@@ -4,7 +4,7 @@ import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.jdbc.claims.TransactionStart;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
-import io.effectivelyonce.jdbc.dialect.WriteSession;
+import io.effectivelyonce.jdbc.dialect.JdbcSession;
 import io.effectivelyonce.jdbc.mysql.claims.MySqlOffsetsTable;
 import io.effectivelyonce.jdbc.mysql.claims.MySqlTransactionStart;
 import io.effectivelyonce.jdbc.mysql.claims.Transactions;
@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A connection to MySQL or MariaDB. It got its isolation level, strict mode and time limits when it was opened. */
-final class MySqlSession extends WriteSession {
+final class MySqlSession extends JdbcSession {
     private static final Duration IDLE = Duration.ofSeconds(1);
     private static final int PING_SECONDS = 10;
 

@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.offsets;
 
+import io.effectivelyonce.core.Scheduler;
 import io.effectivelyonce.jdbc.config.OffsetsConfig;
 import io.effectivelyonce.sink.OffsetStore;
 import io.effectivelyonce.sink.PartitionAssignment;
@@ -36,24 +37,27 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
     private static final Duration NOTHING_TO_DO = Duration.ofHours(1);
 
     private final String consumer;
+    private final Scheduler clock;
     private final Runnable wakeWriter;
     private final Map<PartitionAssignment, StoredPartition<E>> partitions = new LinkedHashMap<>();
     private final Map<PartitionAssignment, Long> rewinds = new HashMap<>();
     private final LostCommitDetector lostCommits = new LostCommitDetector();
-    private long lastWrite = System.nanoTime() - BETWEEN_WRITES.toNanos();
-    private long lastCheck = System.nanoTime() - BETWEEN_CHECKS.toNanos();
+    private long lastWrite;
+    private long lastCheck;
 
     /** @param wakeWriter runs when offsets have advanced without records whose transaction would store them */
-    public JdbcOffsetStore(OffsetsConfig config, Runnable wakeWriter) {
+    public JdbcOffsetStore(OffsetsConfig config, Scheduler clock, Runnable wakeWriter) {
         this.consumer = config.consumer();
+        this.clock = clock;
         this.wakeWriter = wakeWriter;
+        this.lastWrite = clock.nanoTime() - BETWEEN_WRITES.toNanos();
+        this.lastCheck = clock.nanoTime() - BETWEEN_CHECKS.toNanos();
     }
 
     @Override
     public void progress(Map<PartitionAssignment, PartitionProgress> progress, List<PendingRecord<E>> records) {
         update(progress, records);
         if (records.isEmpty()) {
-            // outside of the lock, because the writer calls due() while it holds the lock of its queue
             wakeWriter.run();
         }
     }
@@ -62,7 +66,7 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
             Map<PartitionAssignment, PartitionProgress> progress, List<PendingRecord<E>> records) {
         removeRevoked();
         progress.forEach((assignment, reached) -> partitions
-                .computeIfAbsent(assignment, one -> new StoredPartition<>(one, reached.begin()))
+                .computeIfAbsent(assignment, one -> new StoredPartition<>(one, reached.begin(), clock))
                 .update(reached));
         StoredPartition<E> partition = null;
         for (PendingRecord<E> record : records) {
@@ -114,13 +118,13 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
         return partitions.isEmpty() ? NOTHING_TO_DO : until(lastCheck, BETWEEN_CHECKS);
     }
 
-    private static Duration until(long last, Duration pause) {
-        return Duration.ofNanos(Math.max(0, last + pause.toNanos() - System.nanoTime()));
+    private Duration until(long last, Duration pause) {
+        return Duration.ofNanos(Math.max(0, last + pause.toNanos() - clock.nanoTime()));
     }
 
     /** Makes the next transaction check the rows of all partitions, because it may reach another server than the last one. */
     public synchronized void checkAllNext() {
-        lastCheck = System.nanoTime() - BETWEEN_CHECKS.toNanos();
+        lastCheck = clock.nanoTime() - BETWEEN_CHECKS.toNanos();
     }
 
     /** The offsets that a transaction with these records writes and checks. */
@@ -128,10 +132,10 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
         removeRevoked();
         boolean all = until(lastCheck, BETWEEN_CHECKS).isZero();
         if (all) {
-            lastCheck = System.nanoTime();
+            lastCheck = clock.nanoTime();
         }
         if (records.isEmpty()) {
-            lastWrite = System.nanoTime();
+            lastWrite = clock.nanoTime();
         }
         Map<PartitionAssignment, List<PendingRecord<E>>> byPartition = byPartition(records);
         List<OffsetUpdate> updates = new ArrayList<>();

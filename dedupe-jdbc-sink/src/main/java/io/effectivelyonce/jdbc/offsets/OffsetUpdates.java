@@ -20,14 +20,14 @@ public final class OffsetUpdates {
     private final JdbcOffsetStore<?> store;
     private final String consumer;
     private final List<OffsetUpdate> updates;
-    private final Map<TopicPartition, Row> previous = new HashMap<>();
+    private Map<TopicPartition, Row> previous = Map.of();
 
     /**
      * A previous row of the table.
      *
      * @param updated when it was written, in seconds since 1970
      */
-    private record Row(long next, long updated) {}
+    public record Row(long next, long updated) {}
 
     OffsetUpdates(JdbcOffsetStore<?> store, String consumer, List<OffsetUpdate> updates) {
         this.store = store;
@@ -49,11 +49,16 @@ public final class OffsetUpdates {
 
     /** Reads the table's previous rows: topic, partition, offset, and the time in seconds since 1970. */
     public void read(ResultSet rows) throws SQLException {
-        previous.clear();
+        Map<TopicPartition, Row> found = new HashMap<>();
         while (rows.next()) {
-            previous.put(
-                    new TopicPartition(rows.getString(1), rows.getInt(2)), new Row(rows.getLong(3), rows.getLong(4)));
+            found.put(new TopicPartition(rows.getString(1), rows.getInt(2)), new Row(rows.getLong(3), rows.getLong(4)));
         }
+        setPrevious(found);
+    }
+
+    /** Takes the table's previous rows, by their names. */
+    public void setPrevious(Map<TopicPartition, Row> rows) {
+        previous = rows;
     }
 
     /** Whether the table still contains all committed offsets. If not, the transaction must not be committed. */

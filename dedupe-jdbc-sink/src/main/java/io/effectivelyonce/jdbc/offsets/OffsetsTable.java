@@ -159,8 +159,23 @@ public abstract class OffsetsTable {
         }
     }
 
+    /** The rows that say where the consumer began, on this connection. */
+    public PartitionStarts.Rows starts(Connection connection) {
+        return new PartitionStarts.Rows() {
+            @Override
+            public void store(TopicPartition partition, String kind, Start start) throws SQLException {
+                OffsetsTable.this.store(connection, partition, kind, start);
+            }
+
+            @Override
+            public Map<TopicPartition, Start> read(String kind) throws SQLException {
+                return OffsetsTable.this.read(connection, "%" + kind);
+            }
+        };
+    }
+
     /** The rows whose names match a pattern for LIKE, by topic and partition. */
-    Map<TopicPartition, Start> read(Connection connection, String pattern) throws SQLException {
+    private Map<TopicPartition, Start> read(Connection connection, String pattern) throws SQLException {
         try (PreparedStatement query = connection.prepareStatement(selectStarts())) {
             query.setString(1, config.consumer());
             query.setString(2, pattern);

@@ -41,40 +41,42 @@ public final class PartitionStarts {
     /** Kafka accepts later timestamps than a database does. */
     private static final long LATEST = Instant.parse("9999-01-01T00:00:00Z").toEpochMilli();
 
-    private final OffsetsTable table;
     private final boolean storesFirstRecords;
     private final Set<PartitionAssignment> known = new HashSet<>();
     private final Set<PartitionAssignment> uncommitted = new HashSet<>();
     private Map<TopicPartition, Start> claimsBegin = Map.of();
     private Map<TopicPartition, Start> firstRecords = Map.of();
 
-    public PartitionStarts(OffsetsTable table, boolean storesFirstRecords) {
-        this.table = table;
+    /** These rows in a database. A kind is what follows the topic's name. */
+    public interface Rows {
+        /** Inserts a row unless it exists. */
+        void store(TopicPartition partition, String kind, Start start) throws SQLException;
+
+        Map<TopicPartition, Start> read(String kind) throws SQLException;
+    }
+
+    public PartitionStarts(boolean storesFirstRecords) {
         this.storesFirstRecords = storesFirstRecords;
     }
 
     /** Reads where the claims begin, and stores nothing. */
     public static PartitionStarts stored(Connection connection, OffsetsTable table) throws SQLException {
-        PartitionStarts starts = new PartitionStarts(table, false);
-        starts.claimsBegin = table.read(connection, "%" + CLAIMS_BEGIN);
+        PartitionStarts starts = new PartitionStarts(false);
+        starts.claimsBegin = table.starts(connection).read(CLAIMS_BEGIN);
         return starts;
     }
 
     /** Stores where the claims begin, for the partitions whose first offset this transaction has written. */
-    public void storeClaimsBegin(Connection connection, OffsetUpdates offsets) throws SQLException {
+    public void storeClaimsBegin(Rows rows, OffsetUpdates offsets, long millis) throws SQLException {
         for (Map.Entry<TopicPartition, Long> begin : offsets.newPartitions().entrySet()) {
             if (begin.getValue() > 0) {
-                table.store(
-                        connection,
-                        begin.getKey(),
-                        CLAIMS_BEGIN,
-                        new Start(begin.getValue(), System.currentTimeMillis()));
+                rows.store(begin.getKey(), CLAIMS_BEGIN, new Start(begin.getValue(), millis));
             }
         }
     }
 
     /** Reads the rows if one of the records is the first of its assignment. Returns whether it did. */
-    public boolean refresh(Connection connection, List<? extends PendingRecord<?>> records) throws SQLException {
+    public boolean refresh(Rows rows, List<? extends PendingRecord<?>> records) throws SQLException {
         uncommitted.clear();
         // sorted, so that all writers lock the rows in the same order
         SortedMap<String, PendingRecord<?>> firsts = new TreeMap<>();
@@ -91,10 +93,10 @@ public final class PartitionStarts {
             return false;
         }
         if (storesFirstRecords) {
-            storeFirstRecords(connection, firsts.values());
-            firstRecords = table.read(connection, "%" + FIRST_RECORD);
+            storeFirstRecords(rows, firsts.values());
+            firstRecords = rows.read(FIRST_RECORD);
         }
-        claimsBegin = table.read(connection, "%" + CLAIMS_BEGIN);
+        claimsBegin = rows.read(CLAIMS_BEGIN);
         claimsBegin.values().removeIf(start -> start.offset() == 0);
         return true;
     }
@@ -133,12 +135,11 @@ public final class PartitionStarts {
         }
     }
 
-    private void storeFirstRecords(Connection connection, Collection<PendingRecord<?>> firsts) throws SQLException {
+    private static void storeFirstRecords(Rows rows, Collection<PendingRecord<?>> firsts) throws SQLException {
         for (PendingRecord<?> first : firsts) {
             Long timestamp = first.record().timestamp();
             if (timestamp != null && timestamp < LATEST) {
-                table.store(
-                        connection, first.assignment().partition(), FIRST_RECORD, new Start(first.offset(), timestamp));
+                rows.store(first.assignment().partition(), FIRST_RECORD, new Start(first.offset(), timestamp));
             }
         }
     }

@@ -3,6 +3,7 @@ package io.effectivelyonce.jdbc.offsets;
 import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PartitionProgress;
 import io.effectivelyonce.sink.PendingRecord;
+import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.List;
@@ -15,6 +16,7 @@ final class StoredPartition<E> {
     private static final String OWN_ROW = "";
 
     private final PartitionAssignment assignment;
+    private final InstantSource clock;
 
     /** Records that are not committed, in offset order. An invalid one stays until the task reports its outcome. */
     private final ArrayDeque<PendingRecord<E>> pending = new ArrayDeque<>();
@@ -33,7 +35,8 @@ final class StoredPartition<E> {
 
     private boolean rewinding;
 
-    StoredPartition(PartitionAssignment assignment, long begin) {
+    StoredPartition(PartitionAssignment assignment, long begin, InstantSource clock) {
+        this.clock = clock;
         this.assignment = assignment;
         this.begin = begin;
         this.bound = begin;
@@ -104,10 +107,7 @@ final class StoredPartition<E> {
     }
 
     private OffsetUpdate raised(String marker, OptionalLong safe) {
-        return row(
-                marker,
-                OptionalLong.of(Math.max(inRows.getOrDefault(marker, -1L) + 1, System.currentTimeMillis())),
-                safe);
+        return row(marker, OptionalLong.of(Math.max(inRows.getOrDefault(marker, -1L) + 1, clock.millis())), safe);
     }
 
     private OffsetUpdate row(String suffix, OptionalLong next, OptionalLong safe) {

@@ -8,7 +8,7 @@ import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.claims.TransactionStart;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.TableConfig;
-import io.effectivelyonce.jdbc.dialect.WriteSession;
+import io.effectivelyonce.jdbc.dialect.JdbcSession;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.jdbc.postgres.claims.BeginStatement;
 import io.effectivelyonce.jdbc.postgres.claims.SharedConsumerCheck;
@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * <p>Nothing is set on the session itself, because a transaction pooler shares it with other clients. The isolation level and
  * timeouts are set inside each transaction, in the message of its first statement.
  */
-final class PostgresSession extends WriteSession {
+final class PostgresSession extends JdbcSession {
     private static final Logger LOG = LoggerFactory.getLogger(PostgresSession.class);
 
     /**

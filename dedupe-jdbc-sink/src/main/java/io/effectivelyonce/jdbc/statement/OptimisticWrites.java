@@ -17,10 +17,20 @@ public final class OptimisticWrites {
     private static final int PAUSE_FACTOR = 64;
     private static final int LONGEST_PAUSE = PAUSE_FACTOR * PAUSE_FACTOR;
 
+    private final int backlog;
     private int pause = 1;
 
     /** The first batch is written in the usual way, which shows that the server accepts its statement. */
     private int batchesToSkip = 1;
+
+    public OptimisticWrites() {
+        this(BACKLOG);
+    }
+
+    /** @param backlog the fewest rows that are tried */
+    public OptimisticWrites(int backlog) {
+        this.backlog = backlog;
+    }
 
     /** A write that throws if its assumption is wrong. */
     public interface Attempt {
@@ -29,11 +39,11 @@ public final class OptimisticWrites {
 
     /** Whether the next batch is to be tried. */
     public boolean isDue(int rows) {
-        if (rows >= BACKLOG && batchesToSkip > 0) {
+        if (rows >= backlog && batchesToSkip > 0) {
             batchesToSkip--;
             return false;
         }
-        return rows >= BACKLOG;
+        return rows >= backlog;
     }
 
     /**

@@ -237,11 +237,9 @@ public final class TableWriter {
             groups.forEach(
                     (group, rows) -> tables.put(group.table(), rows.get(0).definition()));
             for (TableDefinition table : tables.values()) {
-                deletedRows
-                        .get()
-                        .lock(
-                                table,
-                                exclusiveFor.merge(table.sql(), -1, (left, one) -> Math.max(one, left + one)) >= 0);
+                int left = exclusiveFor.getOrDefault(table.sql(), 0);
+                deletedRows.get().lock(table, left > 0);
+                exclusiveFor.put(table.sql(), Math.max(-1, left - 1));
             }
         }
     }

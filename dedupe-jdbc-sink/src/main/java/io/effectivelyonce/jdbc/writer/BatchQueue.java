@@ -1,6 +1,6 @@
 package io.effectivelyonce.jdbc.writer;
 
-import io.effectivelyonce.core.TimedWait;
+import io.effectivelyonce.core.Scheduler;
 import io.effectivelyonce.sink.PendingRecord;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -17,12 +17,15 @@ import java.util.function.Supplier;
 final class BatchQueue {
     private final int batchSize;
     private final Duration linger;
+    private final Scheduler scheduler;
     private final Deque<PendingRecord<JdbcEvent>> waiting = new ArrayDeque<>();
     private boolean closed;
+    private boolean woken;
 
-    BatchQueue(int batchSize, Duration linger) {
+    BatchQueue(int batchSize, Duration linger, Scheduler scheduler) {
         this.batchSize = batchSize;
         this.linger = linger;
+        this.scheduler = scheduler;
     }
 
     synchronized void add(Collection<PendingRecord<JdbcEvent>> records) {
@@ -35,20 +38,24 @@ final class BatchQueue {
      *
      * @param nextWrite the time until the writer has work without new records; called again after each {@link #wakeUp()}
      */
-    synchronized List<PendingRecord<JdbcEvent>> take(Supplier<Duration> nextWrite) throws InterruptedException {
-        while (waiting.isEmpty() && !closed) {
-            long left = nextWrite.get().toNanos();
-            if (left <= 0) {
-                return List.of();
+    List<PendingRecord<JdbcEvent>> take(Supplier<Duration> nextWrite) throws InterruptedException {
+        while (scheduler.await(this, () -> closed || woken || !waiting.isEmpty(), nextWrite.get())) {
+            scheduler.await(this, () -> closed || waiting.isEmpty() || waiting.size() >= batchSize, linger);
+            List<PendingRecord<JdbcEvent>> batch = removeBatch();
+            if (!batch.isEmpty() || closed()) {
+                return batch;
             }
-            wait(left / 1_000_000 + 1);
         }
-        TimedWait.until(this, () -> closed || waiting.size() >= batchSize, linger);
+        return List.of();
+    }
+
+    private synchronized List<PendingRecord<JdbcEvent>> removeBatch() {
+        woken = false;
         List<PendingRecord<JdbcEvent>> batch = new ArrayList<>();
         while (!closed && batch.size() < batchSize && !waiting.isEmpty()) {
             batch.add(waiting.removeFirst());
         }
-        return batch.isEmpty() && !closed ? take(nextWrite) : batch;
+        return batch;
     }
 
     /** A copy of the waiting records. */
@@ -58,6 +65,7 @@ final class BatchQueue {
 
     /** Makes the writer check again when offsets are due. */
     synchronized void wakeUp() {
+        woken = true;
         notifyAll();
     }
 
@@ -77,7 +85,7 @@ final class BatchQueue {
     }
 
     /** Waits for this time, or until the queue is closed. */
-    synchronized void pause(Duration length) throws InterruptedException {
-        TimedWait.until(this, () -> closed, length);
+    void pause(Duration length) throws InterruptedException {
+        scheduler.await(this, () -> closed, length);
     }
 }

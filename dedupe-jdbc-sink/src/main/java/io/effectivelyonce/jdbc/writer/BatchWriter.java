@@ -1,13 +1,13 @@
 package io.effectivelyonce.jdbc.writer;
 
 import io.effectivelyonce.core.Outage;
+import io.effectivelyonce.core.Scheduler;
 import io.effectivelyonce.core.metrics.WaitCause;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.FailureTable;
 import io.effectivelyonce.database.FailureTable.Followers;
 import io.effectivelyonce.database.FailureTable.Verdict;
 import io.effectivelyonce.jdbc.config.DatabaseHints;
-import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.dialect.WriteSession;
 import io.effectivelyonce.jdbc.offsets.JdbcOffsetStore;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
@@ -56,6 +56,7 @@ final class BatchWriter {
     private final ReferenceWait references;
     private final WriterMetrics metrics;
     private final Optional<JdbcOffsetStore<JdbcEvent>> offsets;
+    private final Scheduler clock;
     private final int index;
 
     /** The remaining parts of the batch, each of which becomes a transaction. */
@@ -68,33 +69,34 @@ final class BatchWriter {
     /** A record that failed while the records after it could be written. */
     private PendingRecord<JdbcEvent> suspect;
 
-    /**
-     * @param offsets the offsets stored in the database; empty if none are
-     * @param index the writer's number in its task; writer 0 stores the offsets
-     */
+    /** @param index the writer's number in its task; writer 0 stores the offsets */
     BatchWriter(
-            BatchQueue queue,
-            SessionProvider sessions,
-            TransactionWriter transactions,
-            ResultQueue<JdbcEvent> results,
-            ErrorTolerance tolerance,
-            JdbcSinkConfig config,
-            WriterMetrics metrics,
-            Optional<JdbcOffsetStore<JdbcEvent>> offsets,
-            int index) {
+            BatchQueue queue, SessionProvider sessions, TransactionWriter transactions, WriterContext task, int index) {
         this.queue = queue;
         this.sessions = sessions;
         this.transactions = transactions;
-        this.results = results;
-        this.tolerance = tolerance;
-        this.outage = new Outage("Writing to the database", config.retry());
+        this.results = task.results();
+        this.clock = task.scheduler();
+        this.metrics = task.metrics();
+        this.offsets = task.offsets();
+        this.tolerance = task.tolerance();
+        this.outage = new Outage("Writing to the database", task.config().retry(), clock);
         metrics.waiting().add(outage::since, () -> waitCause);
-        this.references = new ReferenceWait(
-                config, sessions, results, dropped -> offsets.ifPresent(store -> store.remove(dropped)));
+        this.references = new ReferenceWait(task, sessions);
         metrics.waiting().add(references::since, () -> WaitCause.RECORD);
-        this.metrics = metrics;
-        this.offsets = offsets;
         this.index = index;
+    }
+
+    void run() throws InterruptedException {
+        try {
+            boolean continues = true;
+            while (continues) {
+                List<PendingRecord<JdbcEvent>> batch = queue.take(this::nextWrite);
+                continues = !queue.closed() && write(batch);
+            }
+        } finally {
+            sessions.drop();
+        }
     }
 
     /**
@@ -109,9 +111,9 @@ final class BatchWriter {
     }
 
     private boolean retryWaiting() throws InterruptedException {
-        long begin = System.nanoTime();
+        long begin = clock.nanoTime();
         boolean continues = writeAll(references.beginRetry());
-        references.endRetry(Duration.ofNanos(System.nanoTime() - begin));
+        references.endRetry(Duration.ofNanos(clock.nanoTime() - begin));
         return continues;
     }
 
@@ -180,14 +182,14 @@ final class BatchWriter {
             offsets.ifPresent(JdbcOffsetStore::checkAllNext);
         }
         try {
-            long begin = System.nanoTime();
+            long begin = clock.nanoTime();
             Optional<OffsetUpdates> updates =
                     offsets.map(store -> index == 0 ? store.updatesFor(part) : store.markersFor(part, index));
             Optional<TransactionWriter.Committed> committed = transactions.write(session, part, updates);
             if (committed.isPresent()) {
                 updates.ifPresent(stored -> offsets.orElseThrow().committed(stored, part));
                 references.written(part);
-                written(committed.get(), Duration.ofNanos(System.nanoTime() - begin));
+                written(committed.get(), Duration.ofNanos(clock.nanoTime() - begin));
             } else if (!part.isEmpty()) {
                 parts.push(part);
             }

@@ -1,6 +1,6 @@
 package io.effectivelyonce.jdbc.writer;
 
-import io.effectivelyonce.core.TimedWait;
+import io.effectivelyonce.core.Scheduler;
 import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PendingRecord;
 import java.time.Duration;
@@ -16,10 +16,15 @@ import java.util.stream.Collectors;
  * <p>Assignments end before the task's thread calls this class, so a transaction that enters later sees that they have ended.
  */
 final class CommitFence {
+    private final Scheduler scheduler;
     private Set<PartitionAssignment> committing = Set.of();
     private boolean inProgress;
     private boolean cancelled;
     private boolean closed;
+
+    CommitFence(Scheduler scheduler) {
+        this.scheduler = scheduler;
+    }
 
     /** Whether the transaction with these records may be committed. If so, {@link #exit()} has to follow. */
     synchronized boolean tryEnter(List<PendingRecord<JdbcEvent>> records) {
@@ -58,7 +63,7 @@ final class CommitFence {
     }
 
     /** Waits until no COMMIT with records of these partitions is in progress. Returns false if one still is. */
-    synchronized boolean awaitCommits(Set<PartitionAssignment> revoked, Duration atMost) throws InterruptedException {
-        return TimedWait.until(this, () -> Collections.disjoint(committing, revoked), atMost);
+    boolean awaitCommits(Set<PartitionAssignment> revoked, Duration atMost) throws InterruptedException {
+        return scheduler.await(this, () -> Collections.disjoint(committing, revoked), atMost);
     }
 }

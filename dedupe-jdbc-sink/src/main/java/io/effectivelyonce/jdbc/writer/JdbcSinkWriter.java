@@ -1,24 +1,23 @@
 package io.effectivelyonce.jdbc.writer;
 
+import io.effectivelyonce.core.Scheduler;
+import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.core.metrics.WaitCause;
-import io.effectivelyonce.database.RefreshableConnectionConfig;
 import io.effectivelyonce.jdbc.claims.ClaimsCleanerThread;
-import io.effectivelyonce.jdbc.claims.ClaimsTable;
+import io.effectivelyonce.jdbc.config.BatchOptions;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
-import io.effectivelyonce.jdbc.dialect.Dialect;
+import io.effectivelyonce.jdbc.dialect.SessionSource;
 import io.effectivelyonce.jdbc.offsets.JdbcOffsetStore;
 import io.effectivelyonce.jdbc.statement.ExplanationLog;
 import io.effectivelyonce.sink.ErrorTolerance;
+import io.effectivelyonce.sink.Limits;
 import io.effectivelyonce.sink.OffsetStore;
-import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.QueuedSinkWriter;
-import io.effectivelyonce.sink.ResultQueue;
 import io.effectivelyonce.sink.WriteResult;
 import io.effectivelyonce.sink.replay.TooOldRecords;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -26,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 
 /**
  * Passes records to the threads that write them. Each thread has its own queue and connection and writes one transaction at a time,
@@ -33,7 +33,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * their order.
  */
 public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
-    private final boolean claimsEvents;
+    /** Leaves room for the poll that reaches the limit, within the 64 MB that a task may hold. */
+    private static final long BYTES_HELD = 56L << 20;
+
+    private final JdbcSinkConfig config;
     private final Optional<JdbcOffsetStore<JdbcEvent>> offsets;
     private final Optional<ClaimsCleanerThread> cleaner;
     private final List<SlowTransactionMonitor> monitors = new ArrayList<>();
@@ -43,69 +46,63 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
 
     private final List<WriterThread> threads = new ArrayList<>();
 
-    private JdbcSinkWriter(
-            boolean claimsEvents,
-            Optional<JdbcOffsetStore<JdbcEvent>> offsets,
-            Optional<ClaimsCleanerThread> cleaner) {
-        this.claimsEvents = claimsEvents;
-        this.offsets = offsets;
-        this.cleaner = cleaner;
-    }
-
     /**
      * Creates the writers and starts their threads. A writer connects when it has something to write.
      *
+     * @param sources makes one for each writer
      * @param task the name of the task, for its threads
      */
-    public static JdbcSinkWriter start(
+    public JdbcSinkWriter(
             JdbcSinkConfig config,
-            Dialect dialect,
-            RefreshableConnectionConfig connection,
+            Supplier<SessionSource> sources,
+            Optional<ClaimsCleanerThread> cleaner,
+            Scheduler scheduler,
             ErrorTolerance tolerance,
             String task,
-            WriterMetrics metrics) {
-        BatchQueue first = new BatchQueue(config.batchSize(), config.linger());
-        Optional<JdbcOffsetStore<JdbcEvent>> offsets =
-                config.offsets().map(table -> new JdbcOffsetStore<>(table, first::wakeUp));
-        Optional<ClaimsCleanerThread> cleaner = dialect.claimsTable()
-                .flatMap(ClaimsTable::cleaner)
-                .map(steps -> ClaimsCleanerThread.start(connection, steps, task));
+            TaskMetrics shown) {
+        super(scheduler);
+        this.config = config;
+        this.cleaner = cleaner;
+        for (int i = 0; i < config.writers(); i++) {
+            queues.add(new BatchQueue(config.batchSize(), config.linger(), scheduler));
+        }
+        this.offsets = config.offsets().map(table -> new JdbcOffsetStore<>(table, scheduler, queues.get(0)::wakeUp));
+        WriterMetrics metrics = new WriterMetrics(shown);
         metrics.showDays(
                 () -> cleaner.flatMap(ClaimsCleanerThread::cutoff),
                 () -> cleaner.flatMap(ClaimsCleanerThread::oldestDay));
+        startThreads(new WriterContext(config, scheduler, tolerance, results, offsets, metrics), sources, task, shown);
+    }
 
-        JdbcSinkWriter writer = new JdbcSinkWriter(config.claims().isPresent(), offsets, cleaner);
-        ResultQueue<JdbcEvent> results = writer.results;
+    private void startThreads(WriterContext context, Supplier<SessionSource> sources, String task, TaskMetrics shown) {
         ExplanationLog explanations = new ExplanationLog();
         AtomicBoolean connectedBefore = new AtomicBoolean();
-        TooOldRecords tooOld = new TooOldRecords(config.tooOld(), metrics.ofTask());
-        RecreatedTopicCheck recreatedTopics = new RecreatedTopicCheck(config, metrics.ofTask());
-        for (int i = 0; i < config.writers(); i++) {
-            BatchQueue queue = i == 0 ? first : new BatchQueue(config.batchSize(), config.linger());
-
-            SessionProvider sessions = new SessionProvider(dialect, connection, connectedBefore, session -> {
+        TooOldRecords tooOld = new TooOldRecords(config.tooOld(), shown);
+        RecreatedTopicCheck recreatedTopics = new RecreatedTopicCheck(config, shown);
+        for (int i = 0; i < queues.size(); i++) {
+            boolean first = i == 0;
+            SessionSource source = sources.get();
+            SessionProvider sessions = new SessionProvider(source, connectedBefore, session -> {
                 explanations.update(session.statements().explain(config.runOrder()));
-                if (queue == first) {
+                if (first) {
                     session.warnOfSharedConsumer();
                 }
             });
-            CommitFence fence = new CommitFence();
-            SlowTransactionMonitor monitor = new SlowTransactionMonitor(InstantSource.system());
-            metrics.waiting().add(monitor::slowSince, () -> WaitCause.LOCK);
+            CommitFence fence = new CommitFence(scheduler());
+            SlowTransactionMonitor monitor = new SlowTransactionMonitor(scheduler());
+            shown.waiting().add(monitor::slowSince, () -> WaitCause.LOCK);
             TransactionWriter transactions = new TransactionWriter(
-                    new NewEventFilter(config, dialect.offsetsTable(), tolerance, tooOld, recreatedTopics),
-                    config.runOrder(),
-                    fence,
-                    monitor);
-            BatchWriter batches =
-                    new BatchWriter(queue, sessions, transactions, results, tolerance, config, metrics, offsets, i);
-            String name = "dedupe-jdbc-sink-" + task + (i == 0 ? "" : "-" + (i + 1));
-            writer.queues.add(queue);
-            writer.monitors.add(monitor);
-            writer.threads.add(new WriterThread(name, queue, batches, fence, sessions, results));
+                    new NewEventFilter(context, tooOld, recreatedTopics), config.runOrder(), fence, monitor);
+            BatchWriter batches = new BatchWriter(queues.get(i), sessions, transactions, context, i);
+            monitors.add(monitor);
+            threads.add(new WriterThread(
+                    "dedupe-jdbc-sink-" + task + (first ? "" : "-" + (i + 1)), batches, fence, source, context));
         }
-        writer.threads.forEach(WriterThread::start);
-        return writer;
+    }
+
+    /** How much the task may hold for these writers. */
+    public Limits limits() {
+        return Limits.of(BatchOptions.BATCHES_HELD * config.batchSize() * config.writers(), BYTES_HELD);
     }
 
     @Override
@@ -146,7 +143,8 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
     @Override
     public void revoke(Set<PartitionAssignment> revoked, Duration atMost) {
         queues.forEach(BatchQueue::dropRevoked);
-        threads.forEach(thread -> thread.finishCommits(revoked, atMost.dividedBy(threads.size()), !claimsEvents));
+        threads.forEach(thread -> thread.finishCommits(
+                revoked, atMost.dividedBy(threads.size()), config.claims().isEmpty()));
     }
 
     @Override
@@ -159,11 +157,11 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
         stillRunningAfter(half, late);
     }
 
-    private static List<WriterThread> stillRunningAfter(Duration atMost, List<WriterThread> threads) {
-        long until = System.nanoTime() + atMost.toNanos();
+    private List<WriterThread> stillRunningAfter(Duration atMost, List<WriterThread> threads) {
+        long until = scheduler().nanoTime() + atMost.toNanos();
         List<WriterThread> running = new ArrayList<>();
         for (WriterThread thread : threads) {
-            if (!thread.join(Duration.ofNanos(until - System.nanoTime()))) {
+            if (!thread.join(Duration.ofNanos(until - scheduler().nanoTime()))) {
                 running.add(thread);
             }
         }

@@ -1,13 +1,13 @@
 package io.effectivelyonce.jdbc.writer;
 
 import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.claims.ClaimResult;
 import io.effectivelyonce.jdbc.claims.EventClaimer;
 import io.effectivelyonce.jdbc.claims.TransactionStart;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.dialect.WriteSession;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
-import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.jdbc.offsets.PartitionStarts;
 import io.effectivelyonce.sink.DeadLetterConverter;
 import io.effectivelyonce.sink.ErrorTolerance;
@@ -18,6 +18,8 @@ import io.effectivelyonce.sink.WriteResult;
 import io.effectivelyonce.sink.event.EventId;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
 import io.effectivelyonce.sink.replay.TooOldRecords;
+import java.sql.SQLException;
+import java.time.InstantSource;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,6 +37,7 @@ final class NewEventFilter {
     private final Optional<EventClaimer> claimer;
     private final Optional<PartitionStarts> starts;
     private final boolean redrives;
+    private final InstantSource clock;
     private final ErrorTolerance tolerance;
     private final TooOldRecords tooOld;
     private final RecreatedTopicCheck recreatedTopics;
@@ -42,16 +45,13 @@ final class NewEventFilter {
     /** The records of this transaction that are too old, and why. They are reported at the commit, since it may be repeated. */
     private final Map<PendingRecord<JdbcEvent>, String> unreported = new LinkedHashMap<>();
 
-    NewEventFilter(
-            JdbcSinkConfig config,
-            Optional<OffsetsTable> offsets,
-            ErrorTolerance tolerance,
-            TooOldRecords tooOld,
-            RecreatedTopicCheck recreatedTopics) {
+    NewEventFilter(WriterContext task, TooOldRecords tooOld, RecreatedTopicCheck recreatedTopics) {
+        JdbcSinkConfig config = task.config();
+        this.clock = task.scheduler();
         this.claimer = config.claims().map(claims -> new EventClaimer(claims.retention(), tooOld.behavior()));
-        this.starts = offsets.map(table -> new PartitionStarts(table, recreatedTopics.isNeeded()));
+        this.starts = config.offsets().map(table -> new PartitionStarts(recreatedTopics.isNeeded()));
         this.redrives = config.redrives();
-        this.tolerance = tolerance;
+        this.tolerance = task.tolerance();
         this.tooOld = tooOld;
         this.recreatedTopics = recreatedTopics;
     }
@@ -79,13 +79,27 @@ final class NewEventFilter {
             return Optional.empty();
         }
         if (starts.isPresent()) {
-            if (session.refresh(starts.get(), offsets.orElseThrow(), records, claimsEvents())
+            if (refreshStarts(session.starts(), offsets.orElseThrow(), records)
                     && !beforeClaims(records).equals(beforeClaims)) {
                 return Optional.empty();
             }
             recreatedTopics.beforeWriting(records, starts.get());
         }
         return Optional.of(claimer.isEmpty() ? records : newEvents(records, claimed.get(), beforeClaims, results));
+    }
+
+    /** Stores and reads where the consumer began. Returns whether anything was read. */
+    private boolean refreshStarts(
+            PartitionStarts.Rows rows, OffsetUpdates offsets, List<PendingRecord<JdbcEvent>> records)
+            throws DatabaseException {
+        try {
+            if (claimsEvents()) {
+                starts.orElseThrow().storeClaimsBegin(rows, offsets, clock.millis());
+            }
+            return starts.orElseThrow().refresh(rows, records);
+        } catch (SQLException e) {
+            throw SqlStateClassifier.beforeAnyRecord("beginning the transaction", e);
+        }
     }
 
     /** To be called when the transaction is committed. */

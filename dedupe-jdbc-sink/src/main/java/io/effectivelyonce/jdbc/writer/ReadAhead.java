@@ -4,15 +4,14 @@ import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.sink.Coordinates;
 import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PendingRecord;
-import io.effectivelyonce.sink.ResultQueue;
 import io.effectivelyonce.sink.WriteResult;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
@@ -33,16 +32,16 @@ final class ReadAhead {
 
     private final Duration firstLength;
     private final WaitingRecords waiting;
-    private final ResultQueue<JdbcEvent> results;
-    private final Consumer<List<PendingRecord<JdbcEvent>>> onDrop;
+    private final WriterContext task;
+    private final InstantSource clock;
     private final Map<PartitionAssignment, Pass> passes = new HashMap<>();
     private final Map<TopicPartition, FinishedPass> finished = new HashMap<>();
 
-    private static final class Pass {
+    private final class Pass {
         final PendingRecord<JdbcEvent> first;
         final Instant waitingSince;
         final Duration length;
-        final Instant begin = Instant.now();
+        final Instant begin = clock.instant();
         Instant lastRecord = begin;
         long lastDropped;
         long dropped;
@@ -58,15 +57,11 @@ final class ReadAhead {
 
     private record FinishedPass(long lastDropped, long dropped, Duration nextLength) {}
 
-    ReadAhead(
-            Duration firstLength,
-            WaitingRecords waiting,
-            ResultQueue<JdbcEvent> results,
-            Consumer<List<PendingRecord<JdbcEvent>>> onDrop) {
+    ReadAhead(Duration firstLength, WaitingRecords waiting, WriterContext task) {
         this.firstLength = firstLength;
         this.waiting = waiting;
-        this.results = results;
-        this.onDrop = onDrop;
+        this.task = task;
+        this.clock = task.scheduler();
     }
 
     /** The records that hold back the offsets of the partitions which are read ahead. */
@@ -85,7 +80,7 @@ final class ReadAhead {
         }
         passes.forEach((assignment, pass) -> {
             if (batch.stream().anyMatch(record -> record.assignment() == assignment)) {
-                pass.lastRecord = Instant.now();
+                pass.lastRecord = clock.instant();
             }
         });
         Map<Boolean, List<PendingRecord<JdbcEvent>>> admitted = batch.stream()
@@ -152,10 +147,11 @@ final class ReadAhead {
             Pass pass = passes.get(record.assignment());
             pass.dropped++;
             pass.lastDropped = Math.max(pass.lastDropped, record.offset());
-            pass.lastRecord = Instant.now();
+            pass.lastRecord = clock.instant();
         }
-        onDrop.accept(records);
-        results.put(records.stream().map(WriteResult.Dropped<JdbcEvent>::new).toList());
+        task.offsets().ifPresent(store -> store.remove(records));
+        task.results()
+                .put(records.stream().map(WriteResult.Dropped<JdbcEvent>::new).toList());
     }
 
     /** The pass is kept until the task has rewound, because records may still arrive. */
@@ -165,10 +161,10 @@ final class ReadAhead {
             boolean fewer = last != null && pass.dropped < last.dropped();
             return new FinishedPass(pass.lastDropped, pass.dropped, pass.length.multipliedBy(fewer ? 1 : 2));
         });
-        results.put(List.of(new WriteResult.ReadAgain<>(pass.first)));
+        task.results().put(List.of(new WriteResult.ReadAgain<>(pass.first)));
     }
 
-    private static boolean hasPassed(Duration time, Instant since) {
-        return Instant.now().isAfter(since.plus(time));
+    private boolean hasPassed(Duration time, Instant since) {
+        return clock.instant().isAfter(since.plus(time));
     }
 }

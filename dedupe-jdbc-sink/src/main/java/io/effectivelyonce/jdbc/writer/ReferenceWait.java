@@ -13,7 +13,6 @@ import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.table.WaitReason;
 import io.effectivelyonce.sink.Coordinates;
 import io.effectivelyonce.sink.PendingRecord;
-import io.effectivelyonce.sink.ResultQueue;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -24,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -51,16 +49,17 @@ final class ReferenceWait {
     private static final int LASTING_DIVISOR = 10;
 
     private final JdbcSinkConfig config;
+    private final InstantSource clock;
     private final SessionProvider sessions;
     private final Backoff backoff;
-    private final WaitingRecords records = new WaitingRecords();
+    private final WaitingRecords records;
     private final Duration lasting;
     private final ReadAhead readAhead;
 
     /** By row, the last record that this retry found in a lasting wait for a unique value. */
     private final Map<List<Object>, PendingRecord<JdbcEvent>> outdated = new HashMap<>();
 
-    private final RepeatedWarning warning = new RepeatedWarning(InstantSource.system());
+    private final RepeatedWarning warning;
 
     private volatile List<PendingRecord<JdbcEvent>> heldUp = List.of();
     private volatile long since;
@@ -70,17 +69,16 @@ final class ReferenceWait {
     private Instant backlogProgress = Instant.EPOCH;
     private Optional<String> storedOffsets = Optional.empty();
 
-    /** @param onDrop gets the records that are removed from memory, to be read again */
-    ReferenceWait(
-            JdbcSinkConfig config,
-            SessionProvider sessions,
-            ResultQueue<JdbcEvent> results,
-            Consumer<List<PendingRecord<JdbcEvent>>> onDrop) {
-        this.config = config;
+    ReferenceWait(WriterContext task, SessionProvider sessions) {
+        this.config = task.config();
+        this.clock = task.scheduler();
         this.sessions = sessions;
-        this.backoff = new Backoff(config.retry().first(), LONGEST_PAUSE);
+        this.backoff = new Backoff(
+                config.retry().first(), LONGEST_PAUSE, task.scheduler().random());
+        this.records = new WaitingRecords(clock);
         this.lasting = config.referenceWait().dividedBy(LASTING_DIVISOR);
-        this.readAhead = new ReadAhead(lasting, records, results, onDrop);
+        this.readAhead = new ReadAhead(lasting, records, task);
+        this.warning = new RepeatedWarning(clock);
     }
 
     /** The waiting records. Any thread may ask. */
@@ -115,7 +113,7 @@ final class ReferenceWait {
 
     void written(List<PendingRecord<JdbcEvent>> part) {
         if (since != 0 && !part.isEmpty()) {
-            anyProgress = Instant.now();
+            anyProgress = clock.instant();
             if (part.stream()
                     .anyMatch(record -> !records.isRetried(record)
                             && Objects.requireNonNullElse(record.record().timestamp(), 0L) <= since)) {
@@ -126,7 +124,7 @@ final class ReferenceWait {
 
     /** Called during an outage. The other row can't be written either, so all waits begin again. */
     void restart() {
-        lastOutage = Instant.now();
+        lastOutage = clock.instant();
     }
 
     /** Keeps the records of a failed transaction that are known to wait for another row, and returns the others. */
@@ -167,7 +165,7 @@ final class ReferenceWait {
     private boolean mayWait(PendingRecord<JdbcEvent> record) {
         Instant begin = later(records.since(record), lastOutage);
         Instant progress = WaitingRecords.waitsAlone(record) ? anyProgress : backlogProgress;
-        Instant now = Instant.now();
+        Instant now = clock.instant();
         return now.isBefore(later(progress, begin).plus(config.referenceWait()))
                 && now.isBefore(begin.plus(config.referenceWait().multipliedBy(LONGEST_WAIT)));
     }
@@ -179,7 +177,7 @@ final class ReferenceWait {
     private void keep(PendingRecord<JdbcEvent> record, WaitReason reason) {
         records.add(record);
         if (reason.uniqueValue()
-                && later(records.since(record), lastOutage).plus(lasting).isBefore(Instant.now())) {
+                && later(records.since(record), lastOutage).plus(lasting).isBefore(clock.instant())) {
             record.event()
                     .row()
                     .filter(RowChange::replacesEarlierChanges)
@@ -199,7 +197,7 @@ final class ReferenceWait {
 
     /** The time until the waiting records are tried again, which may have passed; empty if none waits. */
     Optional<Duration> untilRetry() {
-        return heldUp.isEmpty() ? Optional.empty() : Optional.of(Duration.between(Instant.now(), nextRetry));
+        return heldUp.isEmpty() ? Optional.empty() : Optional.of(Duration.between(clock.instant(), nextRetry));
     }
 
     /** The transactions of another attempt. The first record of each partition goes alone, because it is the most likely to fail. */
@@ -207,7 +205,7 @@ final class ReferenceWait {
         Optional<String> stored = sessions.current().flatMap(WriteSession::progress);
         if (!stored.equals(storedOffsets)) {
             storedOffsets = stored;
-            anyProgress = Instant.now();
+            anyProgress = clock.instant();
         }
         List<List<PendingRecord<JdbcEvent>>> parts = new ArrayList<>();
         for (List<PendingRecord<JdbcEvent>> partition : keepBlocked(records.beginRetry()).stream()
@@ -226,7 +224,7 @@ final class ReferenceWait {
         if (records.endRetry() || (isCopy() && (removeOutdatedRows() || readAhead.advance()))) {
             backoff.reset();
         } else {
-            nextRetry = Instant.now().plus(backoff.next()).plus(took.multipliedBy(2));
+            nextRetry = clock.instant().plus(backoff.next()).plus(took.multipliedBy(2));
         }
         outdated.clear();
         publish();
@@ -252,7 +250,7 @@ final class ReferenceWait {
                 .map(session -> session.removeOutdated(changes))
                 .orElse(List.of());
         if (!removed.isEmpty()) {
-            anyProgress = Instant.now();
+            anyProgress = clock.instant();
             LOG.warn(
                     "{} still waits for a unique value. Its outdated row was removed ({} in all), in case rows swap their values."
                             + " The copy lacks the row until the record is written.",

@@ -4,6 +4,7 @@ import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PendingRecord;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,6 +20,7 @@ import java.util.stream.Collectors;
  * partition. Any other record keeps its order, so the rest of its partition waits behind it.
  */
 final class WaitingRecords {
+    private final InstantSource clock;
     private Map<PendingRecord<JdbcEvent>, Instant> waiting = new LinkedHashMap<>();
 
     /** The records that are being tried again. */
@@ -30,6 +32,10 @@ final class WaitingRecords {
     private final Map<List<Object>, PendingRecord<JdbcEvent>> newest = new HashMap<>();
 
     private List<PendingRecord<JdbcEvent>> batch = List.of();
+
+    WaitingRecords(InstantSource clock) {
+        this.clock = clock;
+    }
 
     static boolean waitsAlone(PendingRecord<JdbcEvent> record) {
         return record.event().row().filter(RowChange::mayBeOvertaken).isPresent();
@@ -70,7 +76,7 @@ final class WaitingRecords {
 
     /** When the record began to wait; now if it hasn't waited before. */
     Instant since(PendingRecord<JdbcEvent> record) {
-        return retried.getOrDefault(record, waiting.getOrDefault(record, Instant.now()));
+        return retried.getOrDefault(record, waiting.getOrDefault(record, clock.instant()));
     }
 
     /** Forgets records that wait alone. */

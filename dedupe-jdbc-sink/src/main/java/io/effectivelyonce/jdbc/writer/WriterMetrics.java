@@ -76,10 +76,6 @@ public final class WriterMetrics {
         metrics.show(EVENT_TO_COMMIT_MAX, eventToCommit::max);
     }
 
-    TaskMetrics ofTask() {
-        return metrics;
-    }
-
     /** Registers the metrics for the first day whose claims are all kept, and for the oldest day with claims. */
     void showDays(Supplier<Optional<LocalDate>> horizon, Supplier<Optional<LocalDate>> oldest) {
         metrics.show(HORIZON, () -> millis(horizon.get()));

@@ -1,54 +1,31 @@
 package io.effectivelyonce.jdbc.writer;
 
-import io.effectivelyonce.core.TaskThread;
+import io.effectivelyonce.core.Scheduler;
+import io.effectivelyonce.jdbc.dialect.SessionSource;
 import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PendingRecord;
-import io.effectivelyonce.sink.ResultQueue;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
-/** Takes one batch after the other from its queue and writes it. */
+/** The thread of a {@link BatchWriter}, and what the task's thread may do to it. */
 final class WriterThread {
 
-    private final BatchQueue queue;
     private final BatchWriter writer;
     private final CommitFence fence;
-    private final SessionProvider sessions;
-    private final TaskThread thread;
+    private final SessionSource sessions;
+    private final Scheduler.Started thread;
 
-    WriterThread(
-            String name,
-            BatchQueue queue,
-            BatchWriter writer,
-            CommitFence fence,
-            SessionProvider sessions,
-            ResultQueue<JdbcEvent> results) {
-        this.queue = queue;
+    /** Starts the thread. */
+    WriterThread(String name, BatchWriter writer, CommitFence fence, SessionSource sessions, WriterContext task) {
         this.writer = writer;
         this.fence = fence;
         this.sessions = sessions;
-        this.thread = new TaskThread(name, this::run, results::fail);
-    }
-
-    void start() {
-        thread.start();
+        this.thread = task.scheduler().start(name, writer::run, task.results()::fail);
     }
 
     List<PendingRecord<JdbcEvent>> heldUp() {
         return writer.heldUp();
-    }
-
-    private void run() throws InterruptedException {
-        try {
-            boolean continues = true;
-            while (continues) {
-                List<PendingRecord<JdbcEvent>> batch = queue.take(writer::nextWrite);
-                continues = !queue.closed() && writer.write(batch);
-            }
-        } finally {
-            sessions.drop();
-        }
     }
 
     /**

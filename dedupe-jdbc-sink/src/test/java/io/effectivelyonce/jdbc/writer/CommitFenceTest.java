@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc.writer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.core.Scheduler;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.testing.PendingRecords;
 import io.effectivelyonce.sink.testing.SinkRecords;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class CommitFenceTest {
-    private final CommitFence fence = new CommitFence();
+    private final CommitFence fence = new CommitFence(Scheduler.system());
     private final PendingRecords<JdbcEvent> records =
             new PendingRecords<>(new JdbcEvent(Optional.empty(), Optional.empty(), List.of(), Optional.empty()));
     private PendingRecord<JdbcEvent> record;

@@ -1,0 +1,88 @@
+package io.effectivelyonce.jdbc.dialect;
+
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.Sql;
+import io.effectivelyonce.database.SqlStateClassifier;
+import io.effectivelyonce.jdbc.offsets.OffsetsTable;
+import io.effectivelyonce.jdbc.offsets.PartitionStarts;
+import io.effectivelyonce.sink.RecordException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Optional;
+
+/** A session on one connection. */
+public abstract class JdbcSession implements WriteSession {
+    protected final Connection connection;
+    private final Optional<OffsetsTable> offsetsTable;
+
+    protected JdbcSession(Connection connection, Optional<OffsetsTable> offsetsTable) {
+        this.connection = connection;
+        this.offsetsTable = offsetsTable;
+    }
+
+    /** Begins a transaction that only reads. */
+    protected void beginLookUp() throws SQLException {}
+
+    @Override
+    public Optional<String> progress() {
+        return offsetsTable.flatMap(table -> lookUp(() -> table.sum(connection)));
+    }
+
+    protected interface Lookup<T> {
+        T run() throws SQLException, DatabaseException;
+    }
+
+    /** Empty if it fails; the next write then meets the cause and reports it. */
+    protected <T> Optional<T> lookUp(Lookup<T> lookup) {
+        try {
+            beginLookUp();
+            return Optional.of(lookup.run());
+        } catch (SQLException | DatabaseException | RecordException e) {
+            return Optional.empty();
+        } finally {
+            rollback();
+        }
+    }
+
+    @Override
+    public PartitionStarts.Rows starts() {
+        return offsetsTable.orElseThrow().starts(connection);
+    }
+
+    @Override
+    public void commit() throws DatabaseException {
+        try {
+            sendCommit();
+        } catch (SQLException e) {
+            throw SqlStateClassifier.ofStatement("COMMIT", e);
+        }
+    }
+
+    protected abstract void sendCommit() throws SQLException;
+
+    @Override
+    public boolean rollback() {
+        try {
+            sendRollback();
+            return true;
+        } catch (SQLException e) {
+            return false;
+        }
+    }
+
+    protected abstract void sendRollback() throws SQLException;
+
+    @Override
+    public boolean closed() {
+        try {
+            return connection.isClosed();
+        } catch (SQLException e) {
+            return true;
+        }
+    }
+
+    @Override
+    public void close() {
+        Sql.closeQuietly(connection);
+    }
+}

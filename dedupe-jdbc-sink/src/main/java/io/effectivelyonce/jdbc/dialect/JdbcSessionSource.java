@@ -1,0 +1,102 @@
+package io.effectivelyonce.jdbc.dialect;
+
+import io.effectivelyonce.core.TaskThread;
+import io.effectivelyonce.database.ConnectionFactory;
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.RefreshableConnectionConfig;
+import io.effectivelyonce.database.Sql;
+import io.effectivelyonce.database.SqlStateClassifier;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.function.Consumer;
+
+/** Opens each session on a new connection. */
+public final class JdbcSessionSource implements SessionSource {
+    private final Dialect dialect;
+    private final RefreshableConnectionConfig connectionConfig;
+
+    private volatile boolean stopped;
+    private volatile Connection connection;
+    private Thread connecting;
+
+    public JdbcSessionSource(Dialect dialect, RefreshableConnectionConfig connectionConfig) {
+        this.dialect = dialect;
+        this.connectionConfig = connectionConfig;
+    }
+
+    @Override
+    public WriteSession open(boolean connectedBefore) throws DatabaseException {
+        setConnecting(Thread.currentThread());
+        try {
+            return connect(connectedBefore);
+        } catch (DatabaseException e) {
+            connectionConfig.connectionFailed(e);
+            throw e;
+        } finally {
+            setConnecting(null);
+        }
+    }
+
+    private WriteSession connect(boolean connectedBefore) throws DatabaseException {
+        Connection opened = null;
+        WriteSession ready = null;
+        try {
+            opened = ConnectionFactory.connect(connectionConfig.current());
+            // at once, so that another thread can close it if a later step hangs
+            connection = opened;
+            if (stopped) {
+                inBackground(Sql::abortQuietly);
+            }
+            ready = dialect.open(opened, connectionConfig, connectedBefore);
+            return ready;
+        } catch (SQLException e) {
+            throw SqlStateClassifier.beforeAnyRecord("connecting to the database", e);
+        } finally {
+            if (ready == null) {
+                Sql.closeQuietly(opened);
+            }
+        }
+    }
+
+    private synchronized void setConnecting(Thread thread) {
+        connecting = thread;
+    }
+
+    @Override
+    public void stop(boolean finishStatement) {
+        stopped = true;
+        interruptConnecting();
+        inBackground(finishStatement ? Sql::abortQuietly : this::cancelAndAbort);
+    }
+
+    /** While it connects to a server that doesn't answer, the driver reacts only to an interrupt. */
+    private synchronized void interruptConnecting() {
+        if (connecting != null) {
+            connecting.interrupt();
+        }
+    }
+
+    @Override
+    public void cancelStatement() {
+        inBackground(this::cancelAndAbort);
+    }
+
+    private void inBackground(Consumer<Connection> action) {
+        Connection running = connection;
+        if (running != null) {
+            TaskThread.factory("dedupe-jdbc-sink-abort")
+                    .newThread(() -> action.accept(running))
+                    .start();
+        }
+    }
+
+    private void cancelAndAbort(Connection running) {
+        try {
+            dialect.cancel(running);
+        } catch (SQLException e) {
+            // the connection is closed even if the server doesn't respond
+        } finally {
+            Sql.abortQuietly(running);
+        }
+    }
+}

@@ -1,0 +1,19 @@
+package io.effectivelyonce.jdbc.dialect;
+
+import io.effectivelyonce.database.DatabaseException;
+
+/** Opens the sessions of one writer, one after the other. Other threads may end them, and don't wait for the server when they do. */
+public interface SessionSource {
+    /** @param connectedBefore whether this task has opened a session before; if so, missing tables aren't replaced by empty ones */
+    WriteSession open(boolean connectedBefore) throws DatabaseException;
+
+    /** Cancels the statement that the server is running, and ends the session. */
+    void cancelStatement();
+
+    /**
+     * Ends the session and prevents new ones.
+     *
+     * @param finishStatement whether the server may finish the statement that it is running
+     */
+    void stop(boolean finishStatement);
+}
