@@ -26,7 +26,7 @@ public final class DatabaseException extends Exception {
         CONFIGURATION,
         /** The record or its table. */
         UNDECIDED,
-        /** Another session that changed the same rows: tried again at once, in a new transaction. */
+        /** Nobody: something has changed since the transaction was planned. It is tried again at once, in a new transaction. */
         CONFLICT
     }
 
@@ -51,7 +51,7 @@ public final class DatabaseException extends Exception {
         return new DatabaseException(FailureCause.MISCONFIGURED, "", message);
     }
 
-    /** Another session has changed the same rows; a new transaction will succeed. */
+    /** The transaction rests on outdated knowledge, as when another session has changed its rows; a new one will succeed. */
     public static DatabaseException conflict(String message) {
         return new DatabaseException(FailureCause.CONFLICT, SERIALIZATION_FAILURE, message);
     }
@@ -118,7 +118,7 @@ public final class DatabaseException extends Exception {
 
     /** Whether the connection can be used again after a rollback. */
     public boolean sparesConnection() {
-        return FailureTable.sparesConnection(reason);
+        return reason != FailureCause.UNAVAILABLE && kind() != Kind.CONFIGURATION;
     }
 
     /** What records wait for while this is retried. */

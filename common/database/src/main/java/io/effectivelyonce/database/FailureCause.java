@@ -2,7 +2,7 @@ package io.effectivelyonce.database;
 
 import io.effectivelyonce.database.DatabaseException.Kind;
 
-/** Why a database refused something, independent of its error codes. {@link FailureTable} decides what happens. */
+/** Why a database refused something, independent of its error codes. */
 public enum FailureCause {
     UNAVAILABLE(Kind.ENVIRONMENT),
     DEADLOCK(Kind.ENVIRONMENT),
@@ -37,5 +37,10 @@ public enum FailureCause {
 
     public Kind kind() {
         return kind;
+    }
+
+    /** Whether it is an error of configuration whose remedy is known to lie in the database. */
+    public boolean isMendedInDatabase() {
+        return this == COLUMN_TOO_NARROW || this == UNKNOWN_SETTING;
     }
 }

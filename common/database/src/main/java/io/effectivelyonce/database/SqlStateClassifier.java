@@ -5,11 +5,23 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Converts errors of the server to {@link DatabaseException}; {@link FailureTable} decides what they mean. The message consists only of
+ * Converts errors of the server to {@link DatabaseException}. The message consists only of
  * parts that can't contain a value of a row. The server's own message may quote values.
  */
 public final class SqlStateClassifier {
     private SqlStateClassifier() {}
+
+    /** No record can be the cause if none of its values were sent. */
+    private static FailureCause withoutRecord(FailureCause cause) {
+        if (cause == FailureCause.UNKNOWN) {
+            return FailureCause.UNAVAILABLE;
+        }
+        return cause.kind() == DatabaseException.Kind.RECORD
+                        || cause.kind() == DatabaseException.Kind.UNDECIDED
+                        || cause.isMendedInDatabase()
+                ? FailureCause.MISCONFIGURED
+                : cause;
+    }
 
     /** The cause of a failed statement. */
     public static FailureCause causeOf(DatabaseKind kind, SQLException thrown) {
@@ -62,10 +74,6 @@ public final class SqlStateClassifier {
                 doing + " failed with " + error.title() + ": "
                         + error.textOf(thrown).replaceFirst("\\.$", ""),
                 "");
-    }
-
-    private static FailureCause withoutRecord(FailureCause cause) {
-        return cause == FailureCause.UNKNOWN ? FailureCause.UNAVAILABLE : FailureTable.withoutRecord(cause);
     }
 
     public static FailureCause causeOf(SQLException thrown) {

@@ -4,9 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.database.CodesPage;
 import io.effectivelyonce.database.FailureCause;
-import io.effectivelyonce.database.FailureTable;
-import io.effectivelyonce.database.FailureTable.Followers;
-import io.effectivelyonce.database.FailureTable.Verdict;
 import java.io.IOException;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -57,26 +54,6 @@ class FailureTableTest {
         ServerFailure failure = ServerFailure.of(
                 new PSQLException(new ServerErrorMessage("SERROR\0C" + state + "\0" + field + "\0\0")));
         assertThat(PostgresCodes.causeOf(failure)).isEqualTo(cause);
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "INVALID_DATA,    false, NONE,    INVALID_RECORD",
-        "INVALID_DATA,    true,  REFUSED, INVALID_RECORD",
-        "UNAVAILABLE,     false, NONE,    OUTAGE",
-        "UNAVAILABLE,     true,  WRITTEN, OUTAGE",
-        "CONFLICT,        true,  NONE,    OUTAGE",
-        "RECORD_OR_TABLE, false, WRITTEN, INVALID_RECORD",
-        "RECORD_OR_TABLE, true,  WRITTEN, INVALID_RECORD",
-        "RECORD_OR_TABLE, false, REFUSED, CONFIGURATION_ERROR",
-        "RECORD_OR_TABLE, true,  REFUSED, OUTAGE",
-        "RECORD_OR_TABLE, false, NONE,    OUTAGE",
-        "MISCONFIGURED,   false, NONE,    CONFIGURATION_ERROR",
-        "MISCONFIGURED,   true,  NONE,    OUTAGE",
-    })
-    void earlierSuccessAndFollowingRecordsDecideWhatHappens(
-            FailureCause cause, boolean worked, Followers followers, Verdict verdict) {
-        assertThat(FailureTable.verdict(cause, worked, () -> followers)).isEqualTo(verdict);
     }
 
     @Test

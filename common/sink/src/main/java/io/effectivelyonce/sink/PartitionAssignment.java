@@ -59,11 +59,6 @@ public final class PartitionAssignment {
     }
 
     @Override
-    public boolean equals(Object other) {
-        return this == other;
-    }
-
-    @Override
     public String toString() {
         return partition + (active ? "" : " (ended)");
     }

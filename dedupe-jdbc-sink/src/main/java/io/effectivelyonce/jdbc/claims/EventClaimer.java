@@ -65,9 +65,9 @@ public final class EventClaimer {
      *     from before the retention cutoff are removed from the map
      * @param beforeClaims those of the ids whose records lie before the first claim of their partition; they are removed too
      * @param events how many events the ids belong to
-     * @return empty if the retention cutoff has moved past one of the events; the transaction has to be rolled back and repeated
+     * @throws DatabaseException a conflict, if the retention cutoff has moved past one of the events
      */
-    public Optional<ClaimResult> claim(
+    public ClaimResult claim(
             TransactionStart begin,
             Optional<OffsetUpdates> offsets,
             SortedMap<EventId, Optional<LocalDate>> ids,
@@ -90,7 +90,7 @@ public final class EventClaimer {
         }
     }
 
-    private Optional<ClaimResult> claimed(
+    private ClaimResult claimed(
             TransactionStart begin,
             Optional<OffsetUpdates> offsets,
             Map<EventId, Optional<LocalDate>> ids,
@@ -101,18 +101,18 @@ public final class EventClaimer {
         TransactionStart.ClaimedIds result = claim(begin, offsets, ids, events == 1);
         result.cutoff().filter(cutoff::isBefore).ifPresent(moved -> cutoff = moved);
         if (days.stream().anyMatch(this::isBeforeCutoff)) {
-            return Optional.empty();
+            throw DatabaseException.conflict("the retention cutoff has moved");
         }
         Set<EventId> expired = new HashSet<>(old.keySet());
         if (!old.isEmpty()) {
             expired.removeAll(begin.findClaimed(old));
         }
         boolean oneIdPerEvent = result.fresh().isEmpty() && ids.size() == events;
-        return Optional.of(new ClaimResult(
+        return new ClaimResult(
                 oneIdPerEvent
                         ? Optional.empty()
                         : Optional.of(result.fresh().orElseGet(() -> new HashSet<>(ids.keySet()))),
-                expired));
+                expired);
     }
 
     /** Moves the ids from before the retention cutoff to {@code old}, and collects the days of the others. */

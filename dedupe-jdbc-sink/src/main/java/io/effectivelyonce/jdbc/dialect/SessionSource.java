@@ -4,7 +4,11 @@ import io.effectivelyonce.database.DatabaseException;
 
 /** Opens the sessions of one writer, one after the other. Other threads may end them, and don't wait for the server when they do. */
 public interface SessionSource {
-    /** @param connectedBefore whether this task has opened a session before; if so, missing tables aren't replaced by empty ones */
+    /**
+     * Opens a session.
+     *
+     * @param connectedBefore whether this task has opened a session before; if so, missing tables aren't replaced by empty ones
+     */
     WriteSession open(boolean connectedBefore) throws DatabaseException;
 
     /** Cancels the statement that the server is running, and ends the session. */

@@ -50,6 +50,11 @@ public interface WriteSession extends AutoCloseable {
     /** A value that changes whenever a task of the consumer writes. Must be called between transactions. */
     Optional<String> progress();
 
+    /** Whether an event would have another result if it shared its transaction. Asked for each event before each transaction. */
+    default boolean needsOwnTransaction(Optional<RowChange> row, List<StatementRun> runs) {
+        return false;
+    }
+
     /** What the operator should know about this database. */
     default Optional<String> warning() {
         return Optional.empty();

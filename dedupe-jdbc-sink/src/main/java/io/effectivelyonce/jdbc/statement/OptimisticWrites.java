@@ -27,7 +27,7 @@ public final class OptimisticWrites {
         this(BACKLOG);
     }
 
-    /** @param backlog the fewest rows that are tried */
+    /** Tries batches of at least this many rows. */
     public OptimisticWrites(int backlog) {
         this.backlog = backlog;
     }

@@ -2,7 +2,6 @@ package io.effectivelyonce.jdbc.statement;
 
 import java.util.List;
 
-
 /** The row that one execution of a statement writes. */
 @FunctionalInterface
 public interface RowToInsert {

@@ -4,7 +4,6 @@ import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.event.SortKey;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * One execution of a statement.
@@ -12,7 +11,4 @@ import java.util.Optional;
  * @param arguments the values to bind, in the order of the statement's parameters
  * @param sortKey the key by which executions of the same statement are sorted
  */
-public record StatementRun(
-        StatementConfig statement,
-        List<SelectedValue> arguments,
-        SortKey sortKey) {}
+public record StatementRun(StatementConfig statement, List<SelectedValue> arguments, SortKey sortKey) {}

@@ -3,7 +3,6 @@ package io.effectivelyonce.jdbc.statement;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.jdbc.config.BatchOrder;
 import java.util.List;
-import java.util.Map;
 
 /** The configured statements on one connection, each accepted by the server. */
 public interface Statements {

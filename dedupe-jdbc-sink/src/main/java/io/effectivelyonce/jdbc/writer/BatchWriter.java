@@ -1,21 +1,21 @@
 package io.effectivelyonce.jdbc.writer;
 
 import io.effectivelyonce.core.Outage;
-import io.effectivelyonce.core.Scheduler;
 import io.effectivelyonce.core.metrics.WaitCause;
 import io.effectivelyonce.database.DatabaseException;
-import io.effectivelyonce.database.FailureTable;
-import io.effectivelyonce.database.FailureTable.Followers;
-import io.effectivelyonce.database.FailureTable.Verdict;
 import io.effectivelyonce.jdbc.config.DatabaseHints;
 import io.effectivelyonce.jdbc.dialect.WriteSession;
 import io.effectivelyonce.jdbc.offsets.JdbcOffsetStore;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
+import io.effectivelyonce.jdbc.writer.FailurePolicy.Followers;
+import io.effectivelyonce.jdbc.writer.FailurePolicy.History;
+import io.effectivelyonce.jdbc.writer.TransactionResult.Committed;
+import io.effectivelyonce.jdbc.writer.TransactionResult.Failure;
+import io.effectivelyonce.jdbc.writer.TransactionResult.RecordFailed;
+import io.effectivelyonce.jdbc.writer.TransactionResult.Refusal;
 import io.effectivelyonce.sink.Coordinates;
-import io.effectivelyonce.sink.ErrorTolerance;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.RecordException;
-import io.effectivelyonce.sink.ResultQueue;
 import io.effectivelyonce.sink.WriteResult;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -27,44 +27,35 @@ import java.util.stream.Stream;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /**
- * Writes a batch until every record has a result. What happens after a failure depends on its cause:
+ * The loop of a writer's thread. It writes each batch until every record has a result or waits for another row:
  *
- * <ul>
- *   <li>An invalid record: the batch is split, and each half is written in its own transaction, the earlier one first, until the
- *       record is alone. It leaves no claim, and the order is kept.
- *   <li>A record that needs the change of another row: {@link ReferenceWait} keeps it, and the others are written.
- *   <li>An unavailable database: the same batch is retried.
- *   <li>An apparent configuration error after earlier writes succeeded, or a database that refuses the batch repeatedly: the batch
- *       is split, so that the records before the cause are written, and the rest is retried.
- * </ul>
- *
- * <p>{@link FailureTable} decides what happens to a record that fails alone.
+ * <ol>
+ *   <li>{@link #run} takes the next work: a batch, offsets alone, or the records that wait.
+ *   <li>{@link #writeParts} writes what remains of it, in order.
+ *   <li>{@link #attempt} makes one transaction of the next records.
+ *   <li>{@link #committed} reports its results.
+ *   <li>{@link #recover} does what {@link FailurePolicy} says if it has failed.
+ * </ol>
  */
 final class BatchWriter {
-    /** After this many consecutive failures, the batch itself may be too slow or too large for the server. */
-    private static final int REFUSALS_BEFORE_SPLIT = 3;
-
     private static final Duration NEVER = Duration.ofHours(1);
 
     private final BatchQueue queue;
     private final SessionProvider sessions;
     private final TransactionWriter transactions;
-    private final ResultQueue<JdbcEvent> results;
-    private final ErrorTolerance tolerance;
+    private final WriterContext task;
+    private final Optional<JdbcOffsetStore<JdbcEvent>> offsets;
+    private final int index;
+    private final ReferenceWait references;
     private final Outage outage;
     private volatile WaitCause waitCause = WaitCause.OTHER;
-    private final ReferenceWait references;
-    private final WriterMetrics metrics;
-    private final Optional<JdbcOffsetStore<JdbcEvent>> offsets;
-    private final Scheduler clock;
-    private final int index;
 
-    /** The remaining parts of the batch, each of which becomes a transaction. */
+    /** What remains of the batch. Records of different parts never share a transaction. */
     private final Deque<List<PendingRecord<JdbcEvent>>> parts = new ArrayDeque<>();
 
-    private Optional<WriteSession> lastSession = Optional.empty();
+    private boolean stopped;
     private boolean hasWritten;
-    private int refusals;
+    private int pauses;
 
     /** A record that failed while the records after it could be written. */
     private PendingRecord<JdbcEvent> suspect;
@@ -75,88 +66,84 @@ final class BatchWriter {
         this.queue = queue;
         this.sessions = sessions;
         this.transactions = transactions;
-        this.results = task.results();
-        this.clock = task.scheduler();
-        this.metrics = task.metrics();
+        this.task = task;
         this.offsets = task.offsets();
-        this.tolerance = task.tolerance();
-        this.outage = new Outage("Writing to the database", task.config().retry(), clock);
-        metrics.waiting().add(outage::since, () -> waitCause);
-        this.references = new ReferenceWait(task, sessions);
-        metrics.waiting().add(references::since, () -> WaitCause.RECORD);
         this.index = index;
+        this.references = new ReferenceWait(task, sessions);
+        this.outage = new Outage("Writing to the database", task.config().retry(), task.scheduler());
+        task.metrics().waiting().add(outage::since, () -> waitCause);
+        task.metrics().waiting().add(references::since, () -> WaitCause.RECORD);
+    }
+
+    /** The records that wait for another row. Any thread may ask. */
+    List<PendingRecord<JdbcEvent>> heldUp() {
+        return references.heldUp();
     }
 
     void run() throws InterruptedException {
         try {
-            boolean continues = true;
-            while (continues) {
-                List<PendingRecord<JdbcEvent>> batch = queue.take(this::nextWrite);
-                continues = !queue.closed() && write(batch);
+            while (isRunning()) {
+                List<PendingRecord<JdbcEvent>> batch = queue.take(this::untilWork);
+                if (!batch.isEmpty()) {
+                    writeParts(List.of(references.beginBatch(batch)));
+                } else if (isRunning() && untilOffsets().isZero()) {
+                    writeOffsets();
+                }
+                if (isRunning()
+                        && references.untilRetry().filter(Duration::isNegative).isPresent()) {
+                    retryWaiting();
+                }
             }
         } finally {
             sessions.drop();
         }
     }
 
-    /**
-     * Writes a batch, which is empty if only offsets or waiting records are due. Returns false if the writer has to stop.
-     */
-    boolean write(List<PendingRecord<JdbcEvent>> batch) throws InterruptedException {
-        List<PendingRecord<JdbcEvent>> admitted = references.beginBatch(batch);
-        if (!(batch.isEmpty() ? !nextOffsetWrite().isZero() || writeOffsets() : writeAll(List.of(admitted)))) {
-            return false;
-        }
-        return references.untilRetry().filter(Duration::isNegative).isEmpty() || retryWaiting();
-    }
-
-    private boolean retryWaiting() throws InterruptedException {
-        long begin = clock.nanoTime();
-        boolean continues = writeAll(references.beginRetry());
-        references.endRetry(Duration.ofNanos(clock.nanoTime() - begin));
-        return continues;
-    }
-
-    List<PendingRecord<JdbcEvent>> heldUp() {
-        return references.heldUp();
+    private boolean isRunning() {
+        return !stopped && !queue.closed();
     }
 
     /** The time until there is something to write, unless records arrive earlier. */
-    Duration nextWrite() {
-        Duration forOffsets = nextOffsetWrite();
+    private Duration untilWork() {
+        Duration forOffsets = untilOffsets();
         return references
                 .untilRetry()
                 .filter(time -> time.compareTo(forOffsets) < 0)
                 .orElse(forOffsets);
     }
 
-    private boolean writeAll(List<List<PendingRecord<JdbcEvent>>> work) throws InterruptedException {
-        parts.addAll(work);
-        while (!parts.isEmpty()) {
-            List<PendingRecord<JdbcEvent>> part = references.admit(stillAssigned(parts.pop()));
-            if (queue.closed() || (!part.isEmpty() && !tryOnce(part))) {
-                return false;
-            }
-        }
-        outage.reset();
-        references.publish();
-        return true;
-    }
-
-    private Duration nextOffsetWrite() {
+    private Duration untilOffsets() {
         return index == 0 && offsets.isPresent() ? offsets.get().due() : NEVER;
     }
 
-    /** Writes offsets that have advanced without records, or checks unchanged ones. Returns false if the writer has to stop. */
-    private boolean writeOffsets() throws InterruptedException {
+    /** Writes offsets that have advanced without records, or checks unchanged ones. */
+    private void writeOffsets() throws InterruptedException {
         if (!hasOffsetsToWrite()) {
             outage.reset();
         }
-        return tryOnce(List.of());
+        attempt(List.of());
     }
 
     private boolean hasOffsetsToWrite() {
         return offsets.isPresent() && offsets.get().hasUpdates();
+    }
+
+    private void retryWaiting() throws InterruptedException {
+        long begin = task.scheduler().nanoTime();
+        writeParts(references.beginRetry());
+        references.endRetry(Duration.ofNanos(task.scheduler().nanoTime() - begin));
+    }
+
+    private void writeParts(List<List<PendingRecord<JdbcEvent>>> work) throws InterruptedException {
+        parts.addAll(work);
+        while (!parts.isEmpty() && isRunning()) {
+            List<PendingRecord<JdbcEvent>> part = references.admit(stillAssigned(parts.pop()));
+            if (!part.isEmpty()) {
+                attempt(part);
+            }
+        }
+        outage.reset();
+        references.publish();
     }
 
     /** Drops the records of partitions that were revoked or are about to be read again, because they will be redelivered. */
@@ -167,162 +154,156 @@ final class BatchWriter {
         return assigned;
     }
 
-    /** Writes a part, which is empty if only offsets are due, in one transaction. Returns false if the writer has to stop. */
-    private boolean tryOnce(List<PendingRecord<JdbcEvent>> part) throws InterruptedException {
+    /** @param part empty if only offsets are due */
+    private void attempt(List<PendingRecord<JdbcEvent>> part) throws InterruptedException {
         WriteSession session;
         try {
             session = sessions.session();
         } catch (DatabaseException e) {
-            refusals = 0;
-            return retryOrFail(
-                    part, e, FailureTable.verdict(e.reason(), sessions.hasConnected(), () -> Followers.NONE));
+            pauses = 0;
+            History history = new History(0, sessions.hasConnected(), 0, false, Followers.NONE);
+            recover(part, FailurePolicy.classify(e, false, false), history);
+            return;
         }
-        if (lastSession.filter(session::equals).isEmpty()) {
-            lastSession = Optional.of(session);
-            offsets.ifPresent(JdbcOffsetStore::checkAllNext);
-        }
-        try {
-            long begin = clock.nanoTime();
-            Optional<OffsetUpdates> updates =
-                    offsets.map(store -> index == 0 ? store.updatesFor(part) : store.markersFor(part, index));
-            Optional<TransactionWriter.Committed> committed = transactions.write(session, part, updates);
-            if (committed.isPresent()) {
-                updates.ifPresent(stored -> offsets.orElseThrow().committed(stored, part));
-                references.written(part);
-                written(committed.get(), Duration.ofNanos(clock.nanoTime() - begin));
-            } else if (!part.isEmpty()) {
-                parts.push(part);
-            }
-            return true;
-        } catch (RecordException error) {
-            return splitOrReject(part, error);
-        } catch (DatabaseException e) {
-            return handleFailure(part, e);
+        int size = sharingTransaction(session, part);
+        List<PendingRecord<JdbcEvent>> records = part.subList(0, size);
+        putBack(part.subList(size, part.size()));
+
+        long begin = task.scheduler().nanoTime();
+        Optional<OffsetUpdates> updates =
+                offsets.map(store -> index == 0 ? store.updatesFor(records) : store.markersFor(records, index));
+        TransactionResult result = transactions.write(session, records, updates);
+        if (result instanceof Committed committed) {
+            updates.ifPresent(stored -> offsets.orElseThrow().committed(stored, records));
+            committed(records, committed, Duration.ofNanos(task.scheduler().nanoTime() - begin));
+        } else {
+            Followers known = size == 1 && records.get(0) == suspect ? Followers.WRITTEN_BEFORE : Followers.NOT_TRIED;
+            recover(records, (Failure) result, new History(size, hasWritten, pauses, true, known));
         }
     }
 
-    private void written(TransactionWriter.Committed committed, Duration duration) {
-        hasWritten |= !committed.results().isEmpty();
-        refusals = 0;
+    /** How many of the first records may share a transaction. */
+    private static int sharingTransaction(WriteSession session, List<PendingRecord<JdbcEvent>> part) {
+        for (int i = 0; i < part.size(); i++) {
+            JdbcEvent event = part.get(i).event();
+            if (session.needsOwnTransaction(event.row(), event.runs())) {
+                return Math.max(1, i);
+            }
+        }
+        return part.size();
+    }
 
+    private void committed(List<PendingRecord<JdbcEvent>> records, Committed committed, Duration took) {
+        hasWritten |= !records.isEmpty();
+        pauses = 0;
         outage.end();
-        metrics.committed(committed.results(), duration);
-        metrics.versionTies(committed.versionTies());
-        results.put(committed.results());
+        references.written(records);
+        task.metrics().committed(committed.results(), took);
+        task.metrics().versionTies(committed.versionTies());
+        task.results().put(committed.results());
     }
 
-    private boolean handleFailure(List<PendingRecord<JdbcEvent>> part, DatabaseException error)
+    private void recover(List<PendingRecord<JdbcEvent>> records, Failure failure, History history)
             throws InterruptedException {
-        if (queue.closed()) {
-            return false;
+        if (!isRunning()) {
+            return;
         }
-        List<PendingRecord<JdbcEvent>> others = references.keepWaiting(part, error);
-        if (others.size() < part.size()) {
-            metrics.retried(error);
-            parts.push(others);
-            return true;
+        if (failure instanceof Refusal refusal && !refusal.error().sparesConnection()) {
+            sessions.drop();
         }
-        if (part.size() > 1 && FailureTable.mayBeOneRecord(error.reason(), hasWritten)) {
-            if (!error.sparesConnection()) {
-                sessions.drop();
+        switch (FailurePolicy.after(failure, history)) {
+            case REPEAT -> putBack(records);
+            case SPLIT -> split(records);
+            case REJECT -> reject(records.get(0), failure);
+            case KEEP -> keep(records, (Refusal) failure, history);
+            case TRY_FOLLOWERS -> recover(records, failure, history.with(tryFollowers(records.get(0))));
+            case PAUSE -> {
+                pause(records, ((Refusal) failure).error());
+                pauses += history.records() > 0 ? 1 : 0;
+                putBack(records);
             }
-            split(part);
-            return true;
+            case PAUSE_AND_SPLIT -> {
+                pause(records, ((Refusal) failure).error());
+                pauses = 0;
+                split(records);
+            }
+            case FAIL -> fail(((Refusal) failure).error());
         }
-        PendingRecord<JdbcEvent> earlierSuspect = suspect;
-        Verdict verdict = FailureTable.verdict(error.reason(), hasWritten, () -> followers(part));
-        if (verdict == Verdict.INVALID_RECORD && suspect != earlierSuspect) {
-            // the cause may have been removed just before the others were tried, so this record is retried once
-            parts.push(part);
-            return true;
-        }
-        if (verdict == Verdict.INVALID_RECORD && !part.isEmpty()) {
-            return splitOrReject(
-                    part,
-                    new RecordException(error.getMessage() + "; repair the record, the table, or the rows it refers to")
-                            .withReason(error.sqlState()));
-        }
-        boolean continues = retryOrFail(part, error, verdict);
-        if (continues && ++refusals >= REFUSALS_BEFORE_SPLIT && part.size() > 1) {
-            refusals = 0;
-            split(parts.pop());
-        }
-        return continues;
     }
 
-    /** Whether the records after the failed one could be written. */
-    private Followers followers(List<PendingRecord<JdbcEvent>> part) {
-        if (part.isEmpty()) {
-            return Followers.NONE;
+    private void putBack(List<PendingRecord<JdbcEvent>> records) {
+        if (!records.isEmpty()) {
+            parts.push(records);
         }
-        if (suspect == part.get(0)) {
-            return Followers.WRITTEN;
+    }
+
+    private void split(List<PendingRecord<JdbcEvent>> records) {
+        int half = records.size() / 2;
+        putBack(records.subList(half, records.size()));
+        putBack(records.subList(0, half));
+    }
+
+    private void reject(PendingRecord<JdbcEvent> record, Failure failure) {
+        RecordException error = record.event()
+                .named(
+                        failure instanceof RecordFailed failed
+                                ? failed.error()
+                                : FailurePolicy.asInvalid(((Refusal) failure).error()));
+        task.results().put(List.of(new WriteResult.Rejected<>(record, error)));
+        // later records would overtake this one when the task is restarted
+        stopped = task.tolerance().stopsAt(error);
+    }
+
+    private void keep(List<PendingRecord<JdbcEvent>> records, Refusal failure, History history)
+            throws InterruptedException {
+        List<PendingRecord<JdbcEvent>> others = references.keepWaiting(records, failure.error());
+        if (others.size() < records.size()) {
+            task.metrics().retried(failure.error());
+            putBack(others);
+        } else {
+            recover(records, failure, history.withoutWaiting());
         }
+    }
+
+    private Followers tryFollowers(PendingRecord<JdbcEvent> failed) {
         // a new session reads the tables again, because they may have been altered
         sessions.drop();
-        Stream<PendingRecord<JdbcEvent>> following =
-                Stream.concat(parts.stream().flatMap(List::stream), queue.waiting().stream());
         Followers followers = FollowerTrial.of(
-                part.get(0),
-                following,
-                record -> transactions.wouldApply(
-                        sessions.session(), record, offsets.map(store -> store.checksFor(List.of(record)))));
-        suspect = followers == Followers.WRITTEN ? part.get(0) : null;
+                failed, Stream.concat(parts.stream().flatMap(List::stream), queue.waiting().stream()), this::rehearse);
+        suspect = followers == Followers.WRITTEN ? failed : null;
         return followers;
     }
 
-    /** Handles a failure that no record has caused. */
-    private boolean retryOrFail(List<PendingRecord<JdbcEvent>> part, DatabaseException error, Verdict verdict)
-            throws InterruptedException {
-        if (queue.closed()) {
-            return false;
+    private TransactionResult rehearse(PendingRecord<JdbcEvent> record) {
+        try {
+            return transactions.rehearse(
+                    sessions.session(), record, offsets.map(store -> store.checksFor(List.of(record))));
+        } catch (DatabaseException e) {
+            return FailurePolicy.classify(e, false, false);
         }
-        if (!error.sparesConnection()) {
-            sessions.drop();
-        }
-        if (verdict == Verdict.CONFIGURATION_ERROR) {
-            results.fail(new ConnectException(error.getMessage() + ". Nothing has been written; "
-                    + DatabaseHints.BY_SQLSTATE.of(error) + ". Then restart the task"));
-            return false;
-        }
-        if (!part.isEmpty()) {
-            parts.push(part);
-        } else if (!hasOffsetsToWrite()) {
-            // the offsets only had to be checked, and the next check does that
-            return true;
-        }
-        pauseBeforeRetry(part, error);
-        references.restart();
-        return true;
     }
 
-    private void pauseBeforeRetry(List<PendingRecord<JdbcEvent>> part, DatabaseException error)
-            throws InterruptedException {
-        metrics.retried(error);
-        String first = part.isEmpty()
+    private void pause(List<PendingRecord<JdbcEvent>> records, DatabaseException error) throws InterruptedException {
+        if (records.isEmpty() && !hasOffsetsToWrite()) {
+            // the offsets only had to be checked, and the next check does that
+            return;
+        }
+        String first = records.isEmpty()
                 ? "offsets of records that need no other write"
-                : Coordinates.of(part.get(0).record());
+                : Coordinates.of(records.get(0).record());
+        task.metrics().retried(error);
         waitCause = error.waitCause();
         queue.pause(outage.failed(
                 error.sqlState(),
                 error.getMessage() + ". First to be written: " + first + ". What to do: "
                         + DatabaseHints.BY_SQLSTATE.of(error)));
+        references.restart();
     }
 
-    private boolean splitOrReject(List<PendingRecord<JdbcEvent>> part, RecordException error) {
-        if (part.size() > 1) {
-            split(part);
-            return true;
-        }
-        PendingRecord<JdbcEvent> record = part.get(0);
-        RecordException named = record.event().named(error);
-        results.put(List.of(new WriteResult.Rejected<>(record, named)));
-        return !tolerance.stopsAt(named);
-    }
-
-    private void split(List<PendingRecord<JdbcEvent>> part) {
-        int half = part.size() / 2;
-        parts.push(part.subList(half, part.size()));
-        parts.push(part.subList(0, half));
+    private void fail(DatabaseException error) {
+        stopped = true;
+        task.results()
+                .fail(new ConnectException(error.getMessage() + ". Nothing has been written; "
+                        + DatabaseHints.BY_SQLSTATE.of(error) + ". Then restart the task"));
     }
 }

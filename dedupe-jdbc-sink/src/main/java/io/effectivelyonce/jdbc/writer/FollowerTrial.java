@@ -1,12 +1,15 @@
 package io.effectivelyonce.jdbc.writer;
 
-import io.effectivelyonce.database.DatabaseException;
-import io.effectivelyonce.database.DatabaseException.Kind;
-import io.effectivelyonce.database.FailureTable.Followers;
 import io.effectivelyonce.jdbc.statement.StatementRun;
+import io.effectivelyonce.jdbc.writer.FailurePolicy.Followers;
+import io.effectivelyonce.jdbc.writer.TransactionResult.Committed;
+import io.effectivelyonce.jdbc.writer.TransactionResult.Misconfigured;
+import io.effectivelyonce.jdbc.writer.TransactionResult.RecordOrTable;
+import io.effectivelyonce.jdbc.writer.TransactionResult.Repeat;
+import io.effectivelyonce.jdbc.writer.TransactionResult.Unavailable;
 import io.effectivelyonce.sink.PendingRecord;
-import io.effectivelyonce.sink.RecordException;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -16,21 +19,18 @@ import java.util.stream.Stream;
 final class FollowerTrial {
     private static final int MAX_RECORDS = 5;
 
-    /** Tries to write a record, and rolls back the transaction. */
-    @FunctionalInterface
-    interface Attempt {
-        /** Whether its event would be applied; false for a duplicate, which proves nothing. */
-        boolean succeeds(PendingRecord<JdbcEvent> record) throws DatabaseException;
-    }
-
     private FollowerTrial() {}
 
     /**
      * Tries the next few records that use the same table or statements.
      *
      * @param following the records after the failed one, in order
+     * @param rehearse writes a record and rolls it back
      */
-    static Followers of(PendingRecord<JdbcEvent> failed, Stream<PendingRecord<JdbcEvent>> following, Attempt attempt) {
+    static Followers of(
+            PendingRecord<JdbcEvent> failed,
+            Stream<PendingRecord<JdbcEvent>> following,
+            Function<PendingRecord<JdbcEvent>, TransactionResult> rehearse) {
         List<PendingRecord<JdbcEvent>> next = following
                 .filter(record -> record.assignment().isActive() && isSimilar(failed.event(), record.event()))
                 .limit(MAX_RECORDS)
@@ -38,15 +38,20 @@ final class FollowerTrial {
         int written = 0;
         int refused = 0;
         for (PendingRecord<JdbcEvent> record : next) {
-            try {
-                written += attempt.succeeds(record) ? 1 : 0;
-            } catch (DatabaseException e) {
-                if (e.kind() == Kind.ENVIRONMENT) {
-                    return Followers.NONE;
-                }
-                refused += e.kind() == Kind.UNDECIDED || e.kind() == Kind.CONFIGURATION ? 1 : 0;
-            } catch (RecordException e) {
-                // this record is invalid itself, which proves nothing
+            TransactionResult result = rehearse.apply(record);
+            if (result instanceof Repeat) {
+                // the session is new, and had yet to read the table
+                result = rehearse.apply(record);
+            }
+            if (result instanceof Unavailable) {
+                return Followers.NONE;
+            }
+            // a duplicate proves nothing, and neither does a record that is invalid itself
+            if (result instanceof Committed done
+                    && TransactionWriter.isApplied(done.results().get(0))) {
+                written++;
+            } else if (result instanceof RecordOrTable || result instanceof Misconfigured) {
+                refused++;
             }
         }
         if (written > refused) {

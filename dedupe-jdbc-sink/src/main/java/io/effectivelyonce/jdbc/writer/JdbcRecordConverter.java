@@ -66,8 +66,7 @@ public final class JdbcRecordConverter implements RecordConverter<JdbcEvent> {
         for (StatementConfig statement : matching) {
             for (SelectedValue item : statement.items(record)) {
                 List<SelectedValue> arguments = StatementArguments.of(statement, record, item, id);
-                runs.add(new StatementRun(
-                        statement, arguments, statement.sortKey(record, item)));
+                runs.add(new StatementRun(statement, arguments, statement.sortKey(record, item)));
             }
         }
         return new Converted<>(new JdbcEvent(id, time(record, id), runs, row), RecordSizeEstimator.of(record, runs));

@@ -83,6 +83,7 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
             boolean first = i == 0;
             SessionSource source = sources.get();
             SessionProvider sessions = new SessionProvider(source, connectedBefore, session -> {
+                offsets.ifPresent(JdbcOffsetStore::checkAllNext);
                 explanations.update(session.statements().explain(config.runOrder()));
                 if (first) {
                     session.warnOfSharedConsumer();
@@ -91,8 +92,8 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
             CommitFence fence = new CommitFence(scheduler());
             SlowTransactionMonitor monitor = new SlowTransactionMonitor(scheduler());
             shown.waiting().add(monitor::slowSince, () -> WaitCause.LOCK);
-            TransactionWriter transactions = new TransactionWriter(
-                    new NewEventFilter(context, tooOld, recreatedTopics), config.runOrder(), fence, monitor);
+            TransactionWriter transactions =
+                    new TransactionWriter(new NewEventFilter(context, tooOld, recreatedTopics), config, fence, monitor);
             BatchWriter batches = new BatchWriter(queues.get(i), sessions, transactions, context, i);
             monitors.add(monitor);
             threads.add(new WriterThread(

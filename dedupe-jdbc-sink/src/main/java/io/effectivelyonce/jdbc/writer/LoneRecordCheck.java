@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc.writer;
 
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.DatabaseException.Kind;
+import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.dialect.WriteSession;
 import java.sql.SQLException;
@@ -19,13 +20,15 @@ final class LoneRecordCheck {
     private final Set<String> refusingSinceAltered = new HashSet<>();
 
     /** Returns the failure, or its actual cause. Rolls back the transaction. */
-    DatabaseException judge(WriteSession session, JdbcEvent event, DatabaseException failure) throws DatabaseException {
+    DatabaseException judge(WriteSession session, JdbcEvent event, DatabaseException failure) {
         if (failure.kind() != Kind.RECORD || !session.rollback()) {
             return failure;
         }
         Optional<DatabaseException> altered = altered(session, event);
         if (altered.isPresent()) {
-            refusingSinceAltered.add(refusing(failure));
+            if (altered.get().reason() == FailureCause.LASTING_CONFLICT) {
+                refusingSinceAltered.add(refusing(failure));
+            }
             return altered.get();
         }
         try {
@@ -34,7 +37,7 @@ final class LoneRecordCheck {
                     ? failure.notFromRecord()
                     : failure;
         } catch (SQLException e) {
-            throw SqlStateClassifier.ofStatement("checking the table that refused the row", e);
+            return SqlStateClassifier.ofStatement("checking the table that refused the row", e);
         }
     }
 
@@ -55,22 +58,8 @@ final class LoneRecordCheck {
         return failure.table() + " " + failure.column() + " " + failure.constraint();
     }
 
-    /**
-     * Checks whether a row could not be encoded because its table has been altered. Rolls back the transaction.
-     *
-     * @throws DatabaseException if it has been altered, so that the record is retried
-     */
-    void checkUnaltered(WriteSession session, JdbcEvent event) throws DatabaseException {
-        if (event.row().isPresent() && session.rollback()) {
-            Optional<DatabaseException> altered = altered(session, event);
-            if (altered.isPresent()) {
-                throw altered.get();
-            }
-        }
-    }
-
-    /** Returns an error if the event's statements or table have been altered. Must be called between transactions. */
-    private static Optional<DatabaseException> altered(WriteSession session, JdbcEvent event) throws DatabaseException {
+    /** Returns an error if the event's statements or table have been altered, or if that can't be found out. Must be called between transactions. */
+    static Optional<DatabaseException> altered(WriteSession session, JdbcEvent event) {
         try {
             if (event.row().isPresent()) {
                 return session.tables()
@@ -82,6 +71,8 @@ final class LoneRecordCheck {
             return session.statements().altered(event.runs())
                     ? Optional.of(DatabaseException.outdated("a statement's parameters have other types than before"))
                     : Optional.empty();
+        } catch (DatabaseException e) {
+            return Optional.of(e);
         } finally {
             session.rollback();
         }

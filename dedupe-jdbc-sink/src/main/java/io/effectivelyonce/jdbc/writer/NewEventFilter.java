@@ -64,9 +64,10 @@ final class NewEventFilter {
      * Begins the transaction and claims the events.
      *
      * @param results receives the results of the records that are not to be applied
-     * @return the records to apply; empty if the transaction has to be repeated
+     * @return the records to apply
+     * @throws DatabaseException a conflict, if the transaction has to be repeated
      */
-    Optional<List<PendingRecord<JdbcEvent>>> begin(
+    List<PendingRecord<JdbcEvent>> begin(
             WriteSession session,
             List<PendingRecord<JdbcEvent>> records,
             Optional<OffsetUpdates> offsets,
@@ -74,18 +75,18 @@ final class NewEventFilter {
             throws DatabaseException {
         unreported.clear();
         Map<EventId, Long> beforeClaims = beforeClaims(records);
-        Optional<ClaimResult> claimed = claim(session.start(), records, offsets, beforeClaims.keySet());
-        if (claimed.isEmpty() || (offsets.isPresent() && !offsets.get().verify())) {
-            return Optional.empty();
+        ClaimResult claimed = claim(session.start(), records, offsets, beforeClaims.keySet());
+        if (offsets.isPresent() && !offsets.get().verify()) {
+            throw DatabaseException.conflict("a partition has to be read again");
         }
         if (starts.isPresent()) {
             if (refreshStarts(session.starts(), offsets.orElseThrow(), records)
                     && !beforeClaims(records).equals(beforeClaims)) {
-                return Optional.empty();
+                throw DatabaseException.conflict("records lie before the claims of their partition");
             }
             recreatedTopics.beforeWriting(records, starts.get());
         }
-        return Optional.of(claimer.isEmpty() ? records : newEvents(records, claimed.get(), beforeClaims, results));
+        return claimer.isEmpty() ? records : newEvents(records, claimed, beforeClaims, results);
     }
 
     /** Stores and reads where the consumer began. Returns whether anything was read. */
@@ -123,7 +124,7 @@ final class NewEventFilter {
         return begins;
     }
 
-    private Optional<ClaimResult> claim(
+    private ClaimResult claim(
             TransactionStart begin,
             List<PendingRecord<JdbcEvent>> records,
             Optional<OffsetUpdates> offsets,
@@ -131,7 +132,7 @@ final class NewEventFilter {
             throws DatabaseException {
         if (claimer.isEmpty()) {
             begin.begin(offsets, records.size() == 1);
-            return Optional.of(ClaimResult.NOTHING);
+            return ClaimResult.NOTHING;
         }
         EventClaimer claims = claimer.get();
         BinaryOperator<Optional<LocalDate>> sameId = claims::dayOfSameId;

@@ -27,8 +27,7 @@ final class RecordSizeEstimator {
         long bytes = RECORD + of(record.key()) + of(record.value());
         for (StatementRun run : runs) {
             bytes += RUN
-                    + VALUE * (run.arguments().size() + run.sortKey().parts().size())
-                    ;
+                    + VALUE * (run.arguments().size() + run.sortKey().parts().size());
         }
         for (Header header : record.headers()) {
             bytes += VALUE + of(header.value());

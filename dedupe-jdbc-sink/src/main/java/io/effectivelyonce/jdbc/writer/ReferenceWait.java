@@ -4,7 +4,6 @@ import io.effectivelyonce.core.Backoff;
 import io.effectivelyonce.core.RepeatedWarning;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.FailureCause;
-import io.effectivelyonce.database.FailureTable;
 import io.effectivelyonce.jdbc.config.BatchOptions;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.TableConfig.InsertMode;
@@ -129,12 +128,6 @@ final class ReferenceWait {
 
     /** Keeps the records of a failed transaction that are known to wait for another row, and returns the others. */
     List<PendingRecord<JdbcEvent>> keepWaiting(List<PendingRecord<JdbcEvent>> part, DatabaseException error) {
-        boolean replacesRows = config.table()
-                .filter(table -> table.mode() != InsertMode.INSERT)
-                .isPresent();
-        if (!FailureTable.waitsForAnotherRow(error.reason(), replacesRows)) {
-            return part;
-        }
         if (part.size() == 1 && mayWait(part.get(0))) {
             keep(part.get(0), new WaitReason(error.getMessage(), error.reason() == FailureCause.DUPLICATE_KEY));
             return List.of();

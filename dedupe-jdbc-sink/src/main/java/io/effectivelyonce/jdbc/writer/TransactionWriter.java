@@ -3,11 +3,16 @@ package io.effectivelyonce.jdbc.writer;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.DatabaseException.Kind;
 import io.effectivelyonce.jdbc.config.BatchOrder;
+import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
+import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.dialect.WriteSession;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
 import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import io.effectivelyonce.jdbc.table.RowOutcome;
+import io.effectivelyonce.jdbc.writer.TransactionResult.Committed;
+import io.effectivelyonce.jdbc.writer.TransactionResult.Failure;
+import io.effectivelyonce.jdbc.writer.TransactionResult.RecordFailed;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.RecordException;
@@ -17,71 +22,52 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Writes records in one transaction: first all claims, sorted; then the statements of the new events, in order; then COMMIT. Either
- * everything is written or nothing.
+ * everything is written or nothing. Exceptions end here: the caller gets a {@link TransactionResult}.
  */
 final class TransactionWriter {
     private final NewEventFilter newEvents;
     private final BatchOrder order;
+    private final boolean replacesRows;
     private final CommitFence fence;
     private final SlowTransactionMonitor monitor;
     private final LoneRecordCheck loneRecords = new LoneRecordCheck();
 
-    TransactionWriter(NewEventFilter newEvents, BatchOrder order, CommitFence fence, SlowTransactionMonitor monitor) {
+    TransactionWriter(
+            NewEventFilter newEvents, JdbcSinkConfig config, CommitFence fence, SlowTransactionMonitor monitor) {
 
         this.newEvents = newEvents;
-        this.order = order;
+        this.order = config.runOrder();
+        this.replacesRows = config.table()
+                .filter(table -> table.mode() != TableConfig.InsertMode.INSERT)
+                .isPresent();
         this.fence = fence;
         this.monitor = monitor;
     }
 
     /**
-     * The result of a committed transaction.
-     *
-     * @param results one for each record
-     * @param versionTies how many events had a new id and the version that their row already had
-     * @param planned whether statements ran by their plans, which hold only while the tables are unaltered
-     */
-    record Committed(List<WriteResult<JdbcEvent>> results, int versionTies, boolean planned) {}
-
-    /**
      * Writes the records; there may be none if only offsets have advanced.
      *
      * @param offsets the offsets to store; empty if there is no offsets table
-     * @return empty if nothing was committed and the transaction can be repeated immediately: a partition was revoked or has lost commits,
-     *     the retention cutoff has moved, a table was altered, or another session changed the same rows
-     * @throws DatabaseException if the transaction was rolled back, or if the result of COMMIT is unknown
-     * @throws RecordException if it was rolled back because a value can't be converted to its parameter's type, or because a statement
-     *     affected an unexpected number of rows
      */
-    Optional<Committed> write(
-            WriteSession session, List<PendingRecord<JdbcEvent>> records, Optional<OffsetUpdates> offsets)
-            throws DatabaseException {
+    TransactionResult write(
+            WriteSession session, List<PendingRecord<JdbcEvent>> records, Optional<OffsetUpdates> offsets) {
         monitor.begun(records);
         boolean committed = false;
         try {
-            Optional<Committed> applied = apply(session, records, offsets);
-            committed = applied.isPresent()
-                    && showsLoss(applied.get().results(), offsets)
-                    && commit(session, records, applied.get().planned());
-            if (committed) {
-                newEvents.committed(applied.get().results(), offsets);
-            }
-            return committed ? applied : Optional.empty();
+            Committed applied = apply(session, records, offsets);
+            requireVisibleLoss(applied, offsets);
+            commit(session, records, applied);
+            committed = true;
+            newEvents.committed(applied.results(), offsets);
+            return applied;
         } catch (DatabaseException e) {
-            if (e.kind() == Kind.CONFLICT || (records.size() > 1 && failedByMigration(session))) {
-                return Optional.empty();
-            }
-            throw records.size() == 1
-                    ? loneRecords.judge(session, records.get(0).event(), e)
-                    : e;
-        } catch (RecordException error) {
-            if (records.size() == 1) {
-                loneRecords.checkUnaltered(session, records.get(0).event());
-            }
-            throw error;
+            return FailurePolicy.classify(actualCause(session, records, e), !records.isEmpty(), replacesRows);
+        } catch (RecordException e) {
+            return records.size() == 1 ? unlessAltered(session, records.get(0).event(), e) : new RecordFailed(e);
         } finally {
             if (!committed && !session.rollback()) {
                 session.close();
@@ -90,57 +76,25 @@ final class TransactionWriter {
         }
     }
 
-    /** Whether the statements were planned for tables that have been altered. If so, the session is closed, and the next one plans them again. */
-    private static boolean failedByMigration(WriteSession session) {
+    /** How the transaction of a record would end. It is always rolled back. */
+    TransactionResult rehearse(WriteSession session, PendingRecord<JdbcEvent> record, Optional<OffsetUpdates> offsets) {
         try {
-            if (!session.rollback() || session.statements().isCurrent()) {
-                return false;
-            }
+            return apply(session, List.of(record), offsets);
         } catch (DatabaseException e) {
-            // the first failure says more
-            return false;
-        }
-        session.close();
-        return true;
-    }
-
-    /** Whether an event would be applied. The transaction is always rolled back. */
-    boolean wouldApply(WriteSession session, PendingRecord<JdbcEvent> record, Optional<OffsetUpdates> offsets)
-            throws DatabaseException {
-        try {
-            return apply(session, List.of(record), offsets)
-                    .filter(applied -> applied.results().stream().anyMatch(TransactionWriter::isApplied))
-                    .isPresent();
+            return FailurePolicy.classify(e, true, replacesRows);
+        } catch (RecordException e) {
+            return new RecordFailed(e);
         } finally {
             session.rollback();
         }
     }
 
-    /** Whether the offsets table would show the loss of this transaction in a failover. */
-    private static boolean showsLoss(List<WriteResult<JdbcEvent>> results, Optional<OffsetUpdates> offsets) {
-        return offsets.isEmpty()
-                || offsets.get()
-                        .showLoss(() -> results.stream()
-                                .filter(TransactionWriter::isApplied)
-                                .map(result -> ((WriteResult.Done<JdbcEvent>) result).entry())
-                                .toList());
-    }
-
-    private static boolean isApplied(WriteResult<JdbcEvent> result) {
-        return result instanceof WriteResult.Done<JdbcEvent> done && done.outcome() == Outcome.APPLIED;
-    }
-
     /** Everything but COMMIT. */
-    private Optional<Committed> apply(
+    private Committed apply(
             WriteSession session, List<PendingRecord<JdbcEvent>> records, Optional<OffsetUpdates> offsets)
             throws DatabaseException {
         List<WriteResult<JdbcEvent>> results = new ArrayList<>(records.size());
-        Optional<List<PendingRecord<JdbcEvent>>> begun = newEvents.begin(session, records, offsets, results);
-        if (begun.isEmpty()) {
-            return Optional.empty();
-        }
-        List<PendingRecord<JdbcEvent>> fresh = begun.get();
-
+        List<PendingRecord<JdbcEvent>> fresh = newEvents.begin(session, records, offsets, results);
         List<StatementRun> runs = new ArrayList<>();
         List<RowChange> changes = new ArrayList<>();
         for (PendingRecord<JdbcEvent> record : fresh) {
@@ -152,7 +106,7 @@ final class TransactionWriter {
             // Only new events need them, because duplicates were applied to the table as it was then.
             session.rollback();
             session.tables().orElseThrow().prepare(changes);
-            return apply(session, records, offsets);
+            throw DatabaseException.conflict("the tables had to be read");
         }
         session.statements().run(runs, order, records.size() == 1);
         List<RowOutcome> outcomes =
@@ -163,14 +117,34 @@ final class TransactionWriter {
             results.add(new WriteResult.Done<>(record, outcome));
         }
         // without claims, another event with the same version can't be distinguished from a redelivery
-        int ties = newEvents.claimsEvents() ? Collections.frequency(outcomes, RowOutcome.TIED) : 0;
-        return Optional.of(new Committed(results, ties, records.size() > 1 && !runs.isEmpty()));
+        return new Committed(results, newEvents.claimsEvents() ? Collections.frequency(outcomes, RowOutcome.TIED) : 0);
     }
 
-    private boolean commit(WriteSession session, List<PendingRecord<JdbcEvent>> records, boolean planned)
+    /** The offsets table must show it if a failover loses this transaction. */
+    private static void requireVisibleLoss(Committed applied, Optional<OffsetUpdates> offsets)
             throws DatabaseException {
+        if (offsets.isPresent()
+                && !offsets.get().showLoss(() -> appliedRecords(applied).toList())) {
+            throw DatabaseException.conflict("the offsets table needs a marker");
+        }
+    }
+
+    private static Stream<PendingRecord<JdbcEvent>> appliedRecords(Committed applied) {
+        return applied.results().stream().filter(TransactionWriter::isApplied).map(WriteResult::entry);
+    }
+
+    static boolean isApplied(WriteResult<JdbcEvent> result) {
+        return result instanceof WriteResult.Done<JdbcEvent> done && done.outcome() == Outcome.APPLIED;
+    }
+
+    private void commit(WriteSession session, List<PendingRecord<JdbcEvent>> records, Committed applied)
+            throws DatabaseException {
+        // the statements of several events run by plans, which hold only while the tables are unaltered
+        boolean planned = records.size() > 1
+                && appliedRecords(applied)
+                        .anyMatch(record -> !record.event().runs().isEmpty());
         if (!fence.tryEnter(records)) {
-            return false;
+            throw DatabaseException.conflict("a partition was revoked");
         }
         boolean reliable = false;
         try {
@@ -184,7 +158,39 @@ final class TransactionWriter {
         }
         if (!reliable) {
             session.close();
+            throw DatabaseException.conflict("the COMMIT was cancelled");
         }
-        return reliable;
+    }
+
+    /** The server's error, unless a migration or the table has caused it and not a record. */
+    private DatabaseException actualCause(
+            WriteSession session, List<PendingRecord<JdbcEvent>> records, DatabaseException error) {
+        if (error.kind() == Kind.CONFLICT || records.isEmpty()) {
+            return error;
+        }
+        if (records.size() == 1) {
+            return loneRecords.judge(session, records.get(0).event(), error);
+        }
+        try {
+            if (!session.rollback() || session.statements().isCurrent()) {
+                return error;
+            }
+        } catch (DatabaseException e) {
+            // the first failure says more
+            return error;
+        }
+        // the next session plans the statements again
+        session.close();
+        return DatabaseException.conflict("a table of the statements has been altered");
+    }
+
+    /** A row may have been encoded for a table that has been altered since. */
+    private Failure unlessAltered(WriteSession session, JdbcEvent event, RecordException error) {
+        Optional<DatabaseException> altered = event.row().isPresent() && session.rollback()
+                ? LoneRecordCheck.altered(session, event)
+                : Optional.empty();
+        return altered.isPresent()
+                ? FailurePolicy.classify(altered.get(), true, replacesRows)
+                : new RecordFailed(error);
     }
 }

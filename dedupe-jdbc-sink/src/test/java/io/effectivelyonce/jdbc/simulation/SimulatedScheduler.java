@@ -28,9 +28,6 @@ public final class SimulatedScheduler implements Scheduler {
     /** A run that reads the clock or waits more often than this is taken for an endless loop. */
     private static final int MOST_STEPS = 3_000_000;
 
-    private static final BooleanSupplier NEVER = () -> false;
-    private static final Killed KILLED = new Killed();
-
     private static final Executor POOL = Executors.newCachedThreadPool(TaskThread.factory("simulated"));
 
     /** Threads that die or freeze together. */
@@ -52,7 +49,7 @@ public final class SimulatedScheduler implements Scheduler {
         final Jvm jvm;
         Runnable unstarted;
         volatile Thread thread;
-        BooleanSupplier condition = NEVER;
+        BooleanSupplier condition = () -> false;
         long deadline;
         boolean ended;
 
@@ -142,7 +139,7 @@ public final class SimulatedScheduler implements Scheduler {
 
     /** Lets other threads run for this time, which may be zero. */
     public void sleep(long nanos) {
-        suspend(NEVER, nanos);
+        suspend(() -> false, nanos);
     }
 
     @Override
@@ -168,7 +165,7 @@ public final class SimulatedScheduler implements Scheduler {
     /** Ends the calling thread if its process is dead, so that its {@code finally} blocks have no effect outside. */
     void checkAlive() {
         if (over || current.jvm.dead) {
-            throw KILLED;
+            throw new Killed();
         }
     }
 

@@ -159,8 +159,7 @@ class JdbcRecordConverterTest {
         config.put("event.id.from", "topic,offset");
         for (String claims : List.of("none", "table")) {
             config.put("dedupe.mode", claims);
-            RecordConverter<JdbcEvent> converter =
-                    new JdbcRecordConverter(JdbcSinkConfig.of(config));
+            RecordConverter<JdbcEvent> converter = new JdbcRecordConverter(JdbcSinkConfig.of(config));
             converter.convert(one);
             if (claims.equals("none")) {
                 converter.convert(other);

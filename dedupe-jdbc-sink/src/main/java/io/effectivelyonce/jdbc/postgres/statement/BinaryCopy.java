@@ -116,8 +116,7 @@ final class BinaryCopy {
         int limit = format.order().isPresent() ? BLOCK : CHUNK;
         int size = 0;
         for (RowToInsert row : rows) {
-            Optional<BinaryRow> encoded =
-                    size < limit ? format.row(row.textValues()) : Optional.empty();
+            Optional<BinaryRow> encoded = size < limit ? format.row(row.textValues()) : Optional.empty();
             if (encoded.isEmpty()) {
                 break;
             }

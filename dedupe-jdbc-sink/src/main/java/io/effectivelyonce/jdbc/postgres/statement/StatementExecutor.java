@@ -6,7 +6,6 @@ import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
 import io.effectivelyonce.jdbc.statement.AffectedRows;
-import io.effectivelyonce.jdbc.statement.BinaryRow;
 import io.effectivelyonce.jdbc.statement.RowToInsert;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import io.effectivelyonce.sink.selector.SelectedValue;
@@ -151,7 +150,9 @@ public final class StatementExecutor {
         } else if (oneByOne || runs.size() == 1) {
             runBatch(runs.stream().map(run -> encoder.of(run.arguments())).toList());
         } else {
-            combined.run(runs.stream().<RowToInsert>map(run -> () -> encoder.of(run.arguments())).toList());
+            combined.run(runs.stream()
+                    .<RowToInsert>map(run -> () -> encoder.of(run.arguments()))
+                    .toList());
         }
     }
 
