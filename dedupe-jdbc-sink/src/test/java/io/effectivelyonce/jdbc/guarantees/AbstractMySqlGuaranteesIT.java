@@ -19,6 +19,13 @@ abstract class AbstractMySqlGuaranteesIT extends AbstractGuaranteesIT {
     }
 
     @Nested
+    class MySqlParameters extends AbstractMySqlParametersIT {
+        MySqlParameters() {
+            super(server());
+        }
+    }
+
+    @Nested
     class MySqlTables extends AbstractMySqlTablesIT {
         MySqlTables() {
             super(server());

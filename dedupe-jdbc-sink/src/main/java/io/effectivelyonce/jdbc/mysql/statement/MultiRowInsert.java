@@ -1,5 +1,7 @@
 package io.effectivelyonce.jdbc.mysql.statement;
 
+import java.util.List;
+import io.effectivelyonce.jdbc.mysql.value.MySqlParameter;
 import static io.effectivelyonce.jdbc.sql.NotCombinableException.refuseIf;
 
 import io.effectivelyonce.database.Sql;
@@ -16,7 +18,7 @@ import java.util.stream.Collectors;
  * An INSERT whose row of values can be repeated. The server handles the rows one after the other, each with its triggers and constraints, so
  * the result is that of single executions.
  */
-record MultiRowInsert(String head, String row, String tail) {
+record MultiRowInsert(String head, Expression row, String tail) {
     static MultiRowInsert of(ParsedSql sql) throws NotCombinableException {
         TableStatement statement = TableStatement.of(sql);
         TableStatement.Insert insert =
@@ -32,9 +34,7 @@ record MultiRowInsert(String head, String row, String tail) {
                 "it reads a result of the previous execution");
         return new MultiRowInsert(
                 text(insert.head()) + " VALUES ",
-                text(all.part(
-                        insert.head().size() + 1,
-                        all.size() - insert.onConflict().size())),
+                all.part(insert.head().size() + 1, all.size() - insert.onConflict().size()),
                 text(insert.onConflict()));
     }
 
@@ -45,7 +45,28 @@ record MultiRowInsert(String head, String row, String tail) {
                 .collect(Collectors.toMap(token -> token, token -> "?")));
     }
 
-    String sql(int rows) {
-        return head + Sql.repeated(rows, row) + tail;
+    /** The same, with the parameters parsed whose arguments are JSON. */
+    static String text(Expression part, Object[] arguments) {
+        return part.driverText(part.tokens().stream()
+                .filter(Token::isParameter)
+                .collect(Collectors.toMap(
+                        token -> token,
+                        token -> arguments[token.parameter()] instanceof MySqlParameter.Json ? "json_extract(?, '$')" : "?")));
+    }
+
+    static boolean hasJson(Object[] arguments) {
+        for (Object argument : arguments) {
+            if (argument instanceof MySqlParameter.Json) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    String sql(List<Object[]> rows) {
+        String plain = text(row);
+        return rows.stream()
+                .map(arguments -> hasJson(arguments) ? text(row, arguments) : plain)
+                .collect(Collectors.joining(",", head, tail));
     }
 }

@@ -1,5 +1,10 @@
 package io.effectivelyonce.jdbc.mysql.statement;
 
+import io.effectivelyonce.database.SqlStateClassifier;
+import io.effectivelyonce.database.FailureCause;
+import io.effectivelyonce.database.DatabaseKind;
+import java.util.Arrays;
+import io.effectivelyonce.jdbc.mysql.value.MySqlParameter;
 import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.mysql.value.MySqlType;
 import io.effectivelyonce.jdbc.mysql.value.MySqlValues;
@@ -24,7 +29,7 @@ final class MySqlStatement {
     private final StatementConfig config;
     private final String sql;
 
-    private final List<MySqlType> types;
+    private final List<MySqlParameter> types;
     private Optional<MultiRowInsert> insert = Optional.empty();
     private List<String> limits = List.of();
 
@@ -57,13 +62,17 @@ final class MySqlStatement {
                 packets.split(runs.stream().map(this::arguments).toList(), row -> text + size(row))) {
             if (insert.isPresent() && !oneByOne) {
                 // each row is inserted or the statement fails, so there is no number of rows to check
-                running.execute(connection, insert.get().sql(rows.size()), joined(rows));
+                running.execute(connection, insert.get().sql(rows), joined(rows));
             } else {
                 for (Object[] row : rows) {
-                    config.checkRows(running.execute(connection, sql, row));
+                    config.checkRows(running.execute(connection, sqlFor(row), joined(List.<Object[]>of(row))));
                 }
             }
         }
+    }
+
+    private String sqlFor(Object[] row) {
+        return MultiRowInsert.hasJson(row) ? MultiRowInsert.text(new Expression(config.sql().tokens()), row) : sql;
     }
 
     private static long size(Object[] row) {
@@ -79,6 +88,7 @@ final class MySqlStatement {
         for (int i = 0; i < rows.size(); i++) {
             System.arraycopy(rows.get(i), 0, all, i * types.size(), types.size());
         }
+        Arrays.setAll(all, i -> all[i] instanceof MySqlParameter.Json json ? json.text() : all[i]);
         return all;
     }
 
@@ -88,21 +98,32 @@ final class MySqlStatement {
         for (int i = 0; i < values.length; i++) {
             NamedParameter parameter = config.sql().parameters().get(i);
             SelectedValue argument = run.arguments().get(i);
-            values[i] = MySqlValues.of(
-                    parameter.isTimestamp() ? MySqlValues.timestamp(argument, types.get(i)) : argument,
-                    types.get(i),
+            values[i] = types.get(i).bind(
+                    parameter.isTimestamp() ? types.get(i).timestamp(argument) : argument,
                     config.encoder(),
                     () -> this + ", parameter :" + parameter);
         }
         return values;
     }
 
-    StatementExplanation explanation() {
-        String untyped = IntStream.range(0, types.size())
-                .filter(i -> types.get(i).equals(MySqlType.UNKNOWN))
+    /** The parameters whose type the statement doesn't show. */
+    private String untyped() {
+        return IntStream.range(0, types.size())
+                .filter(i -> types.get(i).isUnknown())
                 .mapToObj(i -> ":" + config.sql().parameters().get(i))
                 .distinct()
                 .collect(Collectors.joining(", "));
+    }
+
+    /** The statement in the message of a failure, with the remedy if the server may have misread a parameter. */
+    String nameFor(SQLException thrown) {
+        return untyped().isEmpty() || SqlStateClassifier.causeOf(DatabaseKind.MYSQL, thrown) != FailureCause.MISREAD_VALUE
+                ? toString()
+                : this + ", in which nothing gives a type to " + untyped() + " (for a time, write cast(:name as datetime(6))),";
+    }
+
+    StatementExplanation explanation() {
+        String untyped = untyped();
         return new StatementExplanation(
                         config.name(),
                         insert.isPresent()

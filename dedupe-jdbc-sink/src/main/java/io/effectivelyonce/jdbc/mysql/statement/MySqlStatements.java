@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.mysql.statement;
 
+import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.config.BatchOrder;
@@ -77,7 +78,7 @@ public final class MySqlStatements implements Statements {
                 }
             }
         } catch (SQLException e) {
-            throw SqlStateClassifier.ofStatement(statement.toString(), e);
+            throw SqlStateClassifier.ofStatement(DatabaseKind.MYSQL, statement.nameFor(e), e);
         }
     }
 

@@ -1,172 +1,302 @@
 package io.effectivelyonce.jdbc.mysql.statement;
 
-import io.effectivelyonce.database.TableName;
-import io.effectivelyonce.jdbc.mysql.value.MySqlColumns;
+import static io.effectivelyonce.jdbc.mysql.statement.MySqlSyntax.from;
+import static io.effectivelyonce.jdbc.mysql.statement.MySqlSyntax.split;
+import static io.effectivelyonce.jdbc.mysql.value.MySqlParameter.UNKNOWN;
+
+import io.effectivelyonce.jdbc.mysql.statement.MySqlSyntax.Call;
+import io.effectivelyonce.jdbc.mysql.value.MySqlParameter;
+import io.effectivelyonce.jdbc.mysql.value.MySqlParameter.Use;
 import io.effectivelyonce.jdbc.mysql.value.MySqlType;
 import io.effectivelyonce.jdbc.sql.Expression;
 import io.effectivelyonce.jdbc.sql.ParsedSql;
-import io.effectivelyonce.jdbc.sql.TableStatement;
-import io.effectivelyonce.mysql.MySqlCatalog;
+import io.effectivelyonce.jdbc.sql.Token;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /**
- * Finds the types of parameters, which the server doesn't report. A parameter that is stored in a column has its type. One that is
- * compared with a column has the widest type of its family, and one in arithmetic is a number.
- * Otherwise the server would convert silently: the number 7 equals the text 007, and a sum with a text is
- * rounded to a double.
+ * Finds the types of parameters, which the server doesn't report. Without them it would convert silently: the number 7 equals the text
+ * 007, 1.5 is stored as 2, and a time loses its offset.
+ *
+ * <p>Each part of the statement is visited with what is expected of it, from the column, comparison, routine or cast that takes it down to
+ * the parameters.
  */
 final class ParameterTypes {
-    private static final String[] OPERATOR = {"=", "<", ">", "!", "+", "-"};
-    private static final String[] BOUNDARY = {
-        "(", ")", ",", "=", "<", ">", "!", "+", "-", "SET", "UPDATE", "WHERE", "AND", "OR", "NOT", "WHEN", "THEN",
-        "ELSE", "END", "ORDER", "LIMIT", "ON", "JOIN", "LEFT", "INNER", "GROUP", "FOR", "AS"
+    private static final String[] CLAUSES = {
+        "SELECT", "FROM", "JOIN", "STRAIGHT_JOIN", "LEFT", "RIGHT", "INNER", "CROSS", "ON", "USING", "SET", "UPDATE", "VALUES", "WHERE",
+        "GROUP", "HAVING", "ORDER", "LIMIT", "OFFSET", "FOR", "LOCK", "UNION", "EXCEPT", "INTERSECT", "RETURNING"
     };
 
-    private static final String[] ARITHMETIC = {"+", "-", "*", "/"};
-    private static final MySqlType DECIMAL = MySqlType.of("decimal");
+    private final StatementCatalog catalog;
+    private final ExpressionTypes types;
+    private final List<MySqlParameter> found;
 
-    private final Expression all;
-    private final Map<NamedTable, Map<String, MySqlType>> tables;
+    /** What is expected of the names that are no columns. They may be those of a subquery's items. */
+    private final Map<String, MySqlParameter> aliases = new HashMap<>();
 
-    private ParameterTypes(Expression all, Map<NamedTable, Map<String, MySqlType>> tables) {
-        this.all = all;
-        this.tables = tables;
+    private ParameterTypes(StatementCatalog catalog, int parameters) {
+        this.catalog = catalog;
+        this.types = new ExpressionTypes(catalog);
+        this.found = new ArrayList<>(Collections.nCopies(parameters, UNKNOWN));
     }
 
-    /** The type of each parameter, in order. */
-    static List<MySqlType> of(Connection connection, ParsedSql sql) throws SQLException {
+    /** One for each parameter, in order. */
+    static List<MySqlParameter> of(Connection connection, ParsedSql sql) throws SQLException {
         Expression all = new Expression(sql.tokens());
-        Map<NamedTable, Map<String, MySqlType>> tables = new LinkedHashMap<>();
-        for (NamedTable table : NamedTable.in(all)) {
-            tables.put(table, MySqlColumns.read(connection, table.name()));
-        }
-        List<MySqlType> types = new ParameterTypes(all, tables).ofOperands();
-        Optional<TableStatement.Insert> row = TableStatement.find(sql).flatMap(TableStatement::insert);
-        if (row.isPresent()) {
-            TableStatement.Insert insert = row.get();
-            NamedTable table = tables.keySet().iterator().next();
-            Map<String, MySqlType> columns = tables.get(table);
-            List<String> names =
-                    insert.columns().isEmpty() ? visibleColumns(connection, table.name()) : insert.columns();
-            for (int i = 0; i < Math.min(names.size(), insert.values().size()); i++) {
-                MySqlType type = columns.getOrDefault(names.get(i), MySqlType.UNKNOWN);
-                insert.values().get(i).bareParameter().ifPresent(index -> types.set(index, type));
+        all = all.part(0, all.find(";"));
+        ParameterTypes walk = new ParameterTypes(new StatementCatalog(connection, all), sql.parameters().size());
+        if (all.has(0, "CALL")) {
+            for (Call call : MySqlSyntax.call(from(all, 1)).stream().toList()) {
+                walk.routine(call, true);
             }
+        } else if (all.has(0, "INSERT", "REPLACE")) {
+            walk.insert(all);
+        } else {
+            walk.statement(all, List.of());
         }
-        return types;
+        return List.copyOf(walk.found);
     }
 
-    private static List<String> visibleColumns(Connection connection, TableName table) throws SQLException {
-        return MySqlCatalog.about(
-                connection,
-                table,
-                "SELECT column_name FROM information_schema.columns" + MySqlColumns.OF_TABLE
-                        + " AND extra NOT LIKE '%INVISIBLE%' ORDER BY ordinal_position");
-    }
-
-    private List<MySqlType> ofOperands() {
-        List<MySqlType> types = new ArrayList<>();
-        for (int i = 0; i < all.size(); i++) {
-            if (all.tokens().get(i).isParameter()) {
-                types.add(typeAt(i));
-            }
+    private void insert(Expression all) throws SQLException {
+        int at = StatementCheck.afterVerb(all);
+        at += all.has(at + 1, ".") ? 3 : 1;
+        at = all.has(at, "PARTITION") ? MySqlSyntax.after(all, at + 1) : at;
+        List<String> columns = List.of();
+        if (all.has(at, "(") && !MySqlSyntax.isQuery(from(all, at + 1))) {
+            columns = split(all.part(at + 1, MySqlSyntax.after(all, at) - 1), ",").stream()
+                    .filter(name -> !name.isEmpty())
+                    .map(name -> name.tokens().get(name.size() - 1).name())
+                    .toList();
+            at = MySqlSyntax.after(all, at);
         }
-        return types;
-    }
-
-    private MySqlType typeAt(int at) {
-        Optional<MySqlType> column = beside(at, -1).or(() -> beside(at, 1)).or(() -> ofList(at));
-        if (all.has(at - 1, ARITHMETIC) || all.has(at + 1, ARITHMETIC)) {
-            boolean mayBeTime = all.has(at + 2, "INTERVAL") || all.has(at - 4, "INTERVAL");
-            return mayBeTime
-                    ? MySqlType.UNKNOWN
-                    : column.map(ParameterTypes::ofAmount).orElse(DECIMAL);
-        }
-        return column.map(type -> isAssigned(at) ? type : ofComparison(type)).orElse(MySqlType.UNKNOWN);
-    }
-
-    /** Whether the parameter is the value in {@code SET column = :name}, outside of any expression. */
-    private boolean isAssigned(int at) {
-        int before = at - (all.has(at - 3, ".") ? 5 : 3);
-        return all.has(at - 1, "=")
-                && all.has(before, "SET", "UPDATE", ",")
-                && IntStream.range(0, at)
-                                .map(i -> (all.has(i, "(") ? 1 : 0) - (all.has(i, ")") ? 1 : 0))
-                                .sum()
-                        == 0;
-    }
-
-    /** An amount may be negative or larger than the column, but an integer column would round a fraction. */
-    private static MySqlType ofAmount(MySqlType column) {
-        return switch (column.family()) {
-            case INTEGER -> MySqlType.of("bigint");
-            case FLOAT -> MySqlType.of("double");
-            default -> DECIMAL;
-        };
-    }
-
-    /** A value must not be cut to fit the column. Booleans and bits keep their type, and floats, which only equal a float. */
-    private static MySqlType ofComparison(MySqlType column) {
-        return switch (column.family()) {
-            case INTEGER -> column.name().endsWith("int") && column.length() != 1 ? DECIMAL : column;
-            case DECIMAL -> DECIMAL;
-            case DATE, DATETIME -> MySqlType.of("datetime(6)");
-            case TIME -> MySqlType.of("time(6)");
-            case TEXT -> MySqlType.of("longtext");
-            default -> column;
-        };
-    }
-
-    /** The type of the column that is the parameter's other operand, to its left (-1) or right (1). */
-    private Optional<MySqlType> beside(int parameter, int step) {
-        int other = parameter + step;
-        while (all.has(other, OPERATOR)) {
-            other += step;
-        }
-        return other != parameter + step && isBoundary(parameter - step)
-                ? column(all.has(other + 1, ".") ? other + 2 : other)
-                : Optional.empty();
-    }
-
-    /** The type of the column in {@code column IN (:one, :other)}. */
-    private Optional<MySqlType> ofList(int parameter) {
-        int before = parameter - 1;
-        while (all.has(before, ",")) {
-            before -= 2;
-        }
-        return all.has(before, "(") && all.has(before - 1, "IN") && all.has(parameter + 1, ",", ")")
-                ? column(before - (all.has(before - 2, "NOT") ? 3 : 2))
-                : Optional.empty();
-    }
-
-    /** The type, if this token is a column and a whole operand. */
-    private Optional<MySqlType> column(int at) {
-        boolean whole = isBoundary(at - (all.has(at - 1, ".") ? 3 : 1))
-                && !all.has(at + 1, "(")
-                && (isBoundary(at + 1) || all.has(at + 1, "IN"));
-        if (!whole || !all.tokens().get(at).isName()) {
-            return Optional.empty();
-        }
-        List<MySqlType> candidates = tables.entrySet().stream()
-                .filter(table -> !all.has(at - 1, ".")
-                        || table.getKey().isCalled(all.tokens().get(at - 2).name()))
-                .map(table -> table.getValue().get(all.tokens().get(at).name()))
-                .filter(Objects::nonNull)
+        List<MySqlParameter> row = catalog.inserted(columns).stream()
+                .map(type -> new MySqlParameter(type, Use.DIRECT))
                 .toList();
-        return candidates.stream().map(MySqlType::family).distinct().count() == 1
-                ? Optional.of(candidates.get(0))
-                : Optional.empty();
+        Expression rest = from(all, at);
+        if (rest.has(0, "VALUES", "VALUE")) {
+            int end = rest.find("AS", "ON", "RETURNING");
+            for (Expression values : split(rest.part(1, end), ",")) {
+                row(values, row);
+            }
+            statement(from(rest, end), List.of());
+        } else {
+            statement(rest, row);
+        }
     }
 
-    private boolean isBoundary(int at) {
-        return at == all.size() || all.has(at, BOUNDARY);
+    private void statement(Expression all, List<MySqlParameter> selected) throws SQLException {
+        clauses(all, selected);
+        // the name of a subquery's item may be used before or after the subquery
+        if (!aliases.isEmpty()) {
+            clauses(all, selected);
+        }
+    }
+
+    /** @param selected what is expected of the items of each SELECT */
+    private void clauses(Expression all, List<MySqlParameter> selected) throws SQLException {
+        int begin = 0;
+        for (int at = 0; at <= all.size(); at = MySqlSyntax.after(all, at)) {
+            if (at == all.size() || beginsClause(all, at)) {
+                clause(all.part(begin, at), selected);
+                begin = at;
+            }
+        }
+    }
+
+    private static boolean beginsClause(Expression all, int at) {
+        boolean function = all.has(at, "LEFT", "RIGHT", "VALUES") && all.has(at + 1, "(");
+        return all.has(at, CLAUSES) && !function && !all.has(at - 1, ".");
+    }
+
+    private void clause(Expression clause, List<MySqlParameter> selected) throws SQLException {
+        if (clause.has(0, "SELECT")) {
+            List<Expression> items = MySqlSyntax.items(clause);
+            for (int i = 0; i < items.size(); i++) {
+                item(items.get(i), nth(selected, i));
+            }
+        } else if (clause.has(0, "(")) {
+            row(clause, selected);
+        } else {
+            for (Expression part : split(from(clause, 1), ",")) {
+                int equals = part.find("=", ":=");
+                if (clause.has(0, "SET", "UPDATE") && equals < part.size()) {
+                    MySqlType column = catalog.column(part.part(0, equals)).orElse(MySqlType.UNKNOWN);
+                    visit(from(part, equals + 1), new MySqlParameter(column, Use.DIRECT));
+                } else {
+                    visit(part, clause.has(0, "LIMIT", "OFFSET") ? ExpressionTypes.COUNT : UNKNOWN);
+                }
+            }
+        }
+    }
+
+    private void item(Expression item, MySqlParameter expected) throws SQLException {
+        Expression value = MySqlSyntax.unaliased(item);
+        String alias = value.size() < item.size() ? item.tokens().get(item.size() - 1).name() : "";
+        visit(value, (expected.isUnknown() ? aliases.getOrDefault(alias, UNKNOWN) : expected).through(Use.PASSED));
+    }
+
+    /** Values in parentheses, or a subquery. */
+    private void row(Expression row, List<MySqlParameter> expected) throws SQLException {
+        Optional<Call> call = MySqlSyntax.call(row);
+        if (call.isEmpty()) {
+            visit(row, UNKNOWN);
+        } else if (MySqlSyntax.isQuery(call.get().inside())) {
+            clauses(call.get().inside(), expected);
+        } else {
+            List<Expression> values = call.get().arguments();
+            for (int i = 0; i < values.size(); i++) {
+                visit(values.get(i), nth(expected, i));
+            }
+        }
+    }
+
+    private static MySqlParameter nth(List<MySqlParameter> all, int index) {
+        return index < all.size() ? all.get(index) : UNKNOWN;
+    }
+
+    private void visitAll(List<Expression> parts, MySqlParameter expected) throws SQLException {
+        for (Expression part : parts) {
+            visit(part, expected);
+        }
+    }
+
+    private void visit(Expression part, MySqlParameter expected) throws SQLException {
+        int in = part.find("IN");
+        if (part.bareParameter().isPresent()) {
+            found.set(part.bareParameter().get(), expected);
+        } else if (MySqlSyntax.conditions(part).size() > 1) {
+            visitAll(MySqlSyntax.conditions(part), UNKNOWN);
+        } else if (part.has(0, "NOT", "DISTINCT")) {
+            visit(from(part, 1), UNKNOWN);
+        } else if (MySqlSyntax.compared(part).size() > 1) {
+            comparison(MySqlSyntax.compared(part));
+        } else if (in < part.size()) {
+            List<Expression> operands = new ArrayList<>(List.of(part.part(0, in - (part.has(in - 1, "NOT") ? 1 : 0))));
+            Expression list = from(part, in + 1);
+            operands.addAll(MySqlSyntax.call(list)
+                    .filter(call -> !MySqlSyntax.isQuery(call.inside()))
+                    .map(Call::arguments)
+                    .orElse(List.of(list)));
+            comparison(operands);
+        } else {
+            operand(part, expected);
+        }
+    }
+
+    private void comparison(List<Expression> operands) throws SQLException {
+        int width = operands.stream().mapToInt(each -> ExpressionTypes.columns(each).size()).max().orElse(1);
+        if (width == 1) {
+            visitAll(operands, types.compared(operands));
+            return;
+        }
+        List<MySqlParameter> columns = new ArrayList<>();
+        for (int i = 0; i < width; i++) {
+            int index = i;
+            columns.add(types.compared(operands.stream()
+                    .flatMap(each -> ExpressionTypes.columns(each).stream().skip(index).limit(1))
+                    .toList()));
+        }
+        for (Expression operand : operands) {
+            row(operand, columns);
+        }
+    }
+
+    private void operand(Expression part, MySqlParameter expected) throws SQLException {
+        List<Expression> summands = MySqlSyntax.summands(part);
+        Optional<Call> call = MySqlSyntax.call(part);
+        if (summands.size() > 1) {
+            visitAll(summands, types.summand(summands, expected));
+        } else if (part.has(0, "INTERVAL")) {
+            visit(part.part(1, part.size() - 1), UNKNOWN);
+        } else if (MySqlSyntax.factors(part).size() > 1) {
+            
+            for (Expression each : MySqlSyntax.factors(part)) {
+                visit(from(each, each.has(0, "-") ? 1 : 0), ExpressionTypes.FACTOR);
+            }
+        } else if (part.has(0, "CASE") && MySqlSyntax.after(part, 0) == part.size()) {
+            branches(part.part(1, part.size() - 1), expected);
+        } else if (call.isPresent()) {
+            function(call.get(), expected);
+        } else {
+            other(part, expected);
+        }
+    }
+
+    /** A name, a literal, or a form that isn't known, whose parentheses may hold known ones. */
+    private void other(Expression part, MySqlParameter expected) throws SQLException {
+        if (!expected.isUnknown() && (part.size() == 1 || (part.size() == 3 && part.has(1, ".")))) {
+            aliases.putIfAbsent(part.tokens().get(part.size() - 1).name(), expected);
+        }
+        for (int at = 0; at < part.size(); at = MySqlSyntax.after(part, at)) {
+            boolean called = at > 0 && part.tokens().get(at - 1).isName() && part.has(at, "(");
+            if (part.has(at, "(", "CASE")) {
+                visit(part.part(called ? at - 1 : at, MySqlSyntax.after(part, at)), UNKNOWN);
+            }
+        }
+    }
+
+    /** @param inside what stands between CASE and END */
+    private void branches(Expression inside, MySqlParameter expected) throws SQLException {
+        List<Expression> parts = split(inside, "WHEN", "THEN", "ELSE");
+        List<Expression> tests = new ArrayList<>();
+        List<Expression> results = new ArrayList<>();
+        for (int i = 1; i < parts.size(); i++) {
+            (i % 2 == 1 && i < parts.size() - 1 ? tests : results).add(parts.get(i));
+        }
+        if (parts.get(0).isEmpty()) {
+            visitAll(tests, UNKNOWN);
+        } else {
+            tests.add(0, parts.get(0));
+            comparison(tests);
+        }
+        visitAll(results, types.oneOf(results, expected).through(Use.BRANCH));
+    }
+
+    private void function(Call call, MySqlParameter expected) throws SQLException {
+        List<Expression> arguments = call.arguments();
+        Expression first = arguments.get(0);
+        Expression last = arguments.get(arguments.size() - 1);
+        if (MySqlSyntax.isQuery(call.inside())) {
+            clauses(call.inside(), call.name().isEmpty() ? List.of(expected) : List.of());
+            return;
+        }
+        switch (call.name()) {
+            case "" -> visitAll(arguments, arguments.size() == 1 ? expected : UNKNOWN);
+            case "coalesce", "ifnull", "nvl" -> visitAll(arguments, types.oneOf(arguments, expected).through(Use.PASSED));
+            case "greatest", "least", "abs" -> visitAll(arguments, types.extreme(arguments, expected));
+            case "nullif" -> {
+                MySqlParameter kept = types.oneOf(arguments, expected).through(Use.PASSED);
+                visit(first, last.isLiteral() ? kept.except(last.tokens().get(0).source()) : kept);
+                visit(last, types.compared(arguments));
+            }
+            case "if" -> {
+                List<Expression> results = arguments.subList(1, arguments.size());
+                visit(first, UNKNOWN);
+                visitAll(results, types.oneOf(results, expected).through(Use.BRANCH));
+            }
+            case "cast", "convert" -> {
+                int end = call.inside().find("AS", ",", "USING");
+                visit(call.inside().part(0, end), MySqlFunctions.cast(from(call.inside(), end + 1)));
+            }
+            case "extract" -> visit(from(first, first.find("FROM") + 1), MySqlFunctions.TIME);
+            case "json_table" -> visit(first, MySqlFunctions.argument(call.name(), 0).orElseThrow());
+            default -> routine(call, false);
+        }
+    }
+
+    private void routine(Call call, boolean procedure) throws SQLException {
+        List<Expression> arguments = call.arguments();
+        for (int i = 0; i < arguments.size(); i++) {
+            Optional<MySqlParameter> known = procedure ? Optional.empty() : MySqlFunctions.argument(call.name(), i);
+            boolean asks = known.isEmpty() && arguments.get(i).tokens().stream().anyMatch(Token::isParameter);
+            List<MySqlType> declared = asks ? catalog.parameters(call.name(), procedure) : List.of();
+            visit(arguments.get(i), i < declared.size() ? new MySqlParameter(declared.get(i), Use.PASSED) : known.orElse(UNKNOWN));
+        }
     }
 }

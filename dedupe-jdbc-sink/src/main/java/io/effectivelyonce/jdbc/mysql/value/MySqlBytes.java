@@ -27,10 +27,8 @@ final class MySqlBytes {
         if (value instanceof List<?> numbers && type.name().equals("vector")) {
             return vector(numbers, type);
         }
-        if (value instanceof String text
-                && type.length() == UUID_BYTES
-                && UUID_TEXT.matcher(text).matches()) {
-            return HexFormat.of().parseHex(text.replace("-", ""));
+        if (isUuidFor(type, value)) {
+            return HexFormat.of().parseHex(value.toString().replace("-", ""));
         }
         if (!ConnectValues.isBytes(value)) {
             throw type.refusal(
@@ -48,6 +46,12 @@ final class MySqlBytes {
             throw type.refusal(bytes.length + " bytes");
         }
         return bytes;
+    }
+
+    static boolean isUuidFor(MySqlType type, Object value) {
+        return value instanceof String text
+                && type.length() == UUID_BYTES
+                && UUID_TEXT.matcher(text).matches();
     }
 
     /** The server's own format: the spatial reference id, and then well-known binary. */

@@ -49,6 +49,15 @@ final class MySqlTimes {
         }
     }
 
+    /** Whether the text is a date with a time. */
+    static boolean isTimestamp(String text) {
+        return text.length() > IsoTimestamp.DATE && MOMENT.matcher(text).matches();
+    }
+
+    static boolean isTimeOfDay(String text) {
+        return TIME.matcher(text).matches();
+    }
+
     private static LocalDateTime moment(Schema schema, Object value, MySqlType type) {
         if (value instanceof String text) {
             return IsoTimestamp.moment(text).map(MySqlTimes::inUtc).orElseGet(() -> parsed(text, type));

@@ -151,6 +151,10 @@ public record MySqlType(
         return family == Family.INTEGER || family == Family.DECIMAL || family == Family.FLOAT;
     }
 
+    public boolean isTime() {
+        return family == Family.DATE || family == Family.DATETIME || family == Family.TIME;
+    }
+
     public boolean isUnsigned() {
         return name.equals("bit") || declared.contains("unsigned");
     }

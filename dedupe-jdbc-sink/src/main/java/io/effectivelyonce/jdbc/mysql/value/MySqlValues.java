@@ -53,6 +53,9 @@ public final class MySqlValues {
 
     /** The most bytes that a parameter takes in a statement. A driver may send bytes as two digits each. */
     public static long size(Object parameter) {
+        if (parameter instanceof MySqlParameter.Json json) {
+            return OVERHEAD + size(json.text());
+        }
         if (parameter instanceof String text) {
             return OVERHEAD + (text.length() <= SHORT ? 3L * text.length() : escapedSize(text));
         }

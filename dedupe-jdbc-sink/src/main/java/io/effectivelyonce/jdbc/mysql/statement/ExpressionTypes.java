@@ -1,0 +1,129 @@
+package io.effectivelyonce.jdbc.mysql.statement;
+
+import static io.effectivelyonce.jdbc.mysql.statement.MySqlFunctions.DATETIME;
+import static io.effectivelyonce.jdbc.mysql.statement.MySqlFunctions.DECIMAL;
+import static io.effectivelyonce.jdbc.mysql.statement.MySqlFunctions.TEXT;
+
+import io.effectivelyonce.jdbc.mysql.statement.MySqlSyntax.Call;
+import io.effectivelyonce.jdbc.mysql.value.MySqlParameter;
+import io.effectivelyonce.jdbc.mysql.value.MySqlParameter.Use;
+import io.effectivelyonce.jdbc.mysql.value.MySqlType;
+import io.effectivelyonce.jdbc.sql.Expression;
+import java.util.List;
+import java.util.Optional;
+
+/** What an operand must be, going by the other operands and by what is expected of their result. */
+final class ExpressionTypes {
+    private static final MySqlType BIGINT = MySqlType.of("bigint");
+    static final MySqlParameter COUNT = new MySqlParameter(BIGINT, Use.PASSED);
+
+    /** A product of fractions may well be whole. */
+    static final MySqlParameter FACTOR = new MySqlParameter(DECIMAL, Use.DIRECT);
+
+    private final StatementCatalog catalog;
+
+    ExpressionTypes(StatementCatalog catalog) {
+        this.catalog = catalog;
+    }
+
+    /** The values of a row or of a subquery; any other expression is its only one. */
+    static List<Expression> columns(Expression row) {
+        return MySqlSyntax.call(row)
+                .filter(call -> call.name().isEmpty() || call.name().equals("row"))
+                .map(call -> MySqlSyntax.isQuery(call.inside())
+                        ? MySqlSyntax.items(call.inside()).stream()
+                                .map(MySqlSyntax::unaliased)
+                                .toList()
+                        : call.arguments())
+                .orElse(List.of(row));
+    }
+
+    MySqlParameter compared(List<Expression> operands) {
+        Optional<MySqlType> column = operands.stream().flatMap(each -> catalog.column(each).stream()).findFirst();
+        return column.or(() -> firstType(operands))
+                .map(type -> new MySqlParameter(ofComparison(type), column.isPresent() ? Use.DIRECT : Use.PASSED))
+                .orElse(MySqlParameter.UNKNOWN);
+    }
+
+    /** For expressions of which one becomes the result. */
+    MySqlParameter oneOf(List<Expression> results, MySqlParameter expected) {
+        return expected.isUnknown() ? compared(results).through(Use.PASSED) : expected;
+    }
+
+    /** For the arguments of GREATEST, LEAST and ABS. They are compared, and one that is out of range may not be the result. */
+    MySqlParameter extreme(List<Expression> arguments, MySqlParameter expected) {
+        MySqlType type = expected.type();
+        if (type.isNumber()) {
+            return expected.as(ofAmount(type)).through(Use.PASSED);
+        }
+        MySqlParameter compared = compared(arguments);
+        return (type.isTime() || compared.isUnknown() ? expected : compared).through(Use.PASSED);
+    }
+
+    MySqlParameter summand(List<Expression> summands, MySqlParameter expected) {
+        if (summands.stream().anyMatch(each -> each.has(0, "INTERVAL"))) {
+            return MySqlFunctions.TIME;
+        }
+        // a fraction is lost only where the sum goes
+        MySqlType type = expected.type().isNumber() ? expected.type() : firstType(summands).orElse(DECIMAL);
+        return new MySqlParameter(ofAmount(type), expected.use() == Use.BRANCH ? Use.BRANCH : Use.DIRECT);
+    }
+
+    /** An amount may be negative or larger than the column, but an integer column would round a fraction. */
+    private static MySqlType ofAmount(MySqlType column) {
+        return switch (column.family()) {
+            case INTEGER -> BIGINT;
+            case FLOAT -> MySqlType.of("double");
+            default -> DECIMAL;
+        };
+    }
+
+    /** A value must not be cut to fit the column. Booleans and bits keep their type, and floats, which only equal a float. */
+    private static MySqlType ofComparison(MySqlType column) {
+        return switch (column.family()) {
+            case INTEGER -> column.name().endsWith("int") && column.length() != 1 ? DECIMAL : column;
+            case DECIMAL -> DECIMAL;
+            case DATE, DATETIME -> DATETIME;
+            case TIME -> MySqlType.of("time(6)");
+            case TEXT -> TEXT;
+            default -> column;
+        };
+    }
+
+    private Optional<MySqlType> firstType(List<Expression> all) {
+        return all.stream().flatMap(each -> typeOf(each).stream()).findFirst();
+    }
+
+    private Optional<MySqlType> typeOf(Expression part) {
+        List<Expression> summands = MySqlSyntax.summands(part);
+        if (summands.size() > 1) {
+            return Optional.of(summands.stream().anyMatch(each -> each.has(0, "INTERVAL")) ? DATETIME : DECIMAL);
+        }
+        if (MySqlSyntax.factors(part).size() > 1) {
+            return Optional.of(DECIMAL);
+        }
+        return catalog.column(part)
+                .or(() -> MySqlSyntax.call(part).flatMap(this::typeOf))
+                .or(() -> part.size() == 1 && part.has(0, "CURRENT_TIMESTAMP", "CURRENT_DATE", "UTC_TIMESTAMP")
+                        ? Optional.of(DATETIME)
+                        : Optional.empty());
+    }
+
+    private Optional<MySqlType> typeOf(Call call) {
+        List<Expression> arguments = call.arguments();
+        if (MySqlSyntax.isQuery(call.inside())) {
+            return call.name().isEmpty()
+                    ? typeOf(MySqlSyntax.unaliased(MySqlSyntax.items(call.inside()).get(0)))
+                    : Optional.empty();
+        }
+        return switch (call.name()) {
+            case "", "abs", "coalesce", "greatest", "ifnull", "least", "max", "min", "nullif", "sum", "values" -> firstType(arguments);
+            case "if" -> firstType(arguments.subList(1, arguments.size()));
+            case "cast" ->
+                Optional.of(MySqlFunctions.cast(MySqlSyntax.from(call.inside(), call.inside().find("AS") + 1)))
+                        .filter(cast -> !cast.isUnknown())
+                        .map(MySqlParameter::type);
+            default -> MySqlFunctions.result(call.name());
+        };
+    }
+}

@@ -1,0 +1,96 @@
+package io.effectivelyonce.jdbc.mysql.statement;
+
+import io.effectivelyonce.jdbc.mysql.value.MySqlParameter;
+import io.effectivelyonce.jdbc.mysql.value.MySqlParameter.Use;
+import io.effectivelyonce.jdbc.mysql.value.MySqlType;
+import io.effectivelyonce.jdbc.sql.Expression;
+import io.effectivelyonce.jdbc.sql.Token;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** What the server's own functions take and return, where it would otherwise convert a value silently. */
+final class MySqlFunctions {
+    static final MySqlType DECIMAL = MySqlType.of("decimal");
+    static final MySqlType DATETIME = MySqlType.of("datetime(6)");
+    static final MySqlType TEXT = MySqlType.of("longtext");
+    static final MySqlParameter TIME = new MySqlParameter(DATETIME, Use.TIME);
+
+    private static final MySqlParameter NUMBER = new MySqlParameter(DECIMAL, Use.PASSED);
+    private static final MySqlParameter STRING = new MySqlParameter(TEXT, Use.PASSED);
+    private static final MySqlParameter DOCUMENT = new MySqlParameter(MySqlType.of("json"), Use.PASSED);
+    private static final MySqlParameter JSON_VALUE = new MySqlParameter(MySqlType.UNKNOWN, Use.JSON_VALUE);
+
+    private static final Set<String> RETURN_TIME = names("""
+            adddate addtime convert_tz curdate current_date current_timestamp date date_add date_sub from_unixtime last_day localtimestamp
+            now str_to_date subdate subtime sysdate timestamp timestampadd utc_date utc_timestamp""");
+
+    private static final Set<String> READ_TIME = names("""
+            adddate addtime convert_tz date date_add date_format date_sub datediff day dayname dayofmonth dayofweek dayofyear extract hour
+            last_day microsecond minute month monthname quarter second subdate subtime time time_format time_to_sec timediff timestamp
+            timestampadd timestampdiff to_days to_seconds unix_timestamp week weekday weekofyear year yearweek""");
+
+    private static final Set<String> OF_TEXT = names("concat concat_ws lcase lower ltrim rtrim trim ucase upper");
+    private static final Set<String> RETURN_TEXT = names("json_unquote left lpad replace right rpad substr substring substring_index");
+    private static final Set<String> OF_NUMBERS = names("ceil ceiling floor mod round sum truncate");
+    private static final Set<String> OF_DOCUMENTS = names("json_contains json_merge json_merge_patch json_merge_preserve json_overlaps");
+
+    /** They take a document, and then paths and values in turn. */
+    private static final Set<String> CHANGE_JSON = names("json_array_append json_array_insert json_insert json_replace json_set");
+
+    private MySqlFunctions() {}
+
+    private static Set<String> names(String all) {
+        return Set.of(all.split("\\s+"));
+    }
+
+    /** What a function does with its argument at this index; empty if the function isn't known. */
+    static Optional<MySqlParameter> argument(String function, int index) {
+        if (READ_TIME.contains(function)) {
+            return Optional.of(TIME);
+        }
+        if (OF_TEXT.contains(function)) {
+            return Optional.of(STRING);
+        }
+        if (OF_NUMBERS.contains(function)) {
+            return Optional.of(NUMBER);
+        }
+        return function.startsWith("json_") ? Optional.of(ofJson(function, index)) : Optional.empty();
+    }
+
+    private static MySqlParameter ofJson(String function, int index) {
+        return switch (function) {
+            case "json_array", "json_arrayagg" -> JSON_VALUE;
+            case "json_object", "json_objectagg" -> index % 2 == 1 ? JSON_VALUE : STRING;
+            case "json_quote", "json_unquote", "json_valid" -> STRING;
+            default -> {
+                if (index == 0 || OF_DOCUMENTS.contains(function)) {
+                    yield DOCUMENT;
+                }
+                yield CHANGE_JSON.contains(function) && index % 2 == 0 ? JSON_VALUE : STRING;
+            }
+        };
+    }
+
+    /** The family of a function's result, as one of its types. */
+    static Optional<MySqlType> result(String function) {
+        if (RETURN_TIME.contains(function)) {
+            return Optional.of(DATETIME);
+        }
+        return OF_TEXT.contains(function) || RETURN_TEXT.contains(function) ? Optional.of(TEXT) : Optional.empty();
+    }
+
+    /** @param target what follows AS in a CAST */
+    static MySqlParameter cast(Expression target) {
+        String declared = target.tokens().stream().map(Token::source).collect(Collectors.joining());
+        return switch (target.isEmpty() ? "" : target.tokens().get(0).name()) {
+            case "signed", "integer", "int" -> new MySqlParameter(MySqlType.of("bigint"), Use.PASSED);
+            case "unsigned" -> new MySqlParameter(MySqlType.of("bigint unsigned"), Use.PASSED);
+            case "decimal" -> new MySqlParameter(MySqlType.of(target.size() == 1 ? "decimal(10,0)" : declared), Use.PASSED);
+            case "char", "nchar", "varchar" -> STRING;
+            case "json" -> DOCUMENT;
+            case "date", "datetime", "time" -> new MySqlParameter(MySqlType.of(declared), Use.TIME);
+            default -> MySqlParameter.UNKNOWN;
+        };
+    }
+}

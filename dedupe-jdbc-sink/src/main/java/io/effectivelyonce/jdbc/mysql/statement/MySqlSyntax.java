@@ -1,0 +1,129 @@
+package io.effectivelyonce.jdbc.mysql.statement;
+
+import io.effectivelyonce.jdbc.sql.Expression;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntPredicate;
+
+/** Takes the parts of a statement apart, by the precedence of MySQL's operators. The server has accepted the statement. */
+final class MySqlSyntax {
+    private static final String[] COMPARISON = {"=", "<", ">", "!"};
+
+    /** A function with its arguments; a pair of parentheses has no name. */
+    record Call(String name, Expression inside) {
+        List<Expression> arguments() {
+            return split(inside, ",");
+        }
+    }
+
+    private MySqlSyntax() {}
+
+    static Expression from(Expression all, int index) {
+        return all.part(index, all.size());
+    }
+
+    /** The parts between these words, outside of parentheses and CASE. */
+    static List<Expression> split(Expression all, String... words) {
+        return split(all, at -> all.has(at, words));
+    }
+
+    private static List<Expression> split(Expression all, IntPredicate separates) {
+        List<Expression> parts = new ArrayList<>();
+        int begin = 0;
+        for (int at = 0; at < all.size(); at = after(all, at)) {
+            if (!all.has(at - 1, ".") && separates.test(at)) {
+                parts.add(all.part(begin, at));
+                begin = at + 1;
+            }
+        }
+        parts.add(from(all, begin));
+        return parts;
+    }
+
+    /** The index after a token, or after the parentheses or the CASE that it opens. */
+    static int after(Expression all, int at) {
+        if (!all.has(at, "(", "CASE")) {
+            return at + 1;
+        }
+        String closing = all.has(at, "(") ? ")" : "END";
+        int next = at + 1;
+        while (next < all.size() && !all.has(next, closing)) {
+            next = after(all, next);
+        }
+        return Math.min(next + 1, all.size());
+    }
+
+    /** The conditions that AND, OR and XOR join. */
+    static List<Expression> conditions(Expression all) {
+        boolean[] inBetween = {false};
+        return split(all, at -> {
+            boolean ofBetween = inBetween[0] && all.has(at, "AND");
+            inBetween[0] = !ofBetween && (inBetween[0] || all.has(at, "BETWEEN"));
+            return !ofBetween && all.has(at, "AND", "OR", "XOR");
+        });
+    }
+
+    /** The operands of a comparison or of BETWEEN; one if it is neither. */
+    static List<Expression> compared(Expression all) {
+        return split(all, at -> all.has(at, "BETWEEN", "AND") || (all.has(at, "NOT") && all.has(at + 1, "BETWEEN")) || compares(all, at))
+                .stream()
+                .filter(part -> !part.isEmpty())
+                .toList();
+    }
+
+    /** The lexer makes a token of each sign, also of those in arrows and shifts. */
+    private static boolean compares(Expression all, int at) {
+        String sign = all.tokens().get(at).source();
+        boolean doubled = all.has(at, "<", ">") && (all.has(at - 1, sign) || all.has(at + 1, sign));
+        return all.has(at, COMPARISON) && !doubled && !(all.has(at, ">") && all.has(at - 1, "-"));
+    }
+
+    /** The operands of plus and minus. A sign has an empty one before it. */
+    static List<Expression> summands(Expression all) {
+        return split(all, at -> all.has(at, "+", "-") && !all.has(at + 1, ">") && !all.has(at - 1, "INTERVAL", "*", "/"));
+    }
+
+    static List<Expression> factors(Expression all) {
+        return split(all, "*", "/", "%", "DIV", "MOD");
+    }
+
+    /** The call, if the whole expression is one. The name is in lower case, unless a database qualifies it. */
+    static Optional<Call> call(Expression all) {
+        int open = all.has(0, "(") ? 0 : all.has(1, ".") ? 3 : 1;
+        if (!all.has(open, "(") || after(all, open) != all.size() || (open > 0 && !all.tokens().get(0).isName())) {
+            return Optional.empty();
+        }
+        String name = switch (open) {
+            case 0 -> "";
+            case 1 -> all.tokens().get(0).name();
+            default -> NamedTable.at(all, 0).name().toString();
+        };
+        return Optional.of(new Call(name, all.part(open + 1, all.size() - 1)));
+    }
+
+    static boolean isQuery(Expression all) {
+        return all.has(0, "SELECT", "WITH", "VALUES") && !all.has(1, "(");
+    }
+
+    /** The items of the first SELECT of a query, with their aliases. */
+    static List<Expression> items(Expression query) {
+        Expression rest = from(query, query.find("SELECT") + 1);
+        rest = from(rest, rest.has(0, "DISTINCT", "ALL") ? 1 : 0);
+        return split(rest.part(0, rest.find("FROM", "WHERE", "UNION", "ON", "LIMIT", "ORDER", "INTO")), ",");
+    }
+
+    /** An item of a SELECT without its alias. */
+    static Expression unaliased(Expression item) {
+        int last = item.size() - 1;
+        if (item.has(last - 1, "AS")) {
+            return item.part(0, last - 1);
+        }
+        boolean bareAlias = last > 0
+                && item.tokens().get(last).isName()
+                && item.find("INTERVAL") == item.size()
+                && !item.has(last, "END")
+                && (item.has(last - 1, ")", "END") || item.tokens().get(last - 1).isParameter());
+        return bareAlias ? item.part(0, last) : item;
+    }
+}

@@ -1,0 +1,89 @@
+package io.effectivelyonce.jdbc.mysql.statement;
+
+import io.effectivelyonce.database.Sql;
+import io.effectivelyonce.database.TableName;
+import io.effectivelyonce.jdbc.mysql.value.MySqlColumns;
+import io.effectivelyonce.jdbc.mysql.value.MySqlType;
+import io.effectivelyonce.jdbc.sql.Expression;
+import io.effectivelyonce.mysql.MySqlCatalog;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The types of the columns and of the routines' parameters that a statement names. */
+final class StatementCatalog {
+    private static final String PARAMETERS = "SELECT dtd_identifier FROM information_schema.parameters"
+            + " WHERE specific_schema = coalesce(?, database()) AND specific_name = ? AND routine_type = ?"
+            + " AND ordinal_position > 0 ORDER BY ordinal_position";
+
+    private final Connection connection;
+    private final Map<NamedTable, Map<String, MySqlType>> tables = new LinkedHashMap<>();
+    private final Map<String, List<MySqlType>> routines = new TreeMap<>();
+
+    StatementCatalog(Connection connection, Expression statement) throws SQLException {
+        this.connection = connection;
+        for (NamedTable table : NamedTable.in(statement)) {
+            tables.put(table, MySqlColumns.read(connection, table.name()));
+        }
+    }
+
+    /** The type, if the expression is a column. A name that several tables have must have one family. */
+    Optional<MySqlType> column(Expression name) {
+        int last = name.size() - 1;
+        if (!(last == 0 || (last % 2 == 0 && last <= 4 && name.has(1, ".") && name.has(last - 1, ".")))
+                || !name.tokens().get(last).isName()) {
+            return Optional.empty();
+        }
+        String qualifier = last == 0 ? "" : name.tokens().get(last - 2).name();
+        // any other qualifier is that of a subquery, or of the new row of an upsert
+        boolean ofTable = tables.keySet().stream().anyMatch(table -> table.isCalled(qualifier));
+        List<MySqlType> candidates = tables.entrySet().stream()
+                .filter(table -> last == 0 || !ofTable || table.getKey().isCalled(qualifier))
+                .map(table -> table.getValue().get(name.tokens().get(last).name()))
+                .filter(Objects::nonNull)
+                .toList();
+        return candidates.stream().map(MySqlType::family).distinct().count() == 1
+                ? Optional.of(candidates.get(0))
+                : Optional.empty();
+    }
+
+    /** The types of these columns of the table that an INSERT names; without names, of all that it fills. */
+    List<MySqlType> inserted(List<String> columns) throws SQLException {
+        NamedTable table = tables.keySet().iterator().next();
+        List<String> names = columns.isEmpty() ? visibleColumns(table.name()) : columns;
+        return names.stream()
+                .map(name -> tables.get(table).getOrDefault(name, MySqlType.UNKNOWN))
+                .toList();
+    }
+
+    private List<String> visibleColumns(TableName table) throws SQLException {
+        return MySqlCatalog.about(
+                connection,
+                table,
+                "SELECT column_name FROM information_schema.columns" + MySqlColumns.OF_TABLE
+                        + " AND extra NOT LIKE '%INVISIBLE%' ORDER BY ordinal_position");
+    }
+
+    /** The parameters of a stored routine, which whoever may execute it can see; none if there is no such routine. */
+    List<MySqlType> parameters(String routine, boolean procedure) throws SQLException {
+        String kind = procedure ? "PROCEDURE" : "FUNCTION";
+        if (!routines.containsKey(kind + routine)) {
+            int dot = routine.indexOf('.');
+            routines.put(
+                    kind + routine,
+                    Sql.query(
+                            connection,
+                            PARAMETERS,
+                            row -> MySqlType.of(Objects.requireNonNullElse(row.getString(1), "")),
+                            dot < 0 ? null : routine.substring(0, dot),
+                            routine.substring(dot + 1),
+                            kind));
+        }
+        return routines.get(kind + routine);
+    }
+}

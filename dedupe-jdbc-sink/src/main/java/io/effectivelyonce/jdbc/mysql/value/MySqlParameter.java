@@ -1,0 +1,153 @@
+package io.effectivelyonce.jdbc.mysql.value;
+
+import io.effectivelyonce.core.data.ConnectValues;
+import io.effectivelyonce.core.data.LogicalType;
+import io.effectivelyonce.jdbc.encoding.NamedValueEncoder;
+import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.selector.SelectedValue;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.apache.kafka.connect.data.Struct;
+
+/**
+ * What a statement does with a parameter, and so how values are bound to it.
+ *
+ * @param type the type that the value is stored as, compared with or converted to
+ * @param placeholder the literal in {@code NULLIF(:name, literal)}, as it is written; empty if there is none
+ */
+public record MySqlParameter(MySqlType type, Use use, String placeholder) {
+    /** Nothing is known, so the record's type applies. */
+    public static final MySqlParameter UNKNOWN = new MySqlParameter(MySqlType.UNKNOWN, Use.DIRECT);
+
+    private static final MySqlType JSON = MySqlType.of("json");
+    private static final MySqlType DATETIME = MySqlType.of("datetime(6)");
+
+    /** No column of numbers or times takes this text, so the server refuses the record if it gets as far as using it. */
+    private static final String UNFIT = "a value that does not fit its column";
+
+    /** How the value gets to its type. */
+    public enum Use {
+        /** It is stored in a column, or compared with one. */
+        DIRECT,
+        /** Through a function, a routine or a cast, which may turn text into bytes or the other way round. */
+        PASSED,
+        /** Through a branch of IF or CASE, which the server may not take. */
+        BRANCH,
+        /** A function reads it as a time. The user has chosen that, so other values than ISO 8601 are left to the server. */
+        TIME,
+        /** It becomes a member or an element of JSON. */
+        JSON_VALUE,
+        /** It does so through a function, whose result the server takes for a number or a text. */
+        TOWARDS_JSON
+    }
+
+    /** JSON text, which the statement must parse where it has the parameter. SQL has no boolean, and would quote a document. */
+    public record Json(String text) {
+        @Override
+        public String toString() {
+            return text;
+        }
+    }
+
+    public MySqlParameter(MySqlType type, Use use) {
+        this(type, use, "");
+    }
+
+    /** The same for an argument that a function may return as its result. */
+    public MySqlParameter through(Use way) {
+        return new MySqlParameter(
+                type,
+                switch (use) {
+                    case DIRECT, PASSED -> way;
+                    case BRANCH, TIME -> use;
+                    case JSON_VALUE, TOWARDS_JSON -> Use.TOWARDS_JSON;
+                },
+                placeholder);
+    }
+
+    public MySqlParameter as(MySqlType other) {
+        return new MySqlParameter(other, use, placeholder);
+    }
+
+    public MySqlParameter except(String literal) {
+        return new MySqlParameter(type, use, literal);
+    }
+
+    public boolean isUnknown() {
+        return type.name().isEmpty() && use != Use.JSON_VALUE && use != Use.TOWARDS_JSON;
+    }
+
+    /** The record's timestamp, which Connect provides in milliseconds, in the form that this parameter needs. */
+    public SelectedValue timestamp(SelectedValue millis) {
+        return MySqlValues.timestamp(millis, use == Use.DIRECT || type.isNumber() ? type : MySqlType.UNKNOWN);
+    }
+
+    /**
+     * The value for {@code setObject}, or {@link Json}.
+     *
+     * @throws RecordException if the server would change the value
+     */
+    public Object bind(SelectedValue selected, NamedValueEncoder encoder, Supplier<String> name) {
+        if (use == Use.DIRECT) {
+            return MySqlValues.of(selected, type, encoder, name);
+        }
+        if (!selected.hasValue()) {
+            return null;
+        }
+        SelectedValue value = MySqlValues.unwrapped(selected);
+        if (use == Use.JSON_VALUE && (value.value() instanceof Boolean || isDocument(value))) {
+            return new Json(encoder.of(value, JSON, name));
+        }
+        if (use == Use.TOWARDS_JSON && value.value() instanceof Boolean) {
+            throw new RecordException("a boolean would become 1 or 0 on its way into JSON; pass it to the JSON function"
+                            + " directly, or as in json_extract(coalesce(cast(:name as char), 'false'), '$')")
+                    .withContext(name.get());
+        }
+        try {
+            Object bound = MySqlValues.of(value, typeFor(value), encoder, name);
+            // the number 0 would equal any text that is no number
+            return placeholder.startsWith("'") && bound instanceof Number number ? plain(number) : bound;
+        } catch (RecordException e) {
+            if (use == Use.BRANCH && (type.isNumber() || type.isTime())) {
+                return UNFIT;
+            }
+            throw e;
+        }
+    }
+
+    private static boolean isDocument(SelectedValue value) {
+        return value.value() instanceof Map
+                || value.value() instanceof List
+                || (value.value() instanceof Struct && LogicalType.of(value.schema()) == LogicalType.NONE);
+    }
+
+    private static String plain(Number number) {
+        return number instanceof BigDecimal decimal ? decimal.toPlainString() : number.toString();
+    }
+
+    private MySqlType typeFor(SelectedValue selected) {
+        Object value = selected.value();
+        if (!placeholder.isEmpty() && placeholder.equals(value instanceof String ? "'" + value + "'" : value.toString())) {
+            return MySqlType.UNKNOWN;
+        }
+        if (use == Use.TIME) {
+            return value instanceof String text ? timeTypeOf(text) : MySqlType.UNKNOWN;
+        }
+        boolean converts = switch (type.family()) {
+            case BYTES, GEOMETRY -> MySqlBytes.isUuidFor(type, value);
+            case TEXT, OTHER ->
+                !ConnectValues.isBytes(value) && !LogicalType.of(selected.schema()).isTemporal();
+            default -> true;
+        };
+        return converts ? type : MySqlType.UNKNOWN;
+    }
+
+    private MySqlType timeTypeOf(String text) {
+        if (MySqlTimes.isTimestamp(text)) {
+            return type.family() == MySqlType.Family.DATE ? type : DATETIME;
+        }
+        return type.family() == MySqlType.Family.TIME && MySqlTimes.isTimeOfDay(text) ? type : MySqlType.UNKNOWN;
+    }
+}

@@ -1,0 +1,177 @@
+package io.effectivelyonce.jdbc.guarantees;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
+import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import io.effectivelyonce.sink.testing.SinkRecords;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Test;
+
+/** A parameter is exact wherever it stands, or its record is rejected. */
+abstract class AbstractMySqlParametersIT extends SuitePart {
+    private static final String TABLE = """
+            CREATE TABLE t (id int PRIMARY KEY, n int DEFAULT 1, big bigint DEFAULT 9007199254740993, d decimal(20, 2),
+              at datetime DEFAULT '2026-03-04 10:00:00', day date, sku varchar(40) DEFAULT '007', kind enum('2', '1'), uid binary(16), doc longtext);
+            CREATE PROCEDURE whole(i int, v int) UPDATE t SET n = v WHERE id = i;
+            CREATE PROCEDURE moment(i int, v datetime) UPDATE t SET at = v WHERE id = i;
+            CREATE PROCEDURE raw(i int, v blob) UPDATE t SET sku = v WHERE id = i;
+            CREATE FUNCTION twice(v int) RETURNS int DETERMINISTIC RETURN 2 * v""";
+
+    /** Row {@code :id} is updated; an INSERT adds row {@code -:id}. An expected error begins with an exclamation mark. */
+    private static final String NUMBERS = """
+            CALL whole(:id, :v)                                                  | 1.5   | n    | !fraction
+            CALL whole(:id, round(:v))                                           | 1.5   | n    | 2
+            CALL raw(:id, :v)                                                    | "abc" | sku  | abc
+            SET n = twice(:v)                                                    | 1.5   | n    | !fraction
+            SET n = coalesce(:v, n)                                              | 1.5   | n    | !fraction
+            SET n = coalesce(:v, n)                                              | null  | n    | 1
+            SET n = ifnull((:v), 0)                                              | 1.5   | n    | !fraction
+            SET n = coalesce(n, 0) + :v                                          | 1.5   | n    | !fraction
+            SET n = abs(:v)                                                      | -1.5  | n    | !fraction
+            SET n = cast(:v AS signed)                                           | 1.5   | n    | !fraction
+            SET n = (SELECT :v)                                                  | 1.5   | n    | !fraction
+            SET n = n * :v * -100                                                | 1.5   | n    | -150
+            SET n = least(:v, 100)                                               | 3000000000 | n | 100
+            SET n = greatest(:v, 10)                                             | "9"   | n    | 10
+            SET n = if(n > 0, :v, n)                                             | 1.5   | n    | !column n
+            SET n = CASE WHEN n > 0 THEN :v END                                  | 1.5   | n    | !column n
+            SET n = CASE WHEN n < 0 THEN :v ELSE 5 END                           | "abc" | n    | 5
+            SET n = CASE sku WHEN :v THEN 7 ELSE 0 END                           | 7     | n    | 0
+            SET n = nullif(:v, '')                                               | ""    | n    | null
+            SET n = nullif(:v, '')                                               | 0     | n    | 0
+            SET big = greatest(big, :v)                                          | "1"   | big  | 9007199254740993
+            SET big = coalesce(big, 0) + coalesce(:v, 0)                         | "2"   | big  | 9007199254740995
+            SET d = round(:v, 2)                                                 | "12345678901234567.89" | d | 12345678901234567.89
+            SET kind = coalesce(:v, kind)                                        | 1     | kind | 1
+            SET sku = coalesce(:v, sku)                                          | true  | sku  | true
+            SET sku = concat('is ', :v)                                          | true  | sku  | is true
+            SET uid = coalesce(:v, uid)         | "3f2504e0-4f89-41d3-9a0c-0305e82c3301" | hex(uid) | 3F2504E04F8941D39A0C0305E82C3301
+            SET n = lower(sku) = :v                                              | 7     | n    | 0
+            SET n = sku = coalesce(:v, '')                                       | 7     | n    | 0
+            SET n = (sku, 1) = (:v, 1)                                           | 7     | n    | 0
+            SET n = (sku, 1) IN ((:v, 1), ('x', 2))                              | 7     | n    | 0
+            SET n = sku BETWEEN :v AND :v AND true                               | 7     | n    | 0
+            INSERT INTO t (id, n) VALUES (-:id, -:v)                             | 1.5   | n    | !fraction
+            INSERT INTO t (id, n) VALUES (:id + 1000, 0), (-:id, :v)             | 1.5   | n    | !fraction
+            INSERT INTO t (id, n) SELECT -:id, :v FROM dual WHERE NOT EXISTS (SELECT 1 FROM accounts WHERE id < 0) | 1.5 | n | !fraction
+            INSERT INTO t (id, n) SELECT -:id, s.amount FROM (SELECT :v AS amount) s | 1.5 | n  | !fraction
+            INSERT INTO t (id, n) WITH s AS (SELECT :v amount) SELECT -:id, amount FROM s | 1.5 | n | !fraction
+            INSERT INTO t (id) VALUES (:id) ON DUPLICATE KEY UPDATE n = greatest(n, :v) | 1.5 | n | !fraction""";
+
+    private static final String TIMES = """
+            CALL moment(:id, :v)                                    | "2026-03-04T08:00:00Z"      | concat(at) | 2026-03-04 08:00:00
+            SET at = greatest(at, :v)                               | "2026-03-04T11:00:00+02:00" | concat(at) | 2026-03-04 10:00:00
+            SET at = least(:v, at)                                  | "2026-03-04T11:00:00+02:00" | concat(at) | 2026-03-04 09:00:00
+            SET at = coalesce(:v, at)                               | "2026-03-04T23:59:59.7Z"    | concat(at) | 2026-03-04 23:59:59
+            SET at = coalesce(:v, at)                               | "04.03.26"                  | concat(at) | !ISO 8601
+            SET at = if(:v = '', NULL, :v)                          | ""                          | concat(at) | null
+            SET at = cast(:v AS datetime)                           | "2026-03-04T11:00:00+02:00" | concat(at) | 2026-03-04 09:00:00
+            SET at = convert(:v, datetime(3))                       | "2026-03-04T08:00:00Z"      | concat(at) | 2026-03-04 08:00:00
+            SET at = convert_tz(:v, '+00:00', '+01:00')             | "2026-03-04T10:00:00Z"      | concat(at) | 2026-03-04 11:00:00
+            SET at = :v + INTERVAL 1 DAY                            | "2026-03-04T11:00:00+02:00" | concat(at) | 2026-03-05 09:00:00
+            SET at = at - INTERVAL :v HOUR                          | 2                           | concat(at) | 2026-03-04 08:00:00
+            SET at = date_add(:v, INTERVAL -1 HOUR)                 | "2026-03-04T10:00:00Z"      | concat(at) | 2026-03-04 09:00:00
+            SET at = from_unixtime(:v / 1000)                       | 1772611200000               | concat(at) | 2026-03-04 08:00:00
+            SET at = str_to_date(:v, '%Y-%m-%dT%H:%i:%sZ')          | "2026-03-04T08:00:00Z"      | concat(at) | 2026-03-04 08:00:00
+            SET at = elt(1, :v)                                     | "2026-03-04T08:00:00Z"      | concat(at) | !cast(:name as datetime(6))
+            SET at = elt(1, cast(:v as datetime(6)))                | "2026-03-04T08:00:00Z"      | concat(at) | 2026-03-04 08:00:00
+            SET day = cast(:v AS date)                              | 20260304                    | day        | 2026-03-04
+            SET day = date(:v)                                      | "2026-03-04T10:00:00Z"      | day        | 2026-03-04
+            SET n = timestampdiff(HOUR, at, :v)                     | "2026-03-04T15:00:00+02:00" | n          | 3
+            SET n = extract(HOUR FROM :v)                           | "2026-03-04T15:00:00+02:00" | n          | 13
+            SET n = unix_timestamp(:v)                              | "2026-03-04T10:00:00+02:00" | n          | 1772611200
+            SET n = :v BETWEEN at AND at + INTERVAL 1 HOUR          | "2026-03-04T12:30:00+02:00" | n          | 1
+            SET n = :v < now() - INTERVAL 1 DAY                     | "2020-03-04T12:30:00Z"      | n          | 1
+            SET n = coalesce(at, now()) < :v                        | "2026-03-04T11:00:00+02:00" | n          | 0
+            SET sku = coalesce(:v, sku)                             | "2026-03-04T11:00:00+02:00" | sku        | 2026-03-04T11:00:00+02:00""";
+
+    private static final String JSON = """
+            SET doc = json_object('a', :v)                          | true                 | doc | {"a": true}
+            SET doc = json_object('a', :v)                          | {}                   | doc | {"a": {"b": [1]}}
+            SET doc = json_object('a', :v)                          | "true"               | doc | {"a": "true"}
+            SET doc = json_object('a', :v)                          | null                 | doc | {"a": null}
+            SET doc = json_object('a', :v)                          | 12345678901234567.89 | doc | {"a": 12345678901234567.89}
+            SET doc = json_array(1, :v)                             | false                | doc | [1, false]
+            SET doc = json_set('{}', '$.a', :v)                     | true                 | doc | {"a": true}
+            SET doc = json_object('a', json_extract(:v, '$'))       | true                 | doc | {"a": true}
+            SET doc = json_object('a', if(:v, 'yes', 'no'))         | true                 | doc | {"a": "yes"}
+            SET doc = json_object('a', coalesce(:v, false))         | true                 | doc | !json_extract(coalesce(cast(:name as char), 'false'), '$')
+            SET doc = json_object('a', json_extract(coalesce(cast(:v as char), 'false'), '$')) | true | doc | {"a": true}""";
+
+    AbstractMySqlParametersIT(ServerUnderTest server) {
+        super(server);
+    }
+
+    @Test
+    void numbersAndTextsAreExactWhereverTheyStand() {
+        check(NUMBERS);
+    }
+
+    @Test
+    void isoTimestampsAreReadWhereverTheyStand() {
+        check(TIMES);
+    }
+
+    @Test
+    void valuesKeepTheirTypeInJson() {
+        check(JSON);
+    }
+
+    @Test
+    void rowsWithAndWithoutJsonShareAnInsert() {
+        db.run("CREATE TABLE t (id int, doc longtext)");
+        List<Object> values = List.of(true, "x", 1, List.of(1));
+        try (SinkTaskHarness task =
+                server.statement("INSERT INTO t VALUES (:id, json_array(:v))").start()) {
+            task.write(IntStream.range(0, values.size())
+                    .mapToObj(n -> SinkRecords.event(n, SinkRecords.id(n), "Paid", SinkRecords.fields("id", n, "v", values.get(n))))
+                    .toList());
+        }
+        assertThat(db.rows("SELECT doc FROM t ORDER BY id")).containsExactly("[true]", "[\"x\"]", "[1]", "[[1]]");
+    }
+
+    /** One task has all statements, and each event chooses one. Its user has no more privileges than they need. */
+    private void check(String table) {
+        List<String[]> cases = table.lines().map(line -> line.split(" *\\| *", -1)).toList();
+        db.run(TABLE);
+        JdbcSinkProperties setup = server.asUser(server.rows(), "SELECT, INSERT, UPDATE, CREATE, EXECUTE")
+                .set("statements", String.join(",", IntStream.range(0, cases.size()).mapToObj(n -> "s" + n).toList()));
+        for (int n = 0; n < cases.size(); n++) {
+            String sql = cases.get(n)[0];
+            setup.set("statements.s" + n + ".sql", sql.startsWith("SET") ? "UPDATE t " + sql + " WHERE id = :id" : sql)
+                    .set("statements.s" + n + ".when.in", "Case" + n);
+            db.run("INSERT INTO t (id) VALUES (" + (n + 1) + ")");
+        }
+        SoftAssertions all = new SoftAssertions();
+        try (SinkTaskHarness task = setup.start()) {
+            for (int n = 0; n < cases.size(); n++) {
+                String[] one = cases.get(n);
+                int rejected = task.deadLetters().size();
+                task.write(SinkRecords.event(n, SinkRecords.id(n), "Case" + n, SinkRecords.fields("id", n + 1, "v", value(one[1]))));
+                String result = task.deadLetters().size() > rejected
+                        ? "!" + task.deadLetters().get(rejected).error().getMessage()
+                        : db.rows("SELECT " + one[2] + " FROM t WHERE abs(id) = " + (n + 1) + " ORDER BY id").get(0);
+                if (one[3].startsWith("!")) {
+                    all.assertThat(result).as(one[0]).startsWith("!").contains(one[3].substring(1));
+                } else {
+                    all.assertThat(result).as(one[0]).isEqualToIgnoringWhitespace(one[3]);
+                }
+            }
+        }
+        all.assertAll();
+    }
+
+    private static Object value(String json) {
+        return switch (json) {
+            case "null" -> null;
+            case "true", "false" -> Boolean.valueOf(json);
+            case "{}" -> Map.of("b", List.of(1));
+            default -> json.startsWith("\"") ? json.substring(1, json.length() - 1) : new BigDecimal(json);
+        };
+    }
+}
