@@ -59,6 +59,7 @@ nav:
           - guides/jdbc-table-mode.md
           - guides/change-capture.md
           - guides/mysql.md
+          - guides/cloud-databases.md
       - guides/elasticsearch-sink.md
       - HTTP:
           - guides/effects-outside.md

@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** A kind of database. The JDBC URL chooses it, so that shared code need not ask which one it has. */
 public interface Database {
@@ -25,8 +26,12 @@ public interface Database {
      */
     Map<String, String> propertiesIn(String url);
 
-    /** Why a property of the driver is refused; empty if it is accepted. */
-    Optional<String> refusal(String url, String property, String value);
+    /**
+     * Why a property of the driver is refused; empty if it is accepted.
+     *
+     * @param all the names of all properties, in the URL and beside it
+     */
+    Optional<String> refusal(String url, String property, String value, Set<String> all);
 
     /** The name of the database that the user gets with a URL; empty if the URL can't be read. */
     Optional<String> databaseName(String url, String user);

@@ -80,7 +80,7 @@ public final class DatabaseOptions {
 
     /** The problems of the URL and of the driver's properties, by key. No message contains a value. */
     public static Map<String, String> problems(Map<String, String> config, Map<String, String> driver) {
-        DriverSettingsValidator settings = new DriverSettingsValidator(NAMES);
+        DriverSettingsValidator settings = new DriverSettingsValidator(NAMES, driver.keySet());
         Map<String, String> problems = new LinkedHashMap<>();
         Optional.ofNullable(config.get(URL))
                 .flatMap(settings::urlProblem)

@@ -17,7 +17,7 @@ final class Databases {
 
     static Optional<Database> named(String url) {
         return ALL.stream()
-                .filter(database -> database.urlPrefixes().stream().anyMatch(url::startsWith))
+                .filter(database -> database.urlPrefixes().stream().anyMatch(AwsWrapper.unwrapped(url)::startsWith))
                 .findFirst();
     }
 

@@ -1,9 +1,10 @@
 package io.effectivelyonce.database;
 
 import io.effectivelyonce.core.config.NormalizingValidator;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -11,7 +12,6 @@ import java.util.stream.Collectors;
  * atomicity of transactions. Messages never contain a value.
  */
 public final class DriverSettingsValidator {
-    private static final Pattern SECRET = Pattern.compile("(?i)user|.*password\\d?");
 
     /** Also accepts the URLs that psql and managed databases use. */
     public static final NormalizingValidator URL_SPELLINGS =
@@ -20,9 +20,16 @@ public final class DriverSettingsValidator {
                     .replaceFirst("(?i)^(jdbc:)?mariadb:", "jdbc:mariadb:");
 
     private final ConnectionOptionNames options;
+    private final Set<String> besideUrl;
 
     public DriverSettingsValidator(ConnectionOptionNames options) {
+        this(options, Set.of());
+    }
+
+    /** @param besideUrl the names of the driver's properties that have options of their own */
+    DriverSettingsValidator(ConnectionOptionNames options, Set<String> besideUrl) {
         this.options = options;
+        this.besideUrl = besideUrl;
     }
 
     /** The problem with the JDBC URL, if there is one. */
@@ -44,12 +51,14 @@ public final class DriverSettingsValidator {
         } catch (IllegalArgumentException e) {
             return Optional.of(options.url() + " " + e.getMessage());
         }
-        if (properties.keySet().stream().anyMatch(SECRET.asMatchPredicate())) {
+        if (properties.keySet().stream()
+                .anyMatch(name -> name.equalsIgnoreCase("user")
+                        || DriverPlugins.SECRET.matcher(name).matches())) {
             return Optional.of(credentials());
         }
         return properties.keySet().stream()
                 .sorted()
-                .flatMap(name -> database.refusal(url, name, properties.get(name)).stream()
+                .flatMap(name -> database.refusal(url, name, properties.get(name), allNames(url)).stream()
                         .map(why -> options.url() + " sets " + name + ", which is refused: " + why))
                 .findFirst();
     }
@@ -57,13 +66,23 @@ public final class DriverSettingsValidator {
     /** The problem with a property of the URL's driver, if there is one. */
     public Optional<String> propertyProblem(String url, String property, String value) {
         return Database.of(url)
-                .refusal(url, property, value)
+                .refusal(url, property, value, allNames(url))
                 .map(why -> options.driverPrefix() + property + " is refused: " + why);
     }
 
     /** The name of the database that the user gets with a URL; empty if the URL can't be read. */
     public static Optional<String> database(String url, String user) {
         return Databases.named(url).flatMap(database -> database.databaseName(url, user));
+    }
+
+    private Set<String> allNames(String url) {
+        Set<String> names = new HashSet<>(besideUrl);
+        try {
+            names.addAll(Database.of(url).propertiesIn(url).keySet());
+        } catch (IllegalArgumentException e) {
+            // that is the URL's own problem
+        }
+        return names;
     }
 
     private static int hostsEnd(String url) {

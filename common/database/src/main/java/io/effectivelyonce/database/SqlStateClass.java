@@ -33,7 +33,7 @@ public final class SqlStateClass {
             Map.entry("57", "ended by an operator"),
             Map.entry("58", "system error"),
             Map.entry("70", "interrupted"),
-            Map.entry("F0", "error in a configuration file"),
+            Map.entry("F0", "error in the configuration"),
             Map.entry("HV", "error of a foreign table"),
             Map.entry("HY", "general error"),
             Map.entry("P0", "error in a PL/pgSQL function"),

@@ -1,12 +1,14 @@
 package io.effectivelyonce.mysql;
 
+import io.effectivelyonce.database.DriverPlugins;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * What becomes of each option of the two drivers. An option that is not listed here is refused: the drivers ignore what they don't know, so
+ * What becomes of each option of the two drivers. An option that is not listed here is refused, unless a plugin may read it: the drivers ignore what they don't know, so
  * a misspelt or foreign TLS option would silently weaken the connection.
  */
 final class DriverOptions {
@@ -74,14 +76,20 @@ final class DriverOptions {
             new Passed("serverSslCert", ""),
             new Passed("keyPassword", ""),
             new Passed("restrictedAuth", ""),
+            new Passed("credentialType", ""),
             new Passed("disablePipeline", ""),
             new Passed("", "defaultAuthenticationPlugin"),
+            new Passed("", "disabledAuthenticationPlugins"),
             new Passed("", "authenticationPlugins"));
 
     private DriverOptions() {}
 
-    /** Why the option is refused; empty if it is accepted. */
-    static Optional<String> refusal(MySqlDriver driver, String name, String value) {
+    /**
+     * Why the option is refused; empty if it is accepted.
+     *
+     * @param forPlugin whether a plugin may read it if the driver doesn't
+     */
+    static Optional<String> refusal(MySqlDriver driver, String name, String value, boolean forPlugin) {
         if (find(name, TlsMode.MODE_OPTIONS).isPresent()) {
             return unless(TlsMode.named(value).isPresent(), "it must be one of " + List.of(TlsMode.values()));
         }
@@ -95,8 +103,8 @@ final class DriverOptions {
         Optional<String> passed = nameIn(driver, name);
         if (passed.isEmpty()) {
             return unless(
-                    find(name, IGNORED).isPresent(),
-                    "the connector knows no such option for MySQL or MariaDB; correct or remove it");
+                    find(name, IGNORED).isPresent() || (forPlugin && isForeign(driver, name)),
+                    "the connector knows no such option for MySQL or MariaDB; " + DriverPlugins.REMEDY);
         }
         return passed.get().endsWith("Timeout")
                 ? unless(value.matches("\\d{1,9}"), "it must be a number of milliseconds")
@@ -105,6 +113,14 @@ final class DriverOptions {
                         driver == MySqlDriver.MARIADB
                                 ? "only Oracle's driver has it; add that driver to the plugin and start the URL with jdbc:mysql:"
                                 : "only MariaDB's driver has it; start the URL with jdbc:mariadb:");
+    }
+
+    /** Whether neither the connector nor the driver has the option, so that only a plugin can read it. */
+    static boolean isForeign(MySqlDriver driver, String name) {
+        return nameIn(driver, name).isEmpty()
+                && Stream.of(IGNORED, UNSAFE.keySet(), TlsMode.MODE_OPTIONS, TlsMode.SWITCHES)
+                        .allMatch(names -> find(name, names).isEmpty())
+                && find(name, driver.optionNames()).isEmpty();
     }
 
     /** The driver's name for an option that it gets. */

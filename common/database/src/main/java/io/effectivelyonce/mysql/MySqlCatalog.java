@@ -7,6 +7,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,6 +43,22 @@ public final class MySqlCatalog {
     static boolean isDurable(Connection connection) throws SQLException {
         String durable = "@@innodb_flush_log_at_trx_commit IN (1, 3) AND (NOT @@log_bin OR @@sync_binlog = 1)";
         return MySqlSessions.value(connection, durable).equals("1");
+    }
+
+    /** Whether the server refuses XA transactions. Inside a transaction it can't be told. */
+    public static boolean lacksXa(Connection connection) throws SQLException {
+        String name = "'" + UUID.randomUUID() + "'";
+        try {
+            Sql.run(connection, "XA START " + name);
+        } catch (SQLException e) {
+            if (connection.isClosed()) {
+                throw e;
+            }
+            return e.getErrorCode() == MySqlCodes.NOT_SUPPORTED;
+        }
+        Sql.run(connection, "XA END " + name);
+        Sql.run(connection, "XA ROLLBACK " + name);
+        return false;
     }
 
     /** Why a rollback would not undo writes to the table; empty if it would, and for a view or a missing table. */

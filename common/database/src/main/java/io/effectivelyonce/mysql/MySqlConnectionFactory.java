@@ -1,7 +1,9 @@
 package io.effectivelyonce.mysql;
 
+import io.effectivelyonce.database.AwsWrapper;
 import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.ConnectionFactory;
+import io.effectivelyonce.database.DriverPlugins;
 import io.effectivelyonce.database.FailureCause;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -11,9 +13,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Opens a session on the first host of a URL that accepts writes. */
 final class MySqlConnectionFactory implements ConnectionFactory {
+    private static final Logger LOG = LoggerFactory.getLogger(MySqlDatabase.class);
+    private static final AtomicBoolean WARNED = new AtomicBoolean();
+
     private final ConnectionConfig config;
     private final MySqlUrl url;
     private final MySqlDriver driver;
@@ -36,10 +44,20 @@ final class MySqlConnectionFactory implements ConnectionFactory {
             }
         }
         for (Map.Entry<String, String> option : options.entrySet()) {
-            Optional<String> refusal = DriverOptions.refusal(driver, option.getKey(), option.getValue());
+            Optional<String> refusal = DriverOptions.refusal(
+                    driver,
+                    option.getKey(),
+                    option.getValue(),
+                    DriverPlugins.mayRead(option.getKey(), config.url(), options.keySet()));
             if (refusal.isPresent()) {
                 throw MySqlError.ofSettings(option.getKey() + " is refused: " + refusal.get());
             }
+        }
+        Optional<String> missing = AwsWrapper.isMissingFor(config.url())
+                ? Optional.of(AwsWrapper.MISSING)
+                : DriverPlugins.missing(options);
+        if (missing.isPresent()) {
+            throw MySqlError.ofSettings(missing.get());
         }
     }
 
@@ -63,12 +81,14 @@ final class MySqlConnectionFactory implements ConnectionFactory {
     /** Logs in twice, because the drivers learn the packet limit and how to escape text only while they connect. */
     private Connection open(String host) throws SQLException {
         TlsMode tls = TlsMode.of(options, url.forMariaDb());
+        MySqlDriver.Target target = new MySqlDriver.Target(host, url.database(), AwsWrapper.isNamedBy(config.url()));
         Properties properties = properties();
-        try (Connection first = driver.connect(host, url.database(), tls, properties())) {
+        try (Connection first = driver.connect(target, tls, properties())) {
+            warnOfOldDriver(first);
             properties.setProperty("maxAllowedPacket", Integer.toString(MySqlSessions.maxPacketBytes(first)));
             properties.merge("sessionVariables", MySqlSessions.variables(first), (users, own) -> users + "," + own);
         }
-        Connection connection = driver.connect(host, url.database(), tls, properties);
+        Connection connection = driver.connect(target, tls, properties);
         try {
             if (MySqlSessions.isReadOnly(connection)) {
                 throw new SQLException(host + " accepts no writes", "HY000", MySqlCodes.READ_ONLY);
@@ -82,6 +102,20 @@ final class MySqlConnectionFactory implements ConnectionFactory {
         }
     }
 
+    private void warnOfOldDriver(Connection connection) throws SQLException {
+        String version = connection.getMetaData().getDriverVersion();
+        if (driver == MySqlDriver.MARIADB && logsValues(version) && !WARNED.getAndSet(true)) {
+            LOG.warn(
+                    "MariaDB's driver {} logs the server's errors, which quote values of records. Use 3.5.11 or newer.",
+                    version);
+        }
+    }
+
+    /** Whether this version of MariaDB's driver is older than 3.5.11. */
+    static boolean logsValues(String version) {
+        return version.matches("([0-2]\\.|3\\.[0-4]\\.|3\\.5\\.(\\d|10)\\b).*");
+    }
+
     private Properties properties() {
         Properties properties = new Properties();
         properties.setProperty("connectTimeout", "10000");
@@ -89,8 +123,9 @@ final class MySqlConnectionFactory implements ConnectionFactory {
         properties.setProperty(
                 "connectionAttributes",
                 "program_name:" + config.applicationName().replaceAll("[,:]", " "));
-        options.forEach((name, value) ->
-                DriverOptions.nameIn(driver, name).ifPresent(known -> properties.setProperty(known, value)));
+        options.forEach((name, value) -> DriverOptions.nameIn(driver, name)
+                .or(() -> Optional.of(name).filter(other -> DriverOptions.isForeign(driver, other)))
+                .ifPresent(known -> properties.setProperty(known, value)));
         config.timeoutSeconds().ifPresent(seconds -> {
             properties.setProperty("connectTimeout", Integer.toString(seconds * 1000));
             properties.setProperty("socketTimeout", Integer.toString(seconds * 1000));

@@ -7,6 +7,7 @@ import io.effectivelyonce.database.DatabaseCheck;
 import io.effectivelyonce.database.DatabaseError;
 import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.DatabaseOptions;
+import io.effectivelyonce.database.DriverPlugins;
 import io.effectivelyonce.database.IdentifierSyntax;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** MySQL and MariaDB. Either kind of URL works with either server. */
 public final class MySqlDatabase implements Database {
@@ -35,8 +37,8 @@ public final class MySqlDatabase implements Database {
     }
 
     @Override
-    public Optional<String> refusal(String url, String property, String value) {
-        return DriverOptions.refusal(MySqlDriver.of(url), property, value);
+    public Optional<String> refusal(String url, String property, String value, Set<String> all) {
+        return DriverOptions.refusal(MySqlDriver.of(url), property, value, DriverPlugins.mayRead(property, url, all));
     }
 
     @Override

@@ -1,61 +1,70 @@
 package io.effectivelyonce.mysql;
 
+import io.effectivelyonce.database.AwsWrapper;
+import io.effectivelyonce.database.DriverPlugins;
 import io.effectivelyonce.database.WatchedSocketFactory;
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Properties;
+import java.util.ServiceConfigurationError;
 import java.util.stream.Stream;
 
 /** The two drivers. They are loaded by name, so that the user can add, replace or remove their jars. */
 enum MySqlDriver {
-    MARIADB("org.mariadb.jdbc.", "Driver") {
+    MARIADB("jdbc:mariadb://", "org.mariadb.jdbc.", "Driver") {
         @Override
-        Connection connect(String host, String database, TlsMode tls, Properties properties) throws SQLException {
+        Connection connect(Target target, TlsMode tls, Properties properties) throws SQLException {
             properties.putIfAbsent("socketFactory", WatchedSocketFactory.class.getName());
-            properties.setProperty("database", database);
+            properties.setProperty("database", target.database());
             properties.setProperty("allowLocalInfile", "false");
             // the bulk protocol reports no count for each row
             properties.setProperty("useBulkStmts", "false");
             properties.setProperty("useBulkStmtsForInserts", "false");
             properties.setProperty("sslMode", (tls == TlsMode.PREFERRED ? TlsMode.REQUIRED : tls).inMariaDb);
             try {
-                return load().connect("jdbc:mariadb://" + host, properties);
+                return open(ServerName.usable(target.host(), tls), target, properties);
             } catch (SQLException e) {
                 // this driver has no mode that leaves TLS to the server
                 if (tls == TlsMode.PREFERRED && String.valueOf(e.getMessage()).contains(NO_TLS)) {
-                    return connect(host, database, TlsMode.DISABLED, properties);
+                    return connect(target, TlsMode.DISABLED, properties);
                 }
                 throw e;
             }
         }
     },
-    ORACLE("com.mysql.cj.", "jdbc.NonRegisteringDriver") {
+    ORACLE("jdbc:mysql://", "com.mysql.cj.", "jdbc.NonRegisteringDriver") {
         @Override
-        Connection connect(String host, String database, TlsMode tls, Properties properties) throws SQLException {
-            properties.setProperty("dbname", database);
+        Connection connect(Target target, TlsMode tls, Properties properties) throws SQLException {
+            properties.setProperty("dbname", target.database());
             properties.setProperty("sslMode", tls.name());
             properties.setProperty("characterEncoding", "UTF-8");
             properties.setProperty("connectionTimeZone", "UTC");
             properties.setProperty("continueBatchOnError", "false");
-            return load().connect("jdbc:mysql://" + host, properties);
+            return open(target.host(), target, properties);
         }
     };
 
     /** What MariaDB's driver says about a server without TLS. */
     private static final String NO_TLS = "ssl not enabled in the server";
 
+    /** @param wrapped whether Amazon's wrapper logs in */
+    record Target(String host, String database, boolean wrapped) {}
+
+    private final String scheme;
     private final String packagePrefix;
     private final String className;
 
-    MySqlDriver(String packagePrefix, String name) {
+    MySqlDriver(String scheme, String packagePrefix, String name) {
+        this.scheme = scheme;
         this.packagePrefix = packagePrefix;
         this.className = packagePrefix + name;
     }
 
     /** Oracle's for {@code jdbc:mysql:} if the user has supplied it, otherwise the one that is shipped. */
     static MySqlDriver of(String url) {
-        return !MySqlUrl.isForMariaDb(url) && ORACLE.isPresent() ? ORACLE : MARIADB;
+        return !MySqlUrl.isForMariaDb(url) && DriverPlugins.isPresent(ORACLE.className) ? ORACLE : MARIADB;
     }
 
     /** The drivers throw the plain exceptions of {@code java.sql}, so only the stack shows where one comes from. */
@@ -66,10 +75,33 @@ enum MySqlDriver {
     }
 
     /** Connects to one host, so that the driver never moves to another by itself. Adds the driver's own settings to the properties. */
-    abstract Connection connect(String host, String database, TlsMode tls, Properties properties) throws SQLException;
+    abstract Connection connect(Target target, TlsMode tls, Properties properties) throws SQLException;
 
-    private boolean isPresent() {
-        return MySqlDriver.class.getResource("/" + className.replace('.', '/') + ".class") != null;
+    /** The drivers pass on what their plugins throw. */
+    Connection open(String host, Target target, Properties properties) throws SQLException {
+        Driver driver = load();
+        try {
+            return target.wrapped()
+                    ? AwsWrapper.connect(scheme + host + "/" + target.database(), properties)
+                    : driver.connect(scheme + host, properties);
+        } catch (IllegalArgumentException | LinkageError | ServiceConfigurationError e) {
+            throw MySqlError.ofSettings(
+                    e + "; check the driver's options, and that the folder lib has all jars of its plugins");
+        } catch (RuntimeException e) {
+            throw new SQLException("the driver or a plugin of it has thrown " + e, "08001", MySqlCodes.NO_CONNECTION);
+        }
+    }
+
+    /** All options that the driver reads. */
+    List<String> optionNames() {
+        try {
+            return Stream.of(load().getPropertyInfo(scheme + "localhost", new Properties()))
+                    .map(option -> option.name)
+                    .toList();
+        } catch (SQLException e) {
+            // without a driver no option has an effect
+            return List.of();
+        }
     }
 
     Driver load() throws SQLException {

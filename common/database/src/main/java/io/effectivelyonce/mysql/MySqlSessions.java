@@ -73,8 +73,9 @@ public final class MySqlSessions {
         return Integer.parseInt(value(connection, "@@max_allowed_packet"));
     }
 
+    /** Asks the server, because a proxy greets with a version of its own, and a server can be given any. Only MariaDB runs the comment. */
     public static boolean isMariaDb(Connection connection) throws SQLException {
-        return connection.getMetaData().getDatabaseProductVersion().contains("MariaDB");
+        return value(connection, "0 /*M! + 1 */").equals("1");
     }
 
     /** An administrator could write to a replica in spite of this setting, so the server's own refusal is not enough. */

@@ -1,5 +1,6 @@
 package io.effectivelyonce.mysql;
 
+import io.effectivelyonce.database.AwsWrapper;
 import java.net.URL;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -21,26 +22,31 @@ record MySqlUrl(boolean forMariaDb, List<String> hosts, String database, Map<Str
     /** The drivers' modes of failover are accepted and not used: the first host that accepts writes is taken. */
     private static final Pattern URL =
             Pattern.compile("jdbc:(mysql|mariadb):(?:(?:aurora|aws|failover|load-?balance|replication|sequential):)?"
-                    + "//([^/?]+)/([^/?;&=]+)(?:\\?(.*))?");
+                    + "//([^/?]*)/([^/?;&=]+)(?:\\?(.*))?");
 
     private static final Pattern HOST = Pattern.compile("(?:[\\w.-]+|\\[[\\p{XDigit}:.]+])(?::(\\d{1,5}))?");
     private static final Pattern OPTION = Pattern.compile("([\\w.-]+)=(.*)");
     private static final int HIGHEST_PORT = 65_535;
 
     static MySqlUrl parse(String url) {
-        Matcher parts = URL.matcher(url);
+        Matcher parts = URL.matcher(AwsWrapper.unwrapped(url));
         if (!parts.matches()) {
             throw unreadable();
         }
         return new MySqlUrl(
                 parts.group(1).equals("mariadb"),
-                Stream.of(parts.group(2).split(",", -1)).map(MySqlUrl::host).toList(),
+                // a socket factory may need no host
+                parts.group(2).isEmpty()
+                        ? List.of("localhost")
+                        : Stream.of(parts.group(2).split(",", -1))
+                                .map(MySqlUrl::host)
+                                .toList(),
                 decoded(parts.group(3)),
                 options(Objects.requireNonNullElse(parts.group(4), "")));
     }
 
     static boolean isForMariaDb(String url) {
-        return url.startsWith("jdbc:mariadb:");
+        return AwsWrapper.unwrapped(url).startsWith("jdbc:mariadb:");
     }
 
     private static String host(String text) {

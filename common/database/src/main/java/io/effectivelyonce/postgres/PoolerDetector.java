@@ -10,7 +10,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Optional;
 import java.util.Properties;
-import org.postgresql.Driver;
 import org.postgresql.PGConnection;
 import org.postgresql.PGProperty;
 import org.postgresql.PGStatement;
@@ -45,7 +44,7 @@ public final class PoolerDetector {
 
     /** The threshold that the configuration sets. */
     private Optional<String> threshold() {
-        Properties inUrl = Driver.parseURL(settings.url(), new Properties());
+        Properties inUrl = PostgresDriver.parse(settings.url(), new Properties());
         return Optional.ofNullable(settings.driver().get(THRESHOLD))
                 .or(() -> Optional.ofNullable(inUrl).map(properties -> properties.getProperty(THRESHOLD)));
     }

@@ -6,6 +6,7 @@ import io.effectivelyonce.database.DatabaseCheck;
 import io.effectivelyonce.database.DatabaseError;
 import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.DatabaseOptions;
+import io.effectivelyonce.database.DriverPlugins;
 import io.effectivelyonce.database.IdentifierSyntax;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
@@ -15,8 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 import java.util.stream.Collectors;
-import org.postgresql.Driver;
 import org.postgresql.PGProperty;
 import org.postgresql.util.PSQLException;
 
@@ -43,7 +44,7 @@ public final class PostgresDatabase implements Database {
 
     @Override
     public Map<String, String> propertiesIn(String url) {
-        Properties parsed = Driver.parseURL(url, new Properties());
+        Properties parsed = PostgresDriver.parse(url, new Properties());
         if (parsed == null) {
             throw new IllegalArgumentException(
                     "can't be read; it should look like jdbc:postgresql://host:5432/database");
@@ -52,13 +53,13 @@ public final class PostgresDatabase implements Database {
     }
 
     @Override
-    public Optional<String> refusal(String url, String property, String value) {
-        return PostgresDriver.refusal(property, value);
+    public Optional<String> refusal(String url, String property, String value, Set<String> all) {
+        return PostgresDriver.refusal(property, value, DriverPlugins.mayRead(property, url, all));
     }
 
     @Override
     public Optional<String> databaseName(String url, String user) {
-        return Optional.ofNullable(Driver.parseURL(url, new Properties()))
+        return Optional.ofNullable(PostgresDriver.parse(url, new Properties()))
                 .map(parsed -> parsed.getProperty(PGProperty.PG_DBNAME.getName(), user));
     }
 

@@ -1,13 +1,15 @@
 package io.effectivelyonce.postgres;
 
+import io.effectivelyonce.database.AwsWrapper;
 import io.effectivelyonce.database.ConnectionConfig;
+import io.effectivelyonce.database.DriverPlugins;
 import io.effectivelyonce.database.WatchedSocketFactory;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.stream.Stream;
 import org.postgresql.Driver;
 import org.postgresql.PGProperty;
 
@@ -44,6 +46,11 @@ public final class PostgresDriver {
             PGProperty.TCP_KEEP_ALIVE, "true",
             PGProperty.BINARY_TRANSFER_ENABLE, UuidArray.ENABLED);
 
+    private static final List<PGProperty> TIMEOUTS =
+            List.of(PGProperty.CONNECT_TIMEOUT, PGProperty.LOGIN_TIMEOUT, PGProperty.SOCKET_TIMEOUT);
+
+    private static final String CONFIGURATION_ERROR = "F0000";
+
     private PostgresDriver() {}
 
     /**
@@ -55,28 +62,57 @@ public final class PostgresDriver {
         DEFAULTS.forEach((property, value) -> properties.setProperty(property.getName(), value));
         PGProperty.APPLICATION_NAME.set(properties, config.applicationName());
         config.driver().forEach(properties::setProperty);
-        config.timeoutSeconds()
-                .ifPresent(seconds -> Stream.of(
-                                PGProperty.CONNECT_TIMEOUT, PGProperty.LOGIN_TIMEOUT, PGProperty.SOCKET_TIMEOUT)
-                        .forEach(timeout -> timeout.set(properties, seconds)));
+        config.timeoutSeconds().ifPresent(seconds -> TIMEOUTS.forEach(timeout -> timeout.set(properties, seconds)));
         PGProperty.LOG_SERVER_ERROR_DETAIL.set(properties, false);
         config.user().ifPresent(name -> PGProperty.USER.set(properties, name));
         config.password().ifPresent(secret -> PGProperty.PASSWORD.set(properties, secret.value()));
         return properties;
     }
 
+    /** The properties in a URL, and the defaults for those that it lacks; null if it can't be read. */
+    static Properties parse(String url, Properties defaults) {
+        return Driver.parseURL(AwsWrapper.unwrapped(url), defaults);
+    }
+
     static Connection connect(ConnectionConfig config) throws SQLException {
         Properties properties = properties(config);
-        Properties all = Driver.parseURL(config.url(), properties);
+        Properties all = parse(config.url(), properties);
+        Optional<String> missing = AwsWrapper.isMissingFor(config.url())
+                ? Optional.of(AwsWrapper.MISSING)
+                : Optional.ofNullable(all).flatMap(DriverPlugins::missing);
+        if (missing.isPresent()) {
+            throw new SQLException(missing.get(), CONFIGURATION_ERROR);
+        }
         if (all != null && PGProperty.SOCKET_FACTORY.getOrDefault(all) == null) {
             PGProperty.SOCKET_FACTORY.set(properties, WatchedSocketFactory.class.getName());
         }
-        return new Driver().connect(config.url(), properties);
+        return AwsWrapper.isNamedBy(config.url())
+                ? connectWrapped(config, properties)
+                : new Driver().connect(config.url(), properties);
     }
 
-    static Optional<String> refusal(String property, String value) {
+    private static Connection connectWrapped(ConnectionConfig config, Properties properties) throws SQLException {
+        Properties inUrl = parse(config.url(), new Properties());
+        inUrl.stringPropertyNames().stream()
+                .filter(name -> !name.startsWith("PG"))
+                .forEach(name -> properties.setProperty(name, inUrl.getProperty(name)));
+        // the wrapper counts in milliseconds, and so do its users
+        for (PGProperty timeout : TIMEOUTS) {
+            if (config.timeoutSeconds().isPresent()) {
+                timeout.set(properties, 1000 * config.timeoutSeconds().getAsInt());
+            } else if (!timeout.isPresent(inUrl) && !config.driver().containsKey(timeout.getName())) {
+                timeout.set(properties, 1000 * timeout.getInt(properties));
+            }
+        }
+        return AwsWrapper.connect(AwsWrapper.unwrapped(config.url()).replaceFirst("\\?.*", ""), properties);
+    }
+
+    /** @param forPlugin whether a plugin may read it if the driver doesn't */
+    static Optional<String> refusal(String property, String value, boolean forPlugin) {
         if (PGProperty.forName(property) == null) {
-            return Optional.of("the PostgreSQL driver has no such property");
+            return forPlugin
+                    ? Optional.empty()
+                    : Optional.of("the PostgreSQL driver has no such property; " + DriverPlugins.REMEDY);
         }
         if (property.equals(PGProperty.PREFER_QUERY_MODE.getName()) && value.equalsIgnoreCase("simple")) {
             return Optional.of("it writes values into the text of statements, instead of sending them as parameters");

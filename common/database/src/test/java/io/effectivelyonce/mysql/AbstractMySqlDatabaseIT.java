@@ -21,6 +21,7 @@ import io.effectivelyonce.localstack.server.TestCertificates;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -63,7 +64,8 @@ abstract class AbstractMySqlDatabaseIT {
     private final MySqlVersion version;
     private final String scheme;
     private final MySqlExtension replicaWithoutTls = new MySqlExtension(
-            MySqlVersion.MARIADB, settings -> settings.set("read_only", 1).set("ssl", 0));
+            MySqlVersion.MARIADB,
+            settings -> settings.set("read_only", 1).set("ssl", 0).set("version", "5.5.30-proxy"));
     private MySqlExtension database;
     private TestCertificates certificates;
     private int users;
@@ -231,6 +233,27 @@ abstract class AbstractMySqlDatabaseIT {
                 .doesNotContain("Private");
     }
 
+    /** Java reads a file of host names only when it starts. */
+    @Test
+    void aHostWithAnUnderscoreIsReachedWithTls(@TempDir Path folder) throws Exception {
+        Path hosts = Files.writeString(folder.resolve("hosts"), "127.0.0.1 mysql_db\n");
+        String url = scheme + "//mysql_db:" + database.server().port() + "/" + database.name();
+        Process child = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-Djdk.net.hosts.file=" + hosts,
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        ShippedDriverProbe.class.getName(),
+                        url + "?sslMode=REQUIRED",
+                        user(),
+                        PASSWORD)
+                .redirectErrorStream(true)
+                .start();
+        assertThat(new String(child.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+                .contains("duplicate key");
+    }
+
     @Test
     void aFirstLoginWithoutTlsWorksOrNamesWhatItNeeds() throws SQLException {
         String problem = problems(config(host(database), "useSSL=false")).getOrDefault(DatabaseOptions.URL, "none");
@@ -288,6 +311,29 @@ abstract class AbstractMySqlDatabaseIT {
             }
             assertThat(problems(config(hosts, "")).get(DatabaseOptions.URL))
                     .contains("accepts no writes", "name the primary");
+        }
+    }
+
+    @Test
+    void mariaDbIsRecognisedWhateverVersionItGreetsWith() throws SQLException {
+        try (Connection connection = replicaWithoutTls.connection()) {
+            assertThat(connection.getMetaData().getDatabaseProductVersion()).isEqualTo("5.5.30-proxy");
+            assertThat(MySqlSessions.isMariaDb(connection)).isTrue();
+        }
+    }
+
+    @Test
+    void aServerInOfflineModeIsAnOutage() {
+        if (version == MySqlVersion.MARIADB) {
+            return; // it has no such mode
+        }
+        database.run("SET GLOBAL offline_mode = ON");
+        try {
+            DatabaseException failure = loginFailure(config(host(database), ""));
+            assertThat(failure).hasMessageContaining("offline mode");
+            assertThat(failure.reason()).isEqualTo(FailureCause.UNAVAILABLE);
+        } finally {
+            database.run("SET GLOBAL offline_mode = OFF");
         }
     }
 

@@ -1,9 +1,11 @@
 package io.effectivelyonce.mysql;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.database.DriverSettingsValidator;
+import java.sql.SQLException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,5 +72,19 @@ class MySqlUrlTest {
                         Map.of(DatabaseOptions.URL, "jdbc:mariadb://db/shop"),
                         Map.of("trustStorePassword", "secret", "transactionReplay", "true", "prepareThreshold", "0")))
                 .containsOnlyKeys("connection.transactionReplay", "connection.prepareThreshold");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2.7.12,true", "3.4.1,true", "3.5.9,true", "3.5.10,true", "3.5.11,false", "3.10.0,false", "4.0.0,false"
+    })
+    void driversThatLogValuesAreKnownByTheirVersion(String version, boolean logs) {
+        assertThat(MySqlConnectionFactory.logsValues(version)).isEqualTo(logs);
+    }
+
+    @Test
+    void aNameThatTlsCannotHaveIsRefusedOnlyIfTheCertificateMustHaveIt() throws SQLException {
+        assertThat(ServerName.usable("mysql_db:3306", TlsMode.DISABLED)).isEqualTo("mysql_db:3306");
+        assertThatThrownBy(() -> ServerName.usable("mysql_db:3306", TlsMode.VERIFY_IDENTITY))
+                .hasMessageContainingAll("underscore", "VERIFY_CA");
     }
 }

@@ -31,6 +31,10 @@ public record ShippedDriverProbe(String url, String user, String password) imple
             "org.slf4j.Logger",
             "org.slf4j.simple.SimpleLogger");
 
+    public static void main(String[] arguments) {
+        System.out.println(new ShippedDriverProbe(arguments[0], arguments[1], arguments[2]).call());
+    }
+
     /** The error's message and all that was logged. */
     String output() throws Exception {
         List<URL> jars = new ArrayList<>();

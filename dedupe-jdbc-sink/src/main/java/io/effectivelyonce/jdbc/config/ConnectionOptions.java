@@ -4,6 +4,7 @@ import static org.apache.kafka.common.config.ConfigDef.NO_DEFAULT_VALUE;
 
 import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.database.DatabaseOptions;
+import io.effectivelyonce.database.DriverPlugins;
 import java.time.ZoneId;
 import java.util.Locale;
 import org.apache.kafka.common.config.ConfigDef;
@@ -49,6 +50,7 @@ public final class ConnectionOptions {
                 .add(
                         key,
                         key.toLowerCase(Locale.ROOT).contains("password")
+                                        || DriverPlugins.SECRET.matcher(key).matches()
                                 ? ConfigDef.Type.PASSWORD
                                 : ConfigDef.Type.STRING,
                         NO_DEFAULT_VALUE,

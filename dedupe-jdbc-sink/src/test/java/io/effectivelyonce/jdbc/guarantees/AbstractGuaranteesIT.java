@@ -103,4 +103,18 @@ abstract class AbstractGuaranteesIT {
             super(server());
         }
     }
+
+    @Nested
+    class UnlistedErrors extends AbstractUnlistedErrorsIT {
+        UnlistedErrors() {
+            super(server());
+        }
+    }
+
+    @Nested
+    class LoginPlugins extends AbstractLoginPluginsIT {
+        LoginPlugins() {
+            super(server());
+        }
+    }
 }

@@ -3,8 +3,8 @@ package io.effectivelyonce.jdbc.guarantees;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
-import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import io.effectivelyonce.sink.testing.SinkRecords;
+import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
@@ -129,7 +129,8 @@ abstract class AbstractMySqlParametersIT extends SuitePart {
         try (SinkTaskHarness task =
                 server.statement("INSERT INTO t VALUES (:id, json_array(:v))").start()) {
             task.write(IntStream.range(0, values.size())
-                    .mapToObj(n -> SinkRecords.event(n, SinkRecords.id(n), "Paid", SinkRecords.fields("id", n, "v", values.get(n))))
+                    .mapToObj(n -> SinkRecords.event(
+                            n, SinkRecords.id(n), "Paid", SinkRecords.fields("id", n, "v", values.get(n))))
                     .toList());
         }
         assertThat(db.rows("SELECT doc FROM t ORDER BY id")).containsExactly("[true]", "[\"x\"]", "[1]", "[[1]]");
@@ -137,10 +138,17 @@ abstract class AbstractMySqlParametersIT extends SuitePart {
 
     /** One task has all statements, and each event chooses one. Its user has no more privileges than they need. */
     private void check(String table) {
-        List<String[]> cases = table.lines().map(line -> line.split(" *\\| *", -1)).toList();
+        List<String[]> cases =
+                table.lines().map(line -> line.split(" *\\| *", -1)).toList();
         db.run(TABLE);
         JdbcSinkProperties setup = server.asUser(server.rows(), "SELECT, INSERT, UPDATE, CREATE, EXECUTE")
-                .set("statements", String.join(",", IntStream.range(0, cases.size()).mapToObj(n -> "s" + n).toList()));
+                .set(
+                        "statements",
+                        String.join(
+                                ",",
+                                IntStream.range(0, cases.size())
+                                        .mapToObj(n -> "s" + n)
+                                        .toList()));
         for (int n = 0; n < cases.size(); n++) {
             String sql = cases.get(n)[0];
             setup.set("statements.s" + n + ".sql", sql.startsWith("SET") ? "UPDATE t " + sql + " WHERE id = :id" : sql)
@@ -152,10 +160,12 @@ abstract class AbstractMySqlParametersIT extends SuitePart {
             for (int n = 0; n < cases.size(); n++) {
                 String[] one = cases.get(n);
                 int rejected = task.deadLetters().size();
-                task.write(SinkRecords.event(n, SinkRecords.id(n), "Case" + n, SinkRecords.fields("id", n + 1, "v", value(one[1]))));
+                task.write(SinkRecords.event(
+                        n, SinkRecords.id(n), "Case" + n, SinkRecords.fields("id", n + 1, "v", value(one[1]))));
                 String result = task.deadLetters().size() > rejected
                         ? "!" + task.deadLetters().get(rejected).error().getMessage()
-                        : db.rows("SELECT " + one[2] + " FROM t WHERE abs(id) = " + (n + 1) + " ORDER BY id").get(0);
+                        : db.rows("SELECT " + one[2] + " FROM t WHERE abs(id) = " + (n + 1) + " ORDER BY id")
+                                .get(0);
                 if (one[3].startsWith("!")) {
                     all.assertThat(result).as(one[0]).startsWith("!").contains(one[3].substring(1));
                 } else {

@@ -39,7 +39,8 @@ final class ExpressionTypes {
     }
 
     MySqlParameter compared(List<Expression> operands) {
-        Optional<MySqlType> column = operands.stream().flatMap(each -> catalog.column(each).stream()).findFirst();
+        Optional<MySqlType> column =
+                operands.stream().flatMap(each -> catalog.column(each).stream()).findFirst();
         return column.or(() -> firstType(operands))
                 .map(type -> new MySqlParameter(ofComparison(type), column.isPresent() ? Use.DIRECT : Use.PASSED))
                 .orElse(MySqlParameter.UNKNOWN);
@@ -65,7 +66,9 @@ final class ExpressionTypes {
             return MySqlFunctions.TIME;
         }
         // a fraction is lost only where the sum goes
-        MySqlType type = expected.type().isNumber() ? expected.type() : firstType(summands).orElse(DECIMAL);
+        MySqlType type = expected.type().isNumber()
+                ? expected.type()
+                : firstType(summands).orElse(DECIMAL);
         return new MySqlParameter(ofAmount(type), expected.use() == Use.BRANCH ? Use.BRANCH : Use.DIRECT);
     }
 
@@ -113,14 +116,17 @@ final class ExpressionTypes {
         List<Expression> arguments = call.arguments();
         if (MySqlSyntax.isQuery(call.inside())) {
             return call.name().isEmpty()
-                    ? typeOf(MySqlSyntax.unaliased(MySqlSyntax.items(call.inside()).get(0)))
+                    ? typeOf(MySqlSyntax.unaliased(
+                            MySqlSyntax.items(call.inside()).get(0)))
                     : Optional.empty();
         }
         return switch (call.name()) {
-            case "", "abs", "coalesce", "greatest", "ifnull", "least", "max", "min", "nullif", "sum", "values" -> firstType(arguments);
+            case "", "abs", "coalesce", "greatest", "ifnull", "least", "max", "min", "nullif", "sum", "values" ->
+                firstType(arguments);
             case "if" -> firstType(arguments.subList(1, arguments.size()));
             case "cast" ->
-                Optional.of(MySqlFunctions.cast(MySqlSyntax.from(call.inside(), call.inside().find("AS") + 1)))
+                Optional.of(MySqlFunctions.cast(
+                                MySqlSyntax.tail(call.inside(), call.inside().find("AS") + 1)))
                         .filter(cast -> !cast.isUnknown())
                         .map(MySqlParameter::type);
             default -> MySqlFunctions.result(call.name());

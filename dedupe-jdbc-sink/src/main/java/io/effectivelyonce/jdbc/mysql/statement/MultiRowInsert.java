@@ -1,16 +1,15 @@
 package io.effectivelyonce.jdbc.mysql.statement;
 
-import java.util.List;
-import io.effectivelyonce.jdbc.mysql.value.MySqlParameter;
 import static io.effectivelyonce.jdbc.sql.NotCombinableException.refuseIf;
 
-import io.effectivelyonce.database.Sql;
+import io.effectivelyonce.jdbc.mysql.value.MySqlParameter;
 import io.effectivelyonce.jdbc.sql.Expression;
 import io.effectivelyonce.jdbc.sql.NotCombinableException;
 import io.effectivelyonce.jdbc.sql.ParsedSql;
 import io.effectivelyonce.jdbc.sql.TableStatement;
 import io.effectivelyonce.jdbc.sql.Token;
 import java.util.Collections;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -34,7 +33,9 @@ record MultiRowInsert(String head, Expression row, String tail) {
                 "it reads a result of the previous execution");
         return new MultiRowInsert(
                 text(insert.head()) + " VALUES ",
-                all.part(insert.head().size() + 1, all.size() - insert.onConflict().size()),
+                all.part(
+                        insert.head().size() + 1,
+                        all.size() - insert.onConflict().size()),
                 text(insert.onConflict()));
     }
 
@@ -51,7 +52,9 @@ record MultiRowInsert(String head, Expression row, String tail) {
                 .filter(Token::isParameter)
                 .collect(Collectors.toMap(
                         token -> token,
-                        token -> arguments[token.parameter()] instanceof MySqlParameter.Json ? "json_extract(?, '$')" : "?")));
+                        token -> arguments[token.parameter()] instanceof MySqlParameter.Json
+                                ? "json_extract(?, '$')"
+                                : "?")));
     }
 
     static boolean hasJson(Object[] arguments) {

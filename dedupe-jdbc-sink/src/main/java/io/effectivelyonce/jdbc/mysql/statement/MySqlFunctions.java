@@ -31,12 +31,15 @@ final class MySqlFunctions {
             timestampadd timestampdiff to_days to_seconds unix_timestamp week weekday weekofyear year yearweek""");
 
     private static final Set<String> OF_TEXT = names("concat concat_ws lcase lower ltrim rtrim trim ucase upper");
-    private static final Set<String> RETURN_TEXT = names("json_unquote left lpad replace right rpad substr substring substring_index");
+    private static final Set<String> RETURN_TEXT =
+            names("json_unquote left lpad replace right rpad substr substring substring_index");
     private static final Set<String> OF_NUMBERS = names("ceil ceiling floor mod round sum truncate");
-    private static final Set<String> OF_DOCUMENTS = names("json_contains json_merge json_merge_patch json_merge_preserve json_overlaps");
+    private static final Set<String> OF_DOCUMENTS =
+            names("json_contains json_merge json_merge_patch json_merge_preserve json_overlaps");
 
     /** They take a document, and then paths and values in turn. */
-    private static final Set<String> CHANGE_JSON = names("json_array_append json_array_insert json_insert json_replace json_set");
+    private static final Set<String> CHANGE_JSON =
+            names("json_array_append json_array_insert json_insert json_replace json_set");
 
     private MySqlFunctions() {}
 
@@ -86,7 +89,8 @@ final class MySqlFunctions {
         return switch (target.isEmpty() ? "" : target.tokens().get(0).name()) {
             case "signed", "integer", "int" -> new MySqlParameter(MySqlType.of("bigint"), Use.PASSED);
             case "unsigned" -> new MySqlParameter(MySqlType.of("bigint unsigned"), Use.PASSED);
-            case "decimal" -> new MySqlParameter(MySqlType.of(target.size() == 1 ? "decimal(10,0)" : declared), Use.PASSED);
+            case "decimal" ->
+                new MySqlParameter(MySqlType.of(target.size() == 1 ? "decimal(10,0)" : declared), Use.PASSED);
             case "char", "nchar", "varchar" -> STRING;
             case "json" -> DOCUMENT;
             case "date", "datetime", "time" -> new MySqlParameter(MySqlType.of(declared), Use.TIME);

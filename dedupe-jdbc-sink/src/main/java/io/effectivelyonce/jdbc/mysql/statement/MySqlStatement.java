@@ -1,12 +1,10 @@
 package io.effectivelyonce.jdbc.mysql.statement;
 
-import io.effectivelyonce.database.SqlStateClassifier;
-import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.DatabaseKind;
-import java.util.Arrays;
-import io.effectivelyonce.jdbc.mysql.value.MySqlParameter;
+import io.effectivelyonce.database.FailureCause;
+import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.config.StatementConfig;
-import io.effectivelyonce.jdbc.mysql.value.MySqlType;
+import io.effectivelyonce.jdbc.mysql.value.MySqlParameter;
 import io.effectivelyonce.jdbc.mysql.value.MySqlValues;
 import io.effectivelyonce.jdbc.mysql.value.PacketLimit;
 import io.effectivelyonce.jdbc.sql.Expression;
@@ -18,6 +16,7 @@ import io.effectivelyonce.sink.selector.SelectedValue;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -72,7 +71,9 @@ final class MySqlStatement {
     }
 
     private String sqlFor(Object[] row) {
-        return MultiRowInsert.hasJson(row) ? MultiRowInsert.text(new Expression(config.sql().tokens()), row) : sql;
+        return MultiRowInsert.hasJson(row)
+                ? MultiRowInsert.text(new Expression(config.sql().tokens()), row)
+                : sql;
     }
 
     private static long size(Object[] row) {
@@ -98,10 +99,11 @@ final class MySqlStatement {
         for (int i = 0; i < values.length; i++) {
             NamedParameter parameter = config.sql().parameters().get(i);
             SelectedValue argument = run.arguments().get(i);
-            values[i] = types.get(i).bind(
-                    parameter.isTimestamp() ? types.get(i).timestamp(argument) : argument,
-                    config.encoder(),
-                    () -> this + ", parameter :" + parameter);
+            values[i] = types.get(i)
+                    .bind(
+                            parameter.isTimestamp() ? types.get(i).timestamp(argument) : argument,
+                            config.encoder(),
+                            () -> this + ", parameter :" + parameter);
         }
         return values;
     }
@@ -117,9 +119,11 @@ final class MySqlStatement {
 
     /** The statement in the message of a failure, with the remedy if the server may have misread a parameter. */
     String nameFor(SQLException thrown) {
-        return untyped().isEmpty() || SqlStateClassifier.causeOf(DatabaseKind.MYSQL, thrown) != FailureCause.MISREAD_VALUE
+        return untyped().isEmpty()
+                        || SqlStateClassifier.causeOf(DatabaseKind.MYSQL, thrown) != FailureCause.MISREAD_VALUE
                 ? toString()
-                : this + ", in which nothing gives a type to " + untyped() + " (for a time, write cast(:name as datetime(6))),";
+                : this + ", in which nothing gives a type to " + untyped()
+                        + " (for a time, write cast(:name as datetime(6))),";
     }
 
     StatementExplanation explanation() {

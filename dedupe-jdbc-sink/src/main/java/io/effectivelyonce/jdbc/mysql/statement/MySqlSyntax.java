@@ -19,7 +19,7 @@ final class MySqlSyntax {
 
     private MySqlSyntax() {}
 
-    static Expression from(Expression all, int index) {
+    static Expression tail(Expression all, int index) {
         return all.part(index, all.size());
     }
 
@@ -37,7 +37,7 @@ final class MySqlSyntax {
                 begin = at + 1;
             }
         }
-        parts.add(from(all, begin));
+        parts.add(tail(all, begin));
         return parts;
     }
 
@@ -66,7 +66,11 @@ final class MySqlSyntax {
 
     /** The operands of a comparison or of BETWEEN; one if it is neither. */
     static List<Expression> compared(Expression all) {
-        return split(all, at -> all.has(at, "BETWEEN", "AND") || (all.has(at, "NOT") && all.has(at + 1, "BETWEEN")) || compares(all, at))
+        return split(
+                        all,
+                        at -> all.has(at, "BETWEEN", "AND")
+                                || (all.has(at, "NOT") && all.has(at + 1, "BETWEEN"))
+                                || compares(all, at))
                 .stream()
                 .filter(part -> !part.isEmpty())
                 .toList();
@@ -81,7 +85,8 @@ final class MySqlSyntax {
 
     /** The operands of plus and minus. A sign has an empty one before it. */
     static List<Expression> summands(Expression all) {
-        return split(all, at -> all.has(at, "+", "-") && !all.has(at + 1, ">") && !all.has(at - 1, "INTERVAL", "*", "/"));
+        return split(
+                all, at -> all.has(at, "+", "-") && !all.has(at + 1, ">") && !all.has(at - 1, "INTERVAL", "*", "/"));
     }
 
     static List<Expression> factors(Expression all) {
@@ -91,7 +96,9 @@ final class MySqlSyntax {
     /** The call, if the whole expression is one. The name is in lower case, unless a database qualifies it. */
     static Optional<Call> call(Expression all) {
         int open = all.has(0, "(") ? 0 : all.has(1, ".") ? 3 : 1;
-        if (!all.has(open, "(") || after(all, open) != all.size() || (open > 0 && !all.tokens().get(0).isName())) {
+        if (!all.has(open, "(")
+                || after(all, open) != all.size()
+                || (open > 0 && !all.tokens().get(0).isName())) {
             return Optional.empty();
         }
         String name = switch (open) {
@@ -108,8 +115,8 @@ final class MySqlSyntax {
 
     /** The items of the first SELECT of a query, with their aliases. */
     static List<Expression> items(Expression query) {
-        Expression rest = from(query, query.find("SELECT") + 1);
-        rest = from(rest, rest.has(0, "DISTINCT", "ALL") ? 1 : 0);
+        Expression rest = tail(query, query.find("SELECT") + 1);
+        rest = tail(rest, rest.has(0, "DISTINCT", "ALL") ? 1 : 0);
         return split(rest.part(0, rest.find("FROM", "WHERE", "UNION", "ON", "LIMIT", "ORDER", "INTO")), ",");
     }
 
@@ -123,7 +130,8 @@ final class MySqlSyntax {
                 && item.tokens().get(last).isName()
                 && item.find("INTERVAL") == item.size()
                 && !item.has(last, "END")
-                && (item.has(last - 1, ")", "END") || item.tokens().get(last - 1).isParameter());
+                && (item.has(last - 1, ")", "END")
+                        || item.tokens().get(last - 1).isParameter());
         return bareAlias ? item.part(0, last) : item;
     }
 }

@@ -1,7 +1,7 @@
 package io.effectivelyonce.jdbc.mysql.statement;
 
-import static io.effectivelyonce.jdbc.mysql.statement.MySqlSyntax.from;
 import static io.effectivelyonce.jdbc.mysql.statement.MySqlSyntax.split;
+import static io.effectivelyonce.jdbc.mysql.statement.MySqlSyntax.tail;
 import static io.effectivelyonce.jdbc.mysql.value.MySqlParameter.UNKNOWN;
 
 import io.effectivelyonce.jdbc.mysql.statement.MySqlSyntax.Call;
@@ -29,8 +29,31 @@ import java.util.Optional;
  */
 final class ParameterTypes {
     private static final String[] CLAUSES = {
-        "SELECT", "FROM", "JOIN", "STRAIGHT_JOIN", "LEFT", "RIGHT", "INNER", "CROSS", "ON", "USING", "SET", "UPDATE", "VALUES", "WHERE",
-        "GROUP", "HAVING", "ORDER", "LIMIT", "OFFSET", "FOR", "LOCK", "UNION", "EXCEPT", "INTERSECT", "RETURNING"
+        "SELECT",
+        "FROM",
+        "JOIN",
+        "STRAIGHT_JOIN",
+        "LEFT",
+        "RIGHT",
+        "INNER",
+        "CROSS",
+        "ON",
+        "USING",
+        "SET",
+        "UPDATE",
+        "VALUES",
+        "WHERE",
+        "GROUP",
+        "HAVING",
+        "ORDER",
+        "LIMIT",
+        "OFFSET",
+        "FOR",
+        "LOCK",
+        "UNION",
+        "EXCEPT",
+        "INTERSECT",
+        "RETURNING"
     };
 
     private final StatementCatalog catalog;
@@ -50,9 +73,10 @@ final class ParameterTypes {
     static List<MySqlParameter> of(Connection connection, ParsedSql sql) throws SQLException {
         Expression all = new Expression(sql.tokens());
         all = all.part(0, all.find(";"));
-        ParameterTypes walk = new ParameterTypes(new StatementCatalog(connection, all), sql.parameters().size());
+        ParameterTypes walk = new ParameterTypes(
+                new StatementCatalog(connection, all), sql.parameters().size());
         if (all.has(0, "CALL")) {
-            for (Call call : MySqlSyntax.call(from(all, 1)).stream().toList()) {
+            for (Call call : MySqlSyntax.call(tail(all, 1)).stream().toList()) {
                 walk.routine(call, true);
             }
         } else if (all.has(0, "INSERT", "REPLACE")) {
@@ -68,7 +92,7 @@ final class ParameterTypes {
         at += all.has(at + 1, ".") ? 3 : 1;
         at = all.has(at, "PARTITION") ? MySqlSyntax.after(all, at + 1) : at;
         List<String> columns = List.of();
-        if (all.has(at, "(") && !MySqlSyntax.isQuery(from(all, at + 1))) {
+        if (all.has(at, "(") && !MySqlSyntax.isQuery(tail(all, at + 1))) {
             columns = split(all.part(at + 1, MySqlSyntax.after(all, at) - 1), ",").stream()
                     .filter(name -> !name.isEmpty())
                     .map(name -> name.tokens().get(name.size() - 1).name())
@@ -78,13 +102,13 @@ final class ParameterTypes {
         List<MySqlParameter> row = catalog.inserted(columns).stream()
                 .map(type -> new MySqlParameter(type, Use.DIRECT))
                 .toList();
-        Expression rest = from(all, at);
+        Expression rest = tail(all, at);
         if (rest.has(0, "VALUES", "VALUE")) {
             int end = rest.find("AS", "ON", "RETURNING");
             for (Expression values : split(rest.part(1, end), ",")) {
                 row(values, row);
             }
-            statement(from(rest, end), List.of());
+            statement(tail(rest, end), List.of());
         } else {
             statement(rest, row);
         }
@@ -123,11 +147,11 @@ final class ParameterTypes {
         } else if (clause.has(0, "(")) {
             row(clause, selected);
         } else {
-            for (Expression part : split(from(clause, 1), ",")) {
+            for (Expression part : split(tail(clause, 1), ",")) {
                 int equals = part.find("=", ":=");
                 if (clause.has(0, "SET", "UPDATE") && equals < part.size()) {
                     MySqlType column = catalog.column(part.part(0, equals)).orElse(MySqlType.UNKNOWN);
-                    visit(from(part, equals + 1), new MySqlParameter(column, Use.DIRECT));
+                    visit(tail(part, equals + 1), new MySqlParameter(column, Use.DIRECT));
                 } else {
                     visit(part, clause.has(0, "LIMIT", "OFFSET") ? ExpressionTypes.COUNT : UNKNOWN);
                 }
@@ -137,7 +161,8 @@ final class ParameterTypes {
 
     private void item(Expression item, MySqlParameter expected) throws SQLException {
         Expression value = MySqlSyntax.unaliased(item);
-        String alias = value.size() < item.size() ? item.tokens().get(item.size() - 1).name() : "";
+        String alias =
+                value.size() < item.size() ? item.tokens().get(item.size() - 1).name() : "";
         visit(value, (expected.isUnknown() ? aliases.getOrDefault(alias, UNKNOWN) : expected).through(Use.PASSED));
     }
 
@@ -173,12 +198,12 @@ final class ParameterTypes {
         } else if (MySqlSyntax.conditions(part).size() > 1) {
             visitAll(MySqlSyntax.conditions(part), UNKNOWN);
         } else if (part.has(0, "NOT", "DISTINCT")) {
-            visit(from(part, 1), UNKNOWN);
+            visit(tail(part, 1), UNKNOWN);
         } else if (MySqlSyntax.compared(part).size() > 1) {
             comparison(MySqlSyntax.compared(part));
         } else if (in < part.size()) {
             List<Expression> operands = new ArrayList<>(List.of(part.part(0, in - (part.has(in - 1, "NOT") ? 1 : 0))));
-            Expression list = from(part, in + 1);
+            Expression list = tail(part, in + 1);
             operands.addAll(MySqlSyntax.call(list)
                     .filter(call -> !MySqlSyntax.isQuery(call.inside()))
                     .map(Call::arguments)
@@ -190,7 +215,10 @@ final class ParameterTypes {
     }
 
     private void comparison(List<Expression> operands) throws SQLException {
-        int width = operands.stream().mapToInt(each -> ExpressionTypes.columns(each).size()).max().orElse(1);
+        int width = operands.stream()
+                .mapToInt(each -> ExpressionTypes.columns(each).size())
+                .max()
+                .orElse(1);
         if (width == 1) {
             visitAll(operands, types.compared(operands));
             return;
@@ -199,7 +227,8 @@ final class ParameterTypes {
         for (int i = 0; i < width; i++) {
             int index = i;
             columns.add(types.compared(operands.stream()
-                    .flatMap(each -> ExpressionTypes.columns(each).stream().skip(index).limit(1))
+                    .flatMap(each ->
+                            ExpressionTypes.columns(each).stream().skip(index).limit(1))
                     .toList()));
         }
         for (Expression operand : operands) {
@@ -215,9 +244,9 @@ final class ParameterTypes {
         } else if (part.has(0, "INTERVAL")) {
             visit(part.part(1, part.size() - 1), UNKNOWN);
         } else if (MySqlSyntax.factors(part).size() > 1) {
-            
+
             for (Expression each : MySqlSyntax.factors(part)) {
-                visit(from(each, each.has(0, "-") ? 1 : 0), ExpressionTypes.FACTOR);
+                visit(tail(each, each.has(0, "-") ? 1 : 0), ExpressionTypes.FACTOR);
             }
         } else if (part.has(0, "CASE") && MySqlSyntax.after(part, 0) == part.size()) {
             branches(part.part(1, part.size() - 1), expected);
@@ -268,7 +297,8 @@ final class ParameterTypes {
         }
         switch (call.name()) {
             case "" -> visitAll(arguments, arguments.size() == 1 ? expected : UNKNOWN);
-            case "coalesce", "ifnull", "nvl" -> visitAll(arguments, types.oneOf(arguments, expected).through(Use.PASSED));
+            case "coalesce", "ifnull", "nvl" ->
+                visitAll(arguments, types.oneOf(arguments, expected).through(Use.PASSED));
             case "greatest", "least", "abs" -> visitAll(arguments, types.extreme(arguments, expected));
             case "nullif" -> {
                 MySqlParameter kept = types.oneOf(arguments, expected).through(Use.PASSED);
@@ -282,10 +312,11 @@ final class ParameterTypes {
             }
             case "cast", "convert" -> {
                 int end = call.inside().find("AS", ",", "USING");
-                visit(call.inside().part(0, end), MySqlFunctions.cast(from(call.inside(), end + 1)));
+                visit(call.inside().part(0, end), MySqlFunctions.cast(tail(call.inside(), end + 1)));
             }
-            case "extract" -> visit(from(first, first.find("FROM") + 1), MySqlFunctions.TIME);
-            case "json_table" -> visit(first, MySqlFunctions.argument(call.name(), 0).orElseThrow());
+            case "extract" -> visit(tail(first, first.find("FROM") + 1), MySqlFunctions.TIME);
+            case "json_table" ->
+                visit(first, MySqlFunctions.argument(call.name(), 0).orElseThrow());
             default -> routine(call, false);
         }
     }
@@ -296,7 +327,9 @@ final class ParameterTypes {
             Optional<MySqlParameter> known = procedure ? Optional.empty() : MySqlFunctions.argument(call.name(), i);
             boolean asks = known.isEmpty() && arguments.get(i).tokens().stream().anyMatch(Token::isParameter);
             List<MySqlType> declared = asks ? catalog.parameters(call.name(), procedure) : List.of();
-            visit(arguments.get(i), i < declared.size() ? new MySqlParameter(declared.get(i), Use.PASSED) : known.orElse(UNKNOWN));
+            visit(
+                    arguments.get(i),
+                    i < declared.size() ? new MySqlParameter(declared.get(i), Use.PASSED) : known.orElse(UNKNOWN));
         }
     }
 }

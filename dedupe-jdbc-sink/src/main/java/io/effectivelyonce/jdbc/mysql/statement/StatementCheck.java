@@ -32,6 +32,12 @@ public final class StatementCheck {
                             + " a changed row twice, and an unchanged one like a new one. Remove the option, or use INSERT or UPDATE");
         }
         MySqlCatalog.check(connection, MultiRowInsert.text(all));
+        if (all.has(0, "CALL") && MySqlCatalog.lacksXa(connection)) {
+            return Optional.of(
+                    "statement '" + statement + "' calls a procedure. Only an XA transaction keeps that from committing"
+                            + " by itself, and this server has none, as in a Galera cluster; make it a stored function and write SELECT name(...), or configure its"
+                            + " statements one by one");
+        }
         for (NamedTable table : NamedTable.in(all)) {
             Optional<String> problem = MySqlCatalog.engineProblem(connection, table.name());
             if (problem.isPresent()) {

@@ -129,7 +129,8 @@ public record MySqlParameter(MySqlType type, Use use, String placeholder) {
 
     private MySqlType typeFor(SelectedValue selected) {
         Object value = selected.value();
-        if (!placeholder.isEmpty() && placeholder.equals(value instanceof String ? "'" + value + "'" : value.toString())) {
+        if (!placeholder.isEmpty()
+                && placeholder.equals(value instanceof String ? "'" + value + "'" : value.toString())) {
             return MySqlType.UNKNOWN;
         }
         if (use == Use.TIME) {
@@ -138,7 +139,8 @@ public record MySqlParameter(MySqlType type, Use use, String placeholder) {
         boolean converts = switch (type.family()) {
             case BYTES, GEOMETRY -> MySqlBytes.isUuidFor(type, value);
             case TEXT, OTHER ->
-                !ConnectValues.isBytes(value) && !LogicalType.of(selected.schema()).isTemporal();
+                !ConnectValues.isBytes(value)
+                        && !LogicalType.of(selected.schema()).isTemporal();
             default -> true;
         };
         return converts ? type : MySqlType.UNKNOWN;

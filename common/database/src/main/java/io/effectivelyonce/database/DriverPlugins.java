@@ -1,0 +1,54 @@
+package io.effectivelyonce.database;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Classes that a user adds to a driver to reach a cloud's database or to log in there. They read properties that the driver doesn't know. */
+public final class DriverPlugins {
+    private static final List<String> CLASS_PROPERTIES =
+            List.of("socketFactory", "authenticationPluginClassName", "authenticationPlugins");
+
+    private static final List<String> OTHER_PROPERTIES = List.of("credentialType");
+    private static final Pattern TLS = Pattern.compile("(?i).*(ssl|tls).*");
+
+    /** Names of properties that must not be shown. */
+    public static final Pattern SECRET = Pattern.compile("(?i).*(password\\d?|secret|secretKey|token)");
+
+    /** The end of the refusal of a property that the driver doesn't know. */
+    public static final String REMEDY =
+            "correct or remove it. If it is for a plugin of the driver, name that plugin too";
+
+    private DriverPlugins() {}
+
+    /**
+     * Whether a property that the driver doesn't know may be meant for a plugin. A misspelt TLS option isn't, because ignoring it would
+     * weaken the connection.
+     *
+     * @param all the names of all properties, in the URL and beside it
+     */
+    public static boolean mayRead(String property, String url, Set<String> all) {
+        boolean hasPlugin = AwsWrapper.isNamedBy(url)
+                || Stream.concat(CLASS_PROPERTIES.stream(), OTHER_PROPERTIES.stream())
+                        .anyMatch(plugin -> all.stream().anyMatch(plugin::equalsIgnoreCase));
+        return hasPlugin && !TLS.matcher(property).matches();
+    }
+
+    /** The problem if a plugin's class is missing, which the drivers would report as an outage. */
+    public static Optional<String> missing(Map<?, ?> properties) {
+        return CLASS_PROPERTIES.stream()
+                .filter(property -> properties.get(property) instanceof String classes
+                        && !Stream.of(classes.split(",")).allMatch(name -> isPresent(name.strip())))
+                .findFirst()
+                .map(property ->
+                        "the class that " + property + " names is missing; put its jar, and those that it needs,"
+                                + " into the folder lib of the plugin and of the command");
+    }
+
+    public static boolean isPresent(String className) {
+        return DriverPlugins.class.getResource("/" + className.replace('.', '/') + ".class") != null;
+    }
+}

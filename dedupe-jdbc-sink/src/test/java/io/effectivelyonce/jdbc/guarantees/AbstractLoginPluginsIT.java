@@ -1,0 +1,53 @@
+package io.effectivelyonce.jdbc.guarantees;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.effectivelyonce.jdbc.integration.ExpiringPasswords;
+import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
+import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import org.junit.jupiter.api.Test;
+
+/** Logins through a plugin of the driver, without a password in the configuration. */
+abstract class AbstractLoginPluginsIT extends SuitePart {
+    AbstractLoginPluginsIT(ServerUnderTest server) {
+        super(server);
+    }
+
+    @Test
+    void aTaskWaitsForItsFirstPasswordAndGetsANewOneWhenThatHasExpired() {
+        JdbcSinkProperties setup = server.asUser(server.counting(), "ALL", server.pick("accounts", "*"))
+                .without("connection.password")
+                .set("connection.url", db.url())
+                .set("connection." + ExpiringPasswords.PROPERTY, db.name())
+                .set(
+                        server.pick("connection.authenticationPluginClassName", "connection.credentialType"),
+                        server.pick(ExpiringPasswords.ForPostgres.class.getName(), ExpiringPasswords.TYPE));
+        db.run(server.pick("GRANT CREATE ON SCHEMA public TO " + db.name(), "DO 0"));
+        ExpiringPasswords.ISSUERS.put(db.name(), () -> {
+            throw new IllegalStateException("the issuer is down");
+        });
+        try (SinkTaskHarness task = setup.start()) {
+            task.put(payments(0, 1)).awaitWaiting();
+            ExpiringPasswords.ISSUERS.put(db.name(), () -> "secret");
+            task.awaitOutcomes();
+            assertThat(setup.problems()).isEmpty();
+            db.run("ALTER USER " + db.name() + server.pick(" PASSWORD", " IDENTIFIED BY") + " 'second'");
+            ExpiringPasswords.ISSUERS.put(db.name(), () -> "second");
+            server.terminateOthers();
+            task.write(payments(1, 2));
+        }
+        assertThat(balance()).isEqualTo("2");
+    }
+
+    @Test
+    void aMissingJarIsNamedAndNotWaitedFor() {
+        JdbcSinkProperties setup = server.counting()
+                .set("connection.socketFactory", "com.example.Missing")
+                .set("connection.cloudSqlInstance", "project:region:instance");
+        assertThat(setup.problems().toString()).contains("socketFactory names is missing", "folder lib");
+        try (SinkTaskHarness task = setup.start()) {
+            assertThatThrownBy(() -> task.write(payments(0, 1))).hasMessageContaining("folder lib");
+        }
+    }
+}
