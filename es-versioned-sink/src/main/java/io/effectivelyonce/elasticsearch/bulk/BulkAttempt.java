@@ -1,5 +1,6 @@
 package io.effectivelyonce.elasticsearch.bulk;
 
+import io.effectivelyonce.sink.limit.InFlightLimit;
 import io.effectivelyonce.core.Outage;
 import io.effectivelyonce.elasticsearch.bulk.BulkReply.Cause;
 import io.effectivelyonce.elasticsearch.config.ConnectionOptions;
@@ -35,7 +36,7 @@ final class BulkAttempt {
     private final OperationQueue queue;
     private final LastProgress progress;
     private final Outage outage;
-    private final AdaptiveBatchSize batchSize;
+    private final InFlightLimit limit;
     private final PoisonPillDetector poisonPills;
     private final ShardSync sync;
     private final boolean searchesServerErrors;
@@ -59,7 +60,7 @@ final class BulkAttempt {
             OperationQueue queue,
             LastProgress progress,
             Outage outage,
-            AdaptiveBatchSize batchSize,
+            InFlightLimit limit,
             ShardSync sync,
             boolean searchesServerErrors) {
         this.client = client;
@@ -67,7 +68,7 @@ final class BulkAttempt {
         this.queue = queue;
         this.progress = progress;
         this.outage = outage;
-        this.batchSize = batchSize;
+        this.limit = limit;
         this.poisonPills = new PoisonPillDetector(client, resultHandler);
         this.sync = sync;
         this.searchesServerErrors = searchesServerErrors;
@@ -78,7 +79,7 @@ final class BulkAttempt {
         while (!parts.isEmpty() && !stopped && !queue.isClosed()) {
             List<QueuedOperation> part = withReadyIndex(nextPart());
             if (!part.isEmpty()) {
-                handleReply(part, client.send(part), false);
+                send(part, false);
             }
         }
         parts.forEach(toRetry::addAll);
@@ -122,13 +123,46 @@ final class BulkAttempt {
                 parts.removeFirst().stream().collect(Collectors.partitioningBy(QueuedOperation::isActive));
         // returned to the queue; otherwise later operations on their documents would wait for them forever
         queue.stillNeeded(byActive.get(false));
-        List<QueuedOperation> part = byActive.get(true);
-        int limit = batchSize.limit();
-        if (part.size() <= limit) {
-            return part;
+        return byActive.get(true);
+    }
+
+    /** Sends as many operations as the limit allows. The others are the next part. */
+    private void send(List<QueuedOperation> part, boolean repeated) throws InterruptedException {
+        List<QueuedOperation> sent;
+        BulkReply reply;
+        try (InFlightLimit.Work work = limit.acquire(part.size())) {
+            // the wait may have been long
+            if (queue.isClosed() || !part.stream().allMatch(QueuedOperation::isActive)) {
+                parts.addFirst(part);
+                return;
+            }
+            sent = part.subList(0, work.records());
+            if (sent.size() < part.size()) {
+                parts.addFirst(part.subList(sent.size(), part.size()));
+            }
+            reply = client.send(sent);
+            end(work, reply);
         }
-        parts.addFirst(part.subList(limit, part.size()));
-        return part.subList(0, limit);
+        handleReply(sent, reply, repeated);
+    }
+
+    private static void end(InFlightLimit.Work work, BulkReply reply) {
+        if (reply instanceof BulkReply.Accepted accepted) {
+            if (accepted.isOverloaded()) {
+                work.refused();
+            } else {
+                work.succeeded();
+            }
+        } else if (reply instanceof BulkReply.Unavailable unavailable) {
+            switch (unavailable.load()) {
+                case TIMED_OUT -> work.timedOut();
+                case CUT -> work.cut();
+                case TOO_BUSY -> work.refused();
+                case UNKNOWN -> work.close();
+            }
+        } else if (reply instanceof BulkReply.Failed failed && failed.cause() == Cause.CONNECTION_LOST) {
+            work.cut();
+        }
     }
 
     /** Leaves out the operations whose index can't be written to at the moment. */
@@ -182,9 +216,7 @@ final class BulkAttempt {
             stop(part, wrong.message());
         } else if (reply instanceof BulkReply.Unavailable unavailable) {
             part.forEach(QueuedOperation::markUnacknowledged);
-            if (unavailable.smallerMayWork()) {
-                batchSize.shrink(part.size());
-            }
+            
             stop(part, unavailable.reason());
         }
     }
@@ -199,12 +231,7 @@ final class BulkAttempt {
             progress.update();
             progressed = true;
         }
-        if (items.isOverloaded()) {
-            batchSize.shrink(part.size());
-            stopped = true;
-        } else {
-            batchSize.grow();
-        }
+        stopped |= accepted.isOverloaded();
         resultHandler.completed(items);
         items.misconfiguration().ifPresent(message -> failIfNeverSucceeded(message, Duration.ZERO));
         toRetry.addAll(items.toRetry());
@@ -229,7 +256,7 @@ final class BulkAttempt {
             return;
         }
         if (part.size() == 1 && !tooLarge && !repeated) {
-            handleReply(part, client.send(part), true);
+            send(part, true);
             return;
         }
         BulkReply probe =

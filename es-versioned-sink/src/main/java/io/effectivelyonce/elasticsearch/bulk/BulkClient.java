@@ -1,5 +1,6 @@
 package io.effectivelyonce.elasticsearch.bulk;
 
+import io.effectivelyonce.elasticsearch.bulk.BulkReply.Load;
 import io.effectivelyonce.elasticsearch.bulk.BulkReply.Cause;
 import io.effectivelyonce.elasticsearch.bulk.BulkResponse.Item;
 import io.effectivelyonce.elasticsearch.client.HttpTransport;
@@ -137,7 +138,15 @@ final class BulkClient {
         }
         return none.failure() == Failure.CUT && bytes >= LARGE_BODY
                 ? new BulkReply.Failed(Cause.CONNECTION_LOST, none.node(), none.message())
-                : new BulkReply.Unavailable(none.message(), none.failure() == Failure.TOO_LATE);
+                : new BulkReply.Unavailable(none.message(), load(none.failure()));
+    }
+
+    private static Load load(Failure failure) {
+        return switch (failure) {
+            case TOO_LATE -> Load.TIMED_OUT;
+            case CUT -> Load.CUT;
+            case NOT_CONNECTED, UNTRUSTED -> Load.UNKNOWN;
+        };
     }
 
     private BulkReply reply(Response response, int operations) {
@@ -147,7 +156,9 @@ final class BulkClient {
         }
         String reason = response.node() + ": status " + status + ", " + BulkResponse.errorType(response.body());
         return switch (status) {
-            case 408, 429, 502, 503, 504 -> new BulkReply.Unavailable(reason, status != 502 && status != 503);
+            case 408, 504 -> new BulkReply.Unavailable(reason, Load.TIMED_OUT);
+case 429 -> new BulkReply.Unavailable(reason, Load.TOO_BUSY);
+case 502, 503 -> new BulkReply.Unavailable(reason, Load.CUT);
             case 400 -> new BulkReply.Failed(Cause.REFUSED, response.node(), reason);
             case 413 -> new BulkReply.Failed(Cause.TOO_LARGE, response.node(), reason);
             case 401 ->
@@ -176,6 +187,6 @@ final class BulkClient {
             // incomplete, or not a bulk response: whether the operations were applied is unknown
         }
         return new BulkReply.Unavailable(
-                response.node() + ": status 200, but the answer doesn't match the request", false);
+                response.node() + ": status 200, but the answer doesn't match the request", Load.UNKNOWN);
     }
 }

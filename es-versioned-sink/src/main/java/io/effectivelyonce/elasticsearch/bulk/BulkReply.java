@@ -14,7 +14,12 @@ sealed interface BulkReply {
      * @param items a result for each operation, in their order
      * @param node the node that answered
      */
-    record Accepted(List<Item> items, URI node) implements BulkReply {}
+    record Accepted(List<Item> items, URI node) implements BulkReply {
+        /** Whether the server was too busy for any of the operations. */
+        boolean isOverloaded() {
+            return items.stream().anyMatch(item -> item.status() == 429 && !item.errorType().equals(BulkItemClassifier.BLOCK));
+        }
+    }
 
     /**
      * The request failed as a whole, perhaps because of one operation in it.
@@ -26,9 +31,9 @@ sealed interface BulkReply {
     /**
      * The server can't process requests at the moment: retry later.
      *
-     * @param smallerMayWork whether a smaller request may succeed
+     * @param load what this says about the server's load
      */
-    record Unavailable(String reason, boolean smallerMayWork) implements BulkReply {}
+    record Unavailable(String reason, Load load) implements BulkReply {}
 
     /** Nothing was sent because a partition has been revoked. */
     record NotSent(String reason) implements BulkReply {}
@@ -42,6 +47,15 @@ sealed interface BulkReply {
         Misconfigured(String message) {
             this(message, Duration.ZERO);
         }
+    }
+
+    /** Signs that the server has too much work. */
+    enum Load {
+        TIMED_OUT,
+        /** The connection was lost or a proxy has answered, which may be its time-out. */
+        CUT,
+        TOO_BUSY,
+        UNKNOWN
     }
 
     /** Failures that a single operation may cause. */

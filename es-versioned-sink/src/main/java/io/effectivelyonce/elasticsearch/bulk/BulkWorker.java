@@ -1,5 +1,6 @@
 package io.effectivelyonce.elasticsearch.bulk;
 
+import io.effectivelyonce.sink.limit.InFlightLimit;
 import io.effectivelyonce.core.Outage;
 import io.effectivelyonce.elasticsearch.queue.OperationQueue;
 import io.effectivelyonce.elasticsearch.queue.QueuedOperation;
@@ -23,7 +24,7 @@ final class BulkWorker {
     private final LastProgress progress;
     private final Outage outage;
     private final UnavailableIndices unavailableIndices;
-    private final AdaptiveBatchSize batchSize = new AdaptiveBatchSize();
+    private final InFlightLimit limit;
 
     private volatile boolean hasBatch;
 
@@ -35,7 +36,8 @@ final class BulkWorker {
             BulkMetrics metrics,
             LastProgress progress,
             Outage outage,
-            UnavailableIndices unavailableIndices) {
+            UnavailableIndices unavailableIndices, InFlightLimit limit) {
+this.limit = limit;
         this.client = client;
         this.sync = sync;
         this.resultHandler = resultHandler;
@@ -81,7 +83,7 @@ final class BulkWorker {
                     queue,
                     progress,
                     outage,
-                    batchSize,
+                    limit,
                     sync,
                     serverErrors >= SERVER_ERRORS_BEFORE_SEARCH);
             attempt.run(toSend);

@@ -1,5 +1,6 @@
 package io.effectivelyonce.elasticsearch.bulk;
 
+import io.effectivelyonce.sink.limit.InFlightLimit;
 import io.effectivelyonce.core.Outage;
 import io.effectivelyonce.core.RepeatedWarning;
 import io.effectivelyonce.core.TaskThread;
@@ -65,7 +66,8 @@ public final class ElasticsearchSinkWriter extends QueuedSinkWriter<BulkOperatio
         RepeatedWarning warning = new RepeatedWarning(InstantSource.system());
         UnavailableIndices unavailableIndices = new UnavailableIndices(
                 queue, resultHandler, config.retry(), warning, progress, config.unavailableIndexTimeout());
-        this.threads = IntStream.range(0, config.bulksInFlight())
+        InFlightLimit limit = new InFlightLimit(config.batching().operations() * config.bulksInFlight(), metrics.ofTask(), System::nanoTime);
+this.threads = IntStream.range(0, config.bulksInFlight())
                 .mapToObj(number -> new TaskThread(
                         config.name() + "-bulks-" + number,
                         new BulkWorker(
@@ -76,7 +78,7 @@ public final class ElasticsearchSinkWriter extends QueuedSinkWriter<BulkOperatio
                                 metrics,
                                 progress,
                                 new Outage("Writing to the cluster", config.retry(), warning, InstantSource.system()),
-                                unavailableIndices)::run,
+                                unavailableIndices, limit)::run,
                         this::fail))
                 .toList();
     }

@@ -25,7 +25,7 @@ final class ItemResults {
     private final List<QueuedOperation> toRetry = new ArrayList<>();
     private Optional<String> retryReason = Optional.empty();
     private Optional<String> misconfiguration = Optional.empty();
-    private boolean overloaded;
+    
 
     /**
      * @param sent the operations of the request
@@ -39,7 +39,7 @@ final class ItemResults {
     }
 
     private void add(QueuedOperation queued, Item item) {
-        overloaded |= item.status() == 429 && !item.errorType().equals(BulkItemClassifier.BLOCK);
+        
         ItemResult result = BulkItemClassifier.classify(queued.operation(), item);
         if (result instanceof ItemResult.Completed done) {
             complete(queued, done);
@@ -156,8 +156,5 @@ final class ItemResults {
         return misconfiguration;
     }
 
-    /** Whether the server was too busy for any of the operations. */
-    boolean isOverloaded() {
-        return overloaded;
-    }
+    
 }

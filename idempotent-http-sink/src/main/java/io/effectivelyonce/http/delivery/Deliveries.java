@@ -1,5 +1,6 @@
 package io.effectivelyonce.http.delivery;
 
+import io.effectivelyonce.sink.limit.InFlightLimit;
 import io.effectivelyonce.http.config.HttpSinkConfig;
 import io.effectivelyonce.http.request.DeliveryRequest;
 import io.effectivelyonce.http.table.Claim;
@@ -78,8 +79,8 @@ final class Deliveries {
         long now = nanos.getAsLong();
         this.policy = new RetryPolicy(config);
         this.health = new ReceiverHealth(
-                config.receiver().maxInFlight(), policy.newBackoff(), config.longestRequestedPause(), now);
-        this.limits = new RequestLimits(config, health, now);
+                policy.newBackoff(), config.longestRequestedPause(), now);
+        this.limits = new RequestLimits(config, health, new InFlightLimit(config.receiver().maxInFlight(), metrics.ofTask(), nanos), now);
         this.failing = new FailingRecords(config.retry(), health, metrics);
         this.unknownRequests = new UnknownRequests(config.onUnknown(), metrics);
         this.claims = new EventClaims(config, metrics);
@@ -224,10 +225,10 @@ final class Deliveries {
 
     /** Counts a request in flight, and returns what handles its result. */
     private Consumer<AttemptResult> beginAttempt(Delivery delivery, long sent) {
-        limits.requestBegan(sent);
+        InFlightLimit.Work work = limits.requestBegan(sent);
         return result -> {
             long now = nanos.getAsLong();
-            limits.requestEnded(result, now - sent);
+            limits.requestEnded(work, result, now - sent);
             if (result.outcome().isSuccess()) {
                 onSuccess(delivery, result, sent, now);
             } else {

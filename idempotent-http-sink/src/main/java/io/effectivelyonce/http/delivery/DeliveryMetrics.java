@@ -50,14 +50,16 @@ public final class DeliveryMetrics {
     private final WindowedStat requestMillis = new WindowedStat();
     private final TaggedCounter retries;
     private final TaggedCounter unknown;
-    private final WaitingMetrics waiting;
+    private final TaskMetrics ofTask;
+private final WaitingMetrics waiting;
     private final TooOldRecords tooOld;
     private final ReusedOffsets reusedOffsets;
     private volatile long waitingSince;
     private volatile WaitCause waitCause = WaitCause.OTHER;
 
     public DeliveryMetrics(TaskMetrics metrics) {
-        this.retries = new TaggedCounter(RETRIES, metrics);
+        this.ofTask = metrics;
+this.retries = new TaggedCounter(RETRIES, metrics);
         this.unknown = new TaggedCounter(UNKNOWN, metrics);
         metrics.show(REQUESTS, requests::sum);
         metrics.show(REQUEST_MS_AVG, requestMillis::average);
@@ -72,7 +74,9 @@ public final class DeliveryMetrics {
         waiting.add(() -> waitingSince, () -> waitCause);
     }
 
-    WaitingMetrics waiting() {
+    TaskMetrics ofTask() { return ofTask; }
+
+WaitingMetrics waiting() {
         return waiting;
     }
 

@@ -12,9 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Limits how many requests the receiver gets at once: max.in.flight.requests while it is healthy, and none during a pause. There is a pause if the
- * receiver requests one, or after several records in a row have failed. After it, one request may be sent, and twice as many after each success. Used
- * only by the delivery thread; all times are on the clock of {@link System#nanoTime()}.
+ * Decides when all requests wait: if the receiver requests a pause, or after several records in a row have failed. After a pause single requests
+ * are sent until one succeeds. Used only by the delivery thread; all times are on the clock of {@link System#nanoTime()}.
  */
 final class ReceiverHealth {
     private static final Logger LOG = LoggerFactory.getLogger(ReceiverHealth.class);
@@ -22,27 +21,23 @@ final class ReceiverHealth {
     /** How many different records in a row have to fail before all others wait too, and none is rejected. */
     private static final int OUTAGE = 5;
 
-    private final int most;
+    
     private final Backoff pauses;
     private final Duration longestRequested;
     private final RepeatedWarning refusalWarning = new RepeatedWarning(InstantSource.system());
     private final RepeatedWarning limitWarning = new RepeatedWarning(InstantSource.system());
     private int failedInRow;
     private boolean lastWasRefused;
-    private int allowed;
+    private boolean probing;
     private long pauseBegan;
     private long pausedUntil;
 
     /** When the latest successful request was sent. */
     private long lastSuccess;
 
-    /**
-     * @param most the maximum number of requests at once
-     * @param longestRequested the longest pause that the receiver can request
-     */
-    ReceiverHealth(int most, Backoff pauses, Duration longestRequested, long now) {
-        this.most = most;
-        this.allowed = most;
+    /** @param longestRequested the longest pause that the receiver can request */
+    ReceiverHealth(Backoff pauses, Duration longestRequested, long now) {
+        
         this.pauses = pauses;
         this.longestRequested = longestRequested;
         this.pauseBegan = now;
@@ -50,10 +45,8 @@ final class ReceiverHealth {
         this.lastSuccess = now;
     }
 
-    /** How many requests may be in flight after the pause. */
-    int allowed() {
-        return allowed;
-    }
+    /** Whether no request has succeeded since the last pause. */
+ boolean isProbing() { return probing; }
 
     /** How many nanoseconds are left of a pause; 0 or less if there is none. */
     long pauseLeft(long now) {
@@ -83,7 +76,7 @@ final class ReceiverHealth {
         lastSuccess = sent - lastSuccess > 0 ? sent : lastSuccess;
         failedInRow = 0;
         pauses.reset();
-        allowed = Math.min(most, 2 * allowed);
+        probing = false;
         if (requested.isPresent()) {
             pause(requested, sent, now);
             if (limitWarning.isDue("")) {
@@ -141,7 +134,7 @@ final class ReceiverHealth {
     }
 
     private void begin(long nanos, long now) {
-        allowed = 1;
+        probing = true;
         pauseBegan = now;
         pausedUntil = Math.max(pausedUntil - now, nanos) + now;
     }

@@ -1,5 +1,6 @@
 package io.effectivelyonce.http.delivery;
 
+import io.effectivelyonce.sink.limit.InFlightLimit;
 import io.effectivelyonce.http.config.HttpSinkConfig;
 import java.time.Duration;
 
@@ -17,16 +18,20 @@ final class RequestLimits {
     private static final int AHEAD_WITHOUT_KEYS = 2;
 
     private final ReceiverHealth health;
-    private final RequestRate rate;
+    private final InFlightLimit limit;
+private final long requestTimeout;
+private final RequestRate rate;
     private final int aheadFactor;
     private boolean fast;
     private int inFlight;
     private int beingClaimed;
     private long bytesBeingClaimed;
 
-    RequestLimits(HttpSinkConfig config, ReceiverHealth health, long now) {
+    RequestLimits(HttpSinkConfig config, ReceiverHealth health, InFlightLimit limit, long now) {
         int withTable = config.reliesOnKeys() ? AHEAD_WITH_KEYS : AHEAD_WITHOUT_KEYS;
         this.health = health;
+this.limit = limit;
+this.requestTimeout = config.receiver().requestTimeout().toNanos();
         this.rate = new RequestRate(config.receiver().maxRequestsPerSecond(), now);
         this.aheadFactor = config.deliveryTable().isPresent() ? withTable : 0;
     }
@@ -36,8 +41,10 @@ final class RequestLimits {
         return Math.max(health.pauseLeft(now), rate.pauseLeft(now));
     }
 
-    private int ahead() {
-        return fast ? aheadFactor * health.allowed() : 0;
+    private int allowed() { return health.isProbing() ? 1 : limit.current(); }
+
+private int ahead() {
+        return fast ? aheadFactor * allowed() : 0;
     }
 
     /**
@@ -46,13 +53,13 @@ final class RequestLimits {
      * @param claimed how many recorded requests wait until fewer are in flight
      */
     boolean needsClaims(int claimed) {
-        return inFlight + claimed + beingClaimed < health.allowed() + ahead() / 2;
+        return inFlight + claimed + beingClaimed < allowed() + ahead() / 2;
     }
 
     /** Whether another request may be recorded. */
     boolean canClaim(int claimed, long now) {
         return pauseLeft(now) <= 0
-                && inFlight + claimed + beingClaimed < health.allowed() + ahead()
+                && inFlight + claimed + beingClaimed < allowed() + ahead()
                 && claimed + beingClaimed < rate.together() // otherwise too many would be sent at once after a pause
                 && bytesBeingClaimed < MAX_BYTES_BEING_CLAIMED;
     }
@@ -69,16 +76,25 @@ final class RequestLimits {
 
     /** Whether another request may be in flight. */
     boolean canSend() {
-        return inFlight < health.allowed();
+        return inFlight < allowed();
     }
 
-    void requestBegan(long now) {
-        inFlight++;
-        rate.began(now);
+    InFlightLimit.Work requestBegan(long now) { inFlight++; rate.began(now); return limit.begin(1);
     }
 
-    void requestEnded(AttemptResult result, long nanos) {
+    void requestEnded(InFlightLimit.Work work, AttemptResult result, long nanos) {
         inFlight--;
         fast = result.outcome().isSuccess() && nanos < FAST.toNanos();
+        if (result.outcome().isSuccess()) {
+            work.succeeded();
+        } else if (result.outcome() == AttemptOutcome.PAUSED) {
+            work.refused();
+        } else if (result.outcome() != AttemptOutcome.UNAVAILABLE) {
+            work.close();
+        } else if (nanos >= requestTimeout) {
+            work.timedOut();
+        } else {
+            work.cut();
+        }
     }
 }

@@ -15,7 +15,7 @@ class ReceiverHealthTest {
     @ParameterizedTest
     @CsvSource({"10, 10", "59, 59", "3600, 60"})
     void aPauseIsAsLongAsTheReceiverAsksUpToALimit(int requested, int kept) {
-        ReceiverHealth health = new ReceiverHealth(16, new Backoff(OWN, OWN), Duration.ofMinutes(1), 0);
+        ReceiverHealth health = new ReceiverHealth(new Backoff(OWN, OWN), Duration.ofMinutes(1), 0);
         health.pause(Optional.of(Duration.ofSeconds(requested)), 0, 7);
 
         assertThat(Duration.ofNanos(health.pauseLeft(7)))
