@@ -44,7 +44,8 @@ public final class PartitionStarts {
     private final boolean storesFirstRecords;
     private final Set<PartitionAssignment> known = new HashSet<>();
     private final Set<PartitionAssignment> uncommitted = new HashSet<>();
-    private Map<TopicPartition, Start> claimsBegin = Map.of();
+    private final Set<TopicPartition> addedPartitions = new HashSet<>();
+private Map<TopicPartition, Start> claimsBegin = Map.of();
     private Map<TopicPartition, Start> firstRecords = Map.of();
 
     /** These rows in a database. A kind is what follows the topic's name. */
@@ -93,6 +94,11 @@ public final class PartitionStarts {
             return false;
         }
         if (storesFirstRecords) {
+            Set<TopicPartition> earlier = rows.read(FIRST_RECORD).keySet();
+            firsts.values().stream()
+                    .map(first -> first.assignment().partition())
+                    .filter(own -> !earlier.contains(own) && earlier.stream().anyMatch(other -> !other.topic().equals(own.topic())))
+                    .forEach(addedPartitions::add);
             storeFirstRecords(rows, firsts.values());
             firstRecords = rows.read(FIRST_RECORD);
         }
@@ -106,6 +112,11 @@ public final class PartitionStarts {
         if (known.addAll(uncommitted)) {
             known.removeIf(assignment -> !assignment.isActive());
         }
+    }
+
+    /** Whether this writer is the first to write the record's partition, for a consumer that has read other topics. */
+    public boolean isAdded(PendingRecord<?> record) {
+        return addedPartitions.contains(record.assignment().partition());
     }
 
     /** Whether the claims of some partition may not cover all its records. */

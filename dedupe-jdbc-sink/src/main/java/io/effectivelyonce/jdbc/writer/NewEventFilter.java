@@ -107,7 +107,7 @@ final class NewEventFilter {
     void committed(List<WriteResult<JdbcEvent>> results, Optional<OffsetUpdates> offsets) {
         starts.ifPresent(PartitionStarts::committed);
         unreported.forEach((record, reason) -> tooOld.report(record.record(), reason));
-        offsets.ifPresent(stored -> recreatedTopics.afterCommit(results, stored));
+        offsets.ifPresent(stored -> recreatedTopics.afterCommit(results, stored, starts.orElseThrow()));
     }
 
     /** The ids of the records that lie before the claims of their partition, each with the offset at which those begin. */

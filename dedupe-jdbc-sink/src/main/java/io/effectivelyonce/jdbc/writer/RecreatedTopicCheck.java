@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.writer;
 
+import java.time.Instant;
 import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.jdbc.config.DedupeOptions;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
@@ -17,6 +18,7 @@ import java.util.Optional;
 /** Looks for a recreated topic, if ids or versions consist of offsets. Thread-safe. */
 final class RecreatedTopicCheck {
     private final boolean needed;
+private final boolean offsetsAreVersions;
     private final ReusedOffsets reused;
 
     RecreatedTopicCheck(JdbcSinkConfig config, TaskMetrics metrics) {
@@ -28,7 +30,8 @@ final class RecreatedTopicCheck {
         boolean idsAreOffsets = config.claims().isPresent() && config.eventId().isOfCoordinates();
         // the offsets of a dead letter queue are in no id or version
         this.needed = (idsAreOffsets || clearVersions.isPresent()) && !config.redrives();
-        this.reused = new ReusedOffsets("set another " + DedupeOptions.CONSUMER + clearVersions.orElse(""), metrics);
+        this.offsetsAreVersions = clearVersions.isPresent();
+this.reused = new ReusedOffsets("set another " + DedupeOptions.CONSUMER + clearVersions.orElse(""), metrics);
     }
 
     boolean isNeeded() {
@@ -43,15 +46,19 @@ final class RecreatedTopicCheck {
     }
 
     /** Warns of duplicates and stale events that seem to be new. */
-    void afterCommit(List<WriteResult<JdbcEvent>> results, OffsetUpdates offsets) {
+    void afterCommit(List<WriteResult<JdbcEvent>> results, OffsetUpdates offsets, PartitionStarts starts) {
         if (!needed) {
             return;
         }
         for (WriteResult<JdbcEvent> result : results) {
             if (result instanceof WriteResult.Done<JdbcEvent> done
                     && (done.outcome() == Outcome.DUPLICATE || done.outcome() == Outcome.STALE)) {
-                offsets.passedBy(done.entry())
-                        .ifPresent(time -> reused.checkMadeBefore(done.entry().record(), time));
+                Optional<Instant> passed = offsets.passedBy(done.entry());
+                if (passed.isPresent()) {
+                    reused.checkMadeBefore(done.entry().record(), passed.get());
+                } else if (offsetsAreVersions && done.outcome() == Outcome.STALE) {
+                    reused.checkStale(done.entry().record(), starts.isAdded(done.entry()));
+                }
             }
         }
     }

@@ -1,5 +1,7 @@
 package io.effectivelyonce.jdbc.guarantees;
 
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Test;
 import static io.effectivelyonce.sink.testing.SinkRecords.id;
 import static io.effectivelyonce.sink.testing.SinkRecords.payment;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -93,5 +95,19 @@ abstract class AbstractRecreatedTopicIT extends SuitePart {
 
         assertThat(LogCapture.during(() -> write(offsetsAs(use), madeAt(System.currentTimeMillis(), 1, 3), 0, 2)))
                 .contains("partition 0, offset 1", "probably been recreated", remedy);
+    }
+
+    @Test
+    void recordsThatLoseAgainstTheOffsetsOfAnotherTopicAreCountedAndLogged() {
+        JdbcSinkProperties setup = offsetsAs("versions").set("table.name.format", "orders");
+        write(setup, madeAt(EARLIER, 0, 5), 5, 0);
+        db.run("UPDATE orders SET kafka_offset = kafka_offset + 100");
+        List<SinkRecord> renamed = madeAt(EARLIER, 0, 3).stream()
+                .map(record -> SinkRecords.at(new TopicPartition("renamed", 0), record))
+                .toList();
+
+        assertThat(LogCapture.during(() -> write(setup, renamed, 0, 3)))
+                .contains("another topic", "set the column kafka_offset to null");
+        write(setup, madeAt(EARLIER, 0, 5), 0, 0);
     }
 }

@@ -60,7 +60,7 @@ public final class ElasticsearchSinkWriter extends QueuedSinkWriter<BulkOperatio
                 inFlight,
                 metrics);
         ShardClient shards = new ShardClient(transport, config.readTimeout());
-        RecreatedTopics recreatedTopics = new RecreatedTopics(indices.offsets(), metrics.ofTask(), config.onTooOld());
+        RecreatedTopics recreatedTopics = new RecreatedTopics(indices.offsets(), metrics.ofTask(), config.onTooOld(), config.hasOffsetsAsVersions());
         BulkResultHandler resultHandler = new BulkResultHandler(results, queue, tolerance, metrics, recreatedTopics);
         LastProgress progress = new LastProgress();
         RepeatedWarning warning = new RepeatedWarning(InstantSource.system());

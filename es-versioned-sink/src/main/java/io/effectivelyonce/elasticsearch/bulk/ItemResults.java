@@ -104,7 +104,7 @@ final class ItemResults {
     void checkConflicts(RecreatedTopics topics) {
         for (CompletedOperation each : completed) {
             if (each.outcome() != Outcome.APPLIED) {
-                topics.check(each.operation().record()).ifPresent(error -> invalid.put(each.operation(), error));
+                topics.check(each.operation().record(), each.outcome()).ifPresent(error -> invalid.put(each.operation(), error));
             }
         }
         if (!invalid.isEmpty()) {

@@ -1,5 +1,6 @@
 package io.effectivelyonce.elasticsearch.bulk;
 
+import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.elasticsearch.config.DocumentOptions;
 import io.effectivelyonce.elasticsearch.document.BulkOperation;
@@ -22,9 +23,11 @@ final class RecreatedTopics {
     private final OffsetMarks marks;
     private final ReusedOffsets reused;
     private final TooOldBehavior behavior;
+private final boolean offsetsAreVersions;
     private final LongAdder tooOld = new LongAdder();
 
-    RecreatedTopics(OffsetMarks marks, TaskMetrics metrics, TooOldBehavior behavior) {
+    RecreatedTopics(OffsetMarks marks, TaskMetrics metrics, TooOldBehavior behavior, boolean offsetsAreVersions) {
+this.offsetsAreVersions = offsetsAreVersions;
         this.marks = marks;
         this.reused = new ReusedOffsets("name a new index in " + DocumentOptions.INDEX, metrics);
         this.behavior = behavior;
@@ -32,7 +35,7 @@ final class RecreatedTopics {
     }
 
     /** The error for a record that the index has refused as a duplicate or as stale; empty if that outcome stays. */
-    Optional<RecordException> check(PendingRecord<BulkOperation> conflict) {
+    Optional<RecordException> check(PendingRecord<BulkOperation> conflict, Outcome outcome) {
         SinkRecord record = conflict.record();
         String index = conflict.event().key().index();
         Optional<OffsetMark> mark = marks.of(index, record);
@@ -42,7 +45,9 @@ final class RecreatedTopics {
         if (mark.get().comparedWith(conflict.offset(), record.timestamp()).recreated()) {
             return decide(record, "index " + index + " was written from older records at the same offsets");
         }
-        if (conflict.offset() < mark.get().from()) {
+        if (offsetsAreVersions && outcome == Outcome.STALE && marks.hasOtherTopic(index, record)) {
+            reused.checkStale(record, marks.isNewPartition(index, record));
+        } else if (conflict.offset() < mark.get().from()) {
             reused.checkMadeBefore(record, Instant.ofEpochMilli(mark.get().newest()));
         }
         return Optional.empty();

@@ -175,7 +175,7 @@ public final class ElasticsearchSinkConfig {
         return TooOldBehavior.of(values.getString(TooOldBehavior.OPTION), TooOldBehavior.FAIL);
     }
 
-    private boolean hasOffsetsAsVersions() {
+    public boolean hasOffsetsAsVersions() {
         return !target().writesOnce() && versionFrom().root() == SelectorRoot.OFFSET;
     }
 

@@ -1,5 +1,8 @@
 package io.effectivelyonce.elasticsearch.index;
 
+import java.util.stream.Collectors;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -18,6 +21,12 @@ public final class OffsetMarks {
 
     /** For each index the partitions that this task writes to it. Their marks are kept here too, in case the index doesn't store them. */
     private final Map<String, Map<TopicPartition, Optional<OffsetMark>>> marks = new HashMap<>();
+
+    /** For each index the topics that it has marks of. */
+    private final Map<String, Set<String>> topics = new HashMap<>();
+
+    /** For each index the partitions that had no mark before this task made one. */
+    private final Map<String, Set<TopicPartition>> newPartitions = new HashMap<>();
 
     /** What the task has read of a partition since its offset last went back. */
     private record Run(long from, long firstTimestamp, long to, long newest) {
@@ -47,6 +56,16 @@ public final class OffsetMarks {
         return marks.getOrDefault(index, Map.of()).getOrDefault(partition(record), Optional.empty());
     }
 
+    /** Whether another topic than the record's was written to this index. Known once the index is ready. */
+    public synchronized boolean hasOtherTopic(String index, SinkRecord record) {
+        return topics.getOrDefault(index, Set.of()).stream().anyMatch(topic -> !topic.equals(record.originalTopic()));
+    }
+
+    /** Whether this task is the first to write the record's partition to this index. Known once the index is ready. */
+    public synchronized boolean isNewPartition(String index, SinkRecord record) {
+        return newPartitions.getOrDefault(index, Set.of()).contains(partition(record));
+    }
+
     /** Compares the stored marks with what the task has read. Returns the change of the mapping that stores the result, if one is needed. */
     synchronized Optional<Map<String, Object>> compare(String index, Map<String, Object> meta) {
         Map<?, ?> stored = VersionSourceMarker.entries(meta).get(ENTRY) instanceof Map<?, ?> all ? all : Map.of();
@@ -54,6 +73,9 @@ public final class OffsetMarks {
         for (Map.Entry<TopicPartition, Optional<OffsetMark>> own :
                 marks.getOrDefault(index, Map.of()).entrySet()) {
             String name = own.getKey().toString();
+            if (own.getValue().isEmpty() && !stored.containsKey(name)) {
+                newPartitions.computeIfAbsent(index, absent -> new HashSet<>()).add(own.getKey());
+            }
             Run run = runs.get(own.getKey());
             OffsetMark mark = OffsetMark.parse(stored.get(name))
                     .or(own::getValue)
@@ -62,9 +84,15 @@ public final class OffsetMarks {
             own.setValue(Optional.of(mark));
             wanted.put(name, mark.json());
         }
+        topics.put(index, wanted.keySet().stream().map(OffsetMarks::topic).collect(Collectors.toSet()));
         return wanted.equals(stored)
                 ? Optional.empty()
                 : Optional.of(Map.of("_meta", VersionSourceMarker.put(meta, ENTRY, wanted)));
+    }
+
+    private static String topic(Object markName) {
+        String name = markName.toString();
+        return name.substring(0, Math.max(0, name.lastIndexOf('-')));
     }
 
     private static TopicPartition partition(SinkRecord record) {

@@ -89,6 +89,25 @@ class RecreatedTopicIT {
                 .hasSize(3);
     }
 
+    @Test
+    void recordsThatLoseAgainstTheOffsetsOfAnotherTopicAreCountedWithAWarningButAReplayIsNot() {
+        config.putAll(Map.of("key.ignore", "false", "index.name.format", topic));
+        try (SinkTaskHarness task = start()) {
+            task.write(records(0, 70, OLD));
+        }
+        try (LogCapture log = new LogCapture();
+                SinkTaskHarness task = start()) {
+            task.write(records(0, 7, NEW).stream()
+                    .map(record -> SinkRecords.at(new TopicPartition("renamed", 0), record))
+                    .toList());
+            assertThat(task.count("reused-offsets-total", "")).isEqualTo(7);
+            assertThat(log.text()).contains("another topic", "index.name.format");
+
+            task.write(records(0, 7, OLD));
+            assertThat(task.count("reused-offsets-total", "")).isEqualTo(7);
+        }
+    }
+
     private SinkTaskHarness start() {
         return TestConfigs.start(server.url(), config);
     }

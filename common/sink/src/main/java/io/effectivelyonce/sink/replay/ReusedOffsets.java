@@ -24,14 +24,15 @@ public final class ReusedOffsets {
     public static final Metric METRIC = Metric.of(
             "reused-offsets-total",
             "Records since the task started that counted as duplicate or stale by their offset, but seem to be new events of a"
-                    + " recreated topic.");
+                    + " recreated or renamed topic.");
 
     private static final Logger LOG = LoggerFactory.getLogger(ReusedOffsets.class);
 
     /** How far a producer's clock may be ahead without causing a warning. */
     private static final Duration CLOCK_SKEW = Duration.ofSeconds(5);
 
-    private final String remedy;
+    private final long startedAt = System.currentTimeMillis();
+private final String remedy;
     private final LongAdder count = new LongAdder();
     private final RepeatedWarning warning = new RepeatedWarning(InstantSource.system());
 
@@ -81,6 +82,25 @@ public final class ReusedOffsets {
                     Coordinates.of(record),
                     evidence,
                     remedy);
+        }
+    }
+
+    /**
+     * Suspects a stale record whose version is its offset, if it is read for the first time: no higher offset of its own partition can
+     * have been written then.
+     *
+     * @param newPartition whether this task is the first to write the record's partition to a target that has other topics
+     */
+    public void checkStale(SinkRecord record, boolean newPartition) {
+        if (newPartition || (record.timestamp() != null && record.timestamp() > startedAt + CLOCK_SKEW.toMillis())) {
+            count.increment();
+            if (warning.isDue("")) {
+                LOG.warn(
+                        "{}: the record is new, but was not applied, because the target has a higher offset as its version. That offset is"
+                                + " probably of another topic or partition, as after a change of topic.prefix, and can't be compared. {}.",
+                        Coordinates.of(record),
+                        remedy);
+            }
         }
     }
 }
