@@ -58,7 +58,7 @@ public final class JdbcRecordConverter implements RecordConverter<JdbcEvent> {
         if (needsId && id.isEmpty()) {
             throw new RecordException(
                     onMissingId,
-                    "the record has no event id in " + ids.places()
+                    "the record has no event id in " + ids.places() + ids.hint(record)
                             + "; let the producer send one, or set event.id.from to where it is. For topics without ids set"
                             + " event.id.from=topic,partition,offset");
         }

@@ -95,7 +95,7 @@ public final class IndexNameFormat {
         SelectedValue found = placeholder.select(record);
         if (!found.hasValue() && placeholder.isRequired()) {
             throw new RecordException(
-                    placeholder.selector() + ", which " + DocumentOptions.INDEX + " needs, is missing or null");
+                    placeholder.selector() + ", which " + DocumentOptions.INDEX + " needs, is missing or null" + placeholder.selector().hint(record));
         }
         return found.hasValue() ? IdText.of(placeholder.selector(), found) : "";
     }

@@ -37,11 +37,12 @@ final class WriteOnceOptions {
                         METHOD,
                         ConfigDef.Type.STRING,
                         "insert",
-                        ConfigDef.LambdaValidator.with(WriteOnceOptions::checkMethod, () -> "one of insert, create"),
+                        ChoiceValidator.of("insert", "create", "upsert"),
                         Importance.MEDIUM,
                         "insert: a record replaces its document if its version is higher. create: the first record with an id is written, and"
                                 + " later ones are duplicates; there are no versions and no deletes. Only create writes to data streams and to aliases"
-                                + " that roll over. There a record that comes again after a rollover is written a second time.")
+                                + " that roll over. There a record that comes again after a rollover is written a second time."
+ + " upsert: only with key.ignore=true, where each record has its own document, so that it is the same as insert.")
                 .add(
                         TYPE,
                         ConfigDef.Type.STRING,
@@ -73,13 +74,6 @@ final class WriteOnceOptions {
                                 + " the record's timestamp.");
     }
 
-    private static void checkMethod(String name, Object value) {
-        if ("upsert".equalsIgnoreCase((String) value)) {
-            throw new ConfigException(name + ": " + UPSERTS);
-        }
-        ChoiceValidator.of("insert", "create").ensureValid(name, value);
-    }
-
     static WriteTarget target(Map<String, String> props) {
         if (!text(props, METHOD).equalsIgnoreCase("create")) {
             return WriteTarget.SINGLE_INDEX;
@@ -98,6 +92,9 @@ final class WriteOnceOptions {
 
     static Map<String, String> problems(Map<String, String> props) {
         Map<String, String> problems = new TreeMap<>();
+        if (text(props, METHOD).equalsIgnoreCase("upsert") && !text(props, DocumentOptions.KEY_IGNORE).equalsIgnoreCase("true")) {
+            problems.put(METHOD, UPSERTS);
+        }
         boolean named = dataStreamName(props).isPresent();
         if (named == text(props, DATASET).isEmpty()) {
             problems.put(DATASET, "belongs together with " + TYPE + "; set both or neither");

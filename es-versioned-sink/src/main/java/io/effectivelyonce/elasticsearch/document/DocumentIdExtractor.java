@@ -74,12 +74,12 @@ final class DocumentIdExtractor {
         SelectedValue found = selector.select(record);
         boolean hasFields = found.value() instanceof Struct || found.value() instanceof Map;
         if (!hasFields || PrimaryKeyText.isDecimal(found.value())) {
-            return part(selector, found);
+            return part(selector, found, record);
         }
         List<String> parts = fields(found).values().stream()
-                .map(field -> part(selector, field))
+                .map(field -> part(selector, field, record))
                 .toList();
-        return parts.isEmpty() ? part(selector, SelectedValue.missing()) : CompositeId.of(parts);
+        return parts.isEmpty() ? part(selector, SelectedValue.missing(), record) : CompositeId.of(parts);
     }
 
     /** Sorted by name, because the fields of a key without a schema have no fixed order, and the same key must always give the same id. */
@@ -97,9 +97,9 @@ final class DocumentIdExtractor {
         return fields;
     }
 
-    private static String part(Selector selector, SelectedValue found) {
+    private static String part(Selector selector, SelectedValue found, SinkRecord record) {
         if (!found.hasValue()) {
-            throw new RecordException("there is no document id: " + selector + " is missing or null; set "
+            throw new RecordException("there is no document id: " + selector + " is missing or null" + selector.hint(record) + "; set "
                     + DocumentOptions.ID_FROM + " to where the id is");
         }
         // header converters turn both 007 and 7 into the same number, so a header must be text

@@ -243,6 +243,13 @@ class ConfigValidatorTest {
     }
 
     @Test
+    void upsertsAreAcceptedWhereEachRecordHasItsOwnDocument() {
+        for (String key : List.of("write.method", "index.write.method")) {
+            assertThat(problems(changed(with(key, "UPSERT"), "key.ignore", "true"))).isEmpty();
+        }
+    }
+
+    @Test
     void theRefusalOfUpsertsSaysWhenTheOptionMayBeRemoved() {
         for (String key : List.of("write.method", "index.write.method")) {
             assertThat(problems(with(key, "upsert")).toString())

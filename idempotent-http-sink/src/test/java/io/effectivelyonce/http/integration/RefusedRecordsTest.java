@@ -1,5 +1,6 @@
 package io.effectivelyonce.http.integration;
 
+import org.apache.kafka.connect.data.Schema;
 import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -110,6 +111,17 @@ class RefusedRecordsTest {
             assertThat(task.awaitOutcomes().deadLetters())
                     .singleElement()
                     .satisfies(letter -> assertThat(letter.reason()).contains("status " + status));
+        }
+    }
+
+    @Test
+    void aFieldOfJsonThatWasReadAsTextNamesTheConverter() {
+        try (Receiver receiver = Receiver.start();
+                SinkTaskHarness task = TestConfigs.start(receiver.url() + "/${guid}", Map.of("event.id.from", "topic,partition,offset"))) {
+            task.write(new SinkRecord("mails", 0, null, null, Schema.STRING_SCHEMA, "{\"guid\": 1}", 0));
+
+            assertThat(task.deadLetters().get(0).error())
+                    .hasMessageContainingAll("${value.guid}", "StringConverter", "value.converter=io.effectivelyonce");
         }
     }
 }

@@ -80,4 +80,9 @@ public final class EventIdExtractor {
                 ? Optional.of(IdText.of(selector, found)).filter(text -> !text.isEmpty())
                 : Optional.empty();
     }
+
+    /** For a message about a record without an id: the {@linkplain Selector#hint hint} of a selector, or nothing. */
+    public String hint(SinkRecord record) {
+        return selectors.stream().map(selector -> selector.hint(record)).filter(hint -> !hint.isEmpty()).findFirst().orElse("");
+    }
 }

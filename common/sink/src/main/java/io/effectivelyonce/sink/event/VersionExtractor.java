@@ -46,9 +46,7 @@ public final class VersionExtractor {
         SelectedValue found = from.select(record);
         if (!found.hasValue()) {
             throw invalid("is missing or null"
-                    + from.nearMiss(record, SelectedValue.missing())
-                            .map(hint -> " (" + hint + ")")
-                            .orElse(""));
+                    + from.hint(record));
         }
         if (found.value() instanceof String text && text.length() <= DIGITS_OF_A_LONG && isWhole(text)) {
             return nonNegative(Long.parseLong(text)); // the usual case: a header is text

@@ -71,16 +71,18 @@ public final class Selector {
         };
     }
 
-    /** For a message about a missing value: names a field or header of the record that is spelt nearly like it, if there is one. */
+    /** For a message about a missing value: names a field or header that is spelt nearly like it, or a converter that has read no fields. */
     public Optional<String> nearMiss(SinkRecord record, SelectedValue item) {
         for (int depth = 0; depth < path.size(); depth++) {
             List<String> names = new ArrayList<>();
             if (root == SelectorRoot.HEADER && depth == 0) {
                 record.headers().forEach(header -> names.add(header.key()));
             } else {
-                names.addAll(fieldNames(new Selector(root, path.subList(0, depth), text)
-                        .select(record, item)
-                        .value()));
+                Object parent = new Selector(root, path.subList(0, depth), text).select(record, item).value();
+                if (depth == 0 && root != SelectorRoot.ITEM && (parent instanceof String || parent instanceof byte[])) {
+                    return Optional.of(withoutFields(parent instanceof String));
+                }
+                names.addAll(fieldNames(parent));
             }
             String wanted = path.get(depth);
             if (!names.contains(wanted)) {
@@ -92,6 +94,16 @@ public final class Selector {
             }
         }
         return Optional.empty();
+    }
+
+    /** The {@link #nearMiss} in brackets after a space, or nothing. */
+    public String hint(SinkRecord record) {
+        return nearMiss(record, SelectedValue.missing()).map(hint -> " (" + hint + ")").orElse("");
+    }
+
+    private String withoutFields(boolean isText) {
+        return "the record's " + root.word() + " has no fields: it is " + (isText ? "text, as StringConverter" : "bytes, as ByteArrayConverter")
+                + " reads it; for JSON set " + root.word() + ".converter=io.effectivelyonce.sink.json.ExactJsonConverter";
     }
 
     private static List<String> fieldNames(Object parent) {
