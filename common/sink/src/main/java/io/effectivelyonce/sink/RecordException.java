@@ -25,8 +25,8 @@ public final class RecordException extends ConnectException {
     /** In the message of a dead letter: the record may have had its effect, so sending it again may have a second one. */
     public static final String PROBABLY_DELIVERED = "probably delivered: ";
 
-    /** The same in dead letters of version 0.2.0. */
-    private static final String MAY_BE_PROCESSED = "the receiver may have processed it anyway";
+    /** The same with less reason to think so: an attempt has ended without a clear answer. */
+ public static final String MAY_BE_PROCESSED = "the receiver may have processed it anyway";
 
     /** The reason code of errors that no server has reported. */
     private static final String RECORD = "record";

@@ -170,7 +170,8 @@ public final class CredentialOptions {
                         "401",
                         StatusCodes.VALIDATOR,
                         Importance.LOW,
-                        "Statuses of the receiver that mean that the token has expired, so that a new one is fetched.");
+                        "Statuses of the receiver that mean that the token has expired, so that a new one is fetched. For a token that came"
+ + " without expires_in, 403 means that too.");
     }
 
     private static void webhooks(OptionGroup group) {

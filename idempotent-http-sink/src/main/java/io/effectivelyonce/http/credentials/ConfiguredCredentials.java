@@ -147,8 +147,9 @@ public final class ConfiguredCredentials implements RequestCredentials {
             secrets.refuse();
         }
         if (config.type() == AuthType.OAUTH2) {
-            return config.oauth().orElseThrow().renewOn().contains(status)
-                    && headers.stream()
+            // a token without a stated lifetime is replaced only when it is refused, and some services do that with 403
+            boolean mayHaveExpired = status == FORBIDDEN && !tokens.orElseThrow().knowsLifetime();
+            return (mayHaveExpired || config.oauth().orElseThrow().renewOn().contains(status)) && headers.stream()
                             .filter(header -> header.getKey().equals("Authorization"))
                             .allMatch(header -> tokens.orElseThrow()
                                     .refused(header.getValue().substring(BEARER.length())));

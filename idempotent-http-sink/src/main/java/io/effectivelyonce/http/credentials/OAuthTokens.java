@@ -111,6 +111,11 @@ final class OAuthTokens {
         return token.map(Token::text);
     }
 
+    /** Whether there is a token, and the token server has said when it expires. */
+    boolean knowsLifetime() {
+        return token.flatMap(Token::life).isPresent();
+    }
+
     /**
      * Handles a token that the receiver refused.
      *

@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param message what happened, for logs; contains nothing of the record, the headers or the response body
  * @param pause the pause that the receiver requests
  * @param excerpt what the user wants kept of the response; never logged
+ * @param keyConflict whether the response may mean that the idempotency key was used with another body
  * @param atOnce whether the next attempt needs no pause, and this one doesn't count as a failure
  */
 record AttemptResult(
@@ -20,17 +21,17 @@ record AttemptResult(
         String message,
         Optional<Duration> pause,
         Optional<String> excerpt,
-        boolean atOnce) {
+        boolean keyConflict, boolean atOnce) {
 
     static AttemptResult of(AttemptOutcome outcome, String cause, String message) {
-        return new AttemptResult(outcome, false, cause, message, Optional.empty(), Optional.empty(), false);
+        return new AttemptResult(outcome, false, cause, message, Optional.empty(), Optional.empty(), false, false);
     }
 
     AttemptResult atOnceIf(boolean condition) {
-        return new AttemptResult(outcome, mayBeDone, cause, message, pause, excerpt, condition);
+        return new AttemptResult(outcome, mayBeDone, cause, message, pause, excerpt, keyConflict, condition);
     }
 
     AttemptResult withPause(Optional<Duration> requested) {
-        return new AttemptResult(outcome, mayBeDone, cause, message, requested, excerpt, atOnce);
+        return new AttemptResult(outcome, mayBeDone, cause, message, requested, excerpt, keyConflict, atOnce);
     }
 }

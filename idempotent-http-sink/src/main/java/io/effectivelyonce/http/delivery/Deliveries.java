@@ -257,7 +257,7 @@ final class Deliveries {
             return;
         }
         health.failed(delivery, result, sent, now);
-        Optional<RecordException> fault = policy.fault(delivery, result, health, now);
+        Optional<RecordException> fault = policy.fault(delivery, result, health, sent, now);
         if (fault.isPresent()) {
             settleFailure(delivery, RequestStatus.REJECTED, () -> reject(delivery, fault.get()));
         } else if (!isStopped() && unknownRequests.endsAttempts() && !policy.isHarmlessToSend(delivery, now)) {

@@ -48,7 +48,8 @@ final class Delivery {
     private OptionalLong goneSince = OptionalLong.empty();
     private OptionalLong lastError = OptionalLong.empty();
     private OptionalLong lastFailure = OptionalLong.empty();
-    private long errorNanos;
+    private OptionalLong firstError = OptionalLong.empty();
+private long errorNanos;
     private int refusals;
 
     Delivery(PendingRecord<DeliveryRequest> pending, Backoff backoff) {
@@ -136,6 +137,14 @@ final class Delivery {
         long previous = lastFailure.orElse(now);
         lastFailure = OptionalLong.of(now);
         return previous;
+    }
+
+    /** To be called when an attempt has failed. Returns when the first one was sent to which the receiver responded with an error. */
+    OptionalLong firstError(boolean isError, long sent) {
+        if (isError && firstError.isEmpty()) {
+            firstError = OptionalLong.of(sent);
+        }
+        return firstError;
     }
 
     /** Counts a refusal, and returns their number. */

@@ -107,7 +107,7 @@ final class ReceiverHealth {
         }
         if (refusesAll() && refusalWarning.isDue("")) {
             LOG.warn(
-                    "The last {} different records have all failed ({}: {}), so the configuration is suspected: none is rejected until a"
+                    "The last {} different records have all failed ({}: {}), so the configuration is suspected: none of them is rejected until a"
                             + " request succeeds. Check {}; if the records are really invalid, add reject:{} to {}.",
                     failedInRow,
                     delivery,

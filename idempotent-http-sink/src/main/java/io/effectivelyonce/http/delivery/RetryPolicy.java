@@ -64,10 +64,14 @@ final class RetryPolicy {
                 : "";
     }
 
-    /** Counts a failure. Returns the error if the record is now invalid. */
-    Optional<RecordException> fault(Delivery delivery, AttemptResult result, ReceiverHealth health, long now) {
-        return whyInvalid(delivery, result, health, now)
-                .map(why -> why + (delivery.doubt().isPresent() ? "; the receiver may have processed it anyway" : ""))
+    /**
+     * Counts a failure. Returns the error if the record is now invalid.
+     *
+     * @param sent when the attempt was sent
+     */
+    Optional<RecordException> fault(Delivery delivery, AttemptResult result, ReceiverHealth health, long sent, long now) {
+        return whyInvalid(delivery, result, health, sent, now)
+                .map(why -> withDoubt(why, delivery, result))
                 .map(why -> new RecordException(why)
                         .withReason(result.cause())
                         .withDetail(result.excerpt()
@@ -75,7 +79,18 @@ final class RetryPolicy {
                                 .orElse("")));
     }
 
-    private Optional<String> whyInvalid(Delivery delivery, AttemptResult result, ReceiverHealth health, long now) {
+    private String withDoubt(String why, Delivery delivery, AttemptResult result) {
+        if (keyed && result.keyConflict()) {
+            return RecordException.PROBABLY_DELIVERED
+                    + "the receiver seems to know the idempotency key from a request with another body, as after a lost response and a change"
+                    + " of the template; ask it before you send this again. Otherwise " + why;
+        }
+        return delivery.doubt().isPresent()
+                ? why + "; " + RecordException.MAY_BE_PROCESSED
+                : why;
+    }
+
+    private Optional<String> whyInvalid(Delivery delivery, AttemptResult result, ReceiverHealth health, long sent, long now) {
         if (result.outcome() == AttemptOutcome.INVALID) {
             return Optional.of(result.message());
         }
@@ -86,11 +101,14 @@ final class RetryPolicy {
             case MISCONFIGURED, FORBIDDEN -> failsAlone;
             default -> false;
         };
-        if (!health.allFail() && refused && delivery.refused() >= maxRefusals(result)) {
+        // Whatever fails now, a record that failed while others succeeded is at fault. Waiting would hold the offset below those others.
+        boolean suspectsReceiver = delivery.firstError(result.outcome().isError(), sent).stream().noneMatch(health::succeededAfter)
+                && health.allFail();
+        if (!suspectsReceiver && refused && delivery.refused() >= maxRefusals(result)) {
             return Optional.of("the receiver refuses the request repeatedly (" + result.message()
                     + "); compare the record with what the receiver's API expects");
         }
-        boolean isError = !health.allFail()
+        boolean isError = !suspectsReceiver
                 && (refused
                         || result.outcome().isError()
                         || (failsAlone && result.outcome() == AttemptOutcome.UNAVAILABLE))

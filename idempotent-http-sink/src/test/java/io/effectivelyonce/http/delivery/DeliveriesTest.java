@@ -134,12 +134,14 @@ class DeliveriesTest {
     }
 
     /** Answers the requests that are due, and lets a minute pass. */
-    private void answerAll(AttemptOutcome outcome, int status) {
+    private void answerAll(AttemptOutcome outcome, int status) { answerAll(outcome, status, 60 * SECOND); }
+
+private void answerAll(AttemptOutcome outcome, int status, long thenNanos) {
         grantClaims();
         while (!inFlight.isEmpty()) {
             inFlight.remove().accept(AttemptResult.of(outcome, Integer.toString(status), "status " + status));
         }
-        now += 60 * SECOND;
+        now += thenNanos;
     }
 
     @Test
@@ -284,5 +286,20 @@ class DeliveriesTest {
         fetched.run();
 
         assertThat(claims).isEmpty();
+    }
+
+    @Test
+    void aRecordThatFailedWhileOthersSucceededIsRejectedAlthoughFiveOthersFailInARow() {
+        start(1, Map.of());
+        answerAll(AttemptOutcome.REFUSED, 422, 1);
+        add(10);
+        answerAll(AttemptOutcome.DELIVERED, 200, 1);
+        add(5);
+        for (int minute = 0; minute < 60; minute++) {
+            answerAll(AttemptOutcome.REFUSED, 422);
+        }
+
+        assertThat(results).filteredOn(RequestStatus.SENT::equals).hasSize(10);
+        assertThat(results).containsOnlyOnce(RequestStatus.REJECTED);
     }
 }
