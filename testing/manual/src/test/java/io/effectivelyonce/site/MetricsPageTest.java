@@ -1,5 +1,6 @@
 package io.effectivelyonce.site;
 
+import io.effectivelyonce.sink.limit.InFlightLimit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.core.metrics.Metric;
@@ -43,7 +44,7 @@ class MetricsPageTest {
                 "Every sink",
                 Stream.concat(
                                 OutcomeMetrics.METRICS.stream(),
-                                Stream.of(TooOldRecords.METRIC, ReusedOffsets.METRIC, LostRecords.METRIC))
+                                Stream.of(TooOldRecords.METRIC, ReusedOffsets.METRIC, LostRecords.METRIC, InFlightLimit.METRIC))
                         .toList());
         sections.put("dedupe-jdbc-sink", metrics("io.effectivelyonce.jdbc.writer.WriterMetrics"));
         sections.put("es-versioned-sink", metrics("io.effectivelyonce.elasticsearch.bulk.BulkMetrics"));
