@@ -228,11 +228,10 @@ spec:
       name: sink-tables-offsets
   config:
     topics: tables.public.orders
-    key.converter: org.apache.kafka.connect.json.JsonConverter
+    key.converter: io.effectivelyonce.sink.json.ExactJsonConverter
     key.converter.schemas.enable: true
-    value.converter: org.apache.kafka.connect.json.JsonConverter
+    value.converter: io.effectivelyonce.sink.json.ExactJsonConverter
     value.converter.schemas.enable: true
-    value.converter.replace.null.with.default: false
     transforms: unwrap
     transforms.unwrap.type: io.debezium.transforms.ExtractNewRecordState
     transforms.unwrap.delete.tombstone.handling.mode: tombstone
@@ -270,11 +269,10 @@ spec:
       name: sink-indices-offsets
   config:
     topics: tables.public.orders
-    key.converter: org.apache.kafka.connect.json.JsonConverter
+    key.converter: io.effectivelyonce.sink.json.ExactJsonConverter
     key.converter.schemas.enable: true
-    value.converter: org.apache.kafka.connect.json.JsonConverter
+    value.converter: io.effectivelyonce.sink.json.ExactJsonConverter
     value.converter.schemas.enable: true
-    value.converter.replace.null.with.default: false
     transforms: unwrap
     transforms.unwrap.type: io.debezium.transforms.ExtractNewRecordState
     transforms.unwrap.delete.tombstone.handling.mode: tombstone

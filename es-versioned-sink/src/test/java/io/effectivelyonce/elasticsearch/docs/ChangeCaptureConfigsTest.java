@@ -1,5 +1,7 @@
 package io.effectivelyonce.elasticsearch.docs;
 
+import org.apache.kafka.connect.storage.Converter;
+import io.effectivelyonce.sink.json.ExactJsonConverter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -26,12 +28,11 @@ class ChangeCaptureConfigsTest {
         Schema row = SchemaBuilder.struct()
                 .field("state", SchemaBuilder.string().optional().defaultValue("new"))
                 .build();
-        try (JsonConverter source = converter("source-tables.json");
-                JsonConverter target = converter(sink)) {
-            byte[] sent = source.fromConnectData("orders", row, new Struct(row));
-            Struct received = (Struct) target.toConnectData("orders", sent).value();
-            assertThat(received.getWithoutDefault("state")).isNull();
-        }
+        byte[] sent = converter("source-tables.json").fromConnectData("orders", row, new Struct(row));
+
+        Struct received = (Struct) converter(sink).toConnectData("orders", sent).value();
+
+        assertThat(received.getWithoutDefault("state")).isNull();
     }
 
     @ParameterizedTest
@@ -45,7 +46,7 @@ class ChangeCaptureConfigsTest {
         assertThat(config("source-tables.json")).containsEntry("publish.via.partition.root", "true");
     }
 
-    private static JsonConverter converter(String file) throws IOException {
+    private static Converter converter(String file) throws IOException {
         String prefix = "value.converter.";
         Map<String, String> options = new HashMap<>();
         config(file).forEach((key, value) -> {
@@ -53,7 +54,7 @@ class ChangeCaptureConfigsTest {
                 options.put(key.substring(prefix.length()), value);
             }
         });
-        JsonConverter converter = new JsonConverter();
+        Converter converter = config(file).get("value.converter").equals(ExactJsonConverter.class.getName()) ? new ExactJsonConverter() : new JsonConverter();
         converter.configure(options, false);
         return converter;
     }

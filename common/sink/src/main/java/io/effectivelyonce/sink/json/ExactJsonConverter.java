@@ -1,5 +1,7 @@
 package io.effectivelyonce.sink.json;
 
+import java.util.Set;
+import java.util.Optional;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
@@ -21,14 +23,17 @@ import org.apache.kafka.connect.errors.DataException;
 import org.apache.kafka.connect.storage.Converter;
 
 /**
- * Reads JSON without a schema into maps, lists, strings, booleans and numbers, which keep all their digits. Connect's own converter cuts
- * whole numbers to 64 bits and reads all other numbers as doubles.
+ * Reads JSON, with or without a schema in each record, and keeps all digits and nulls. Connect's own converter cuts whole numbers to 64 bits,
+ * reads all other numbers as doubles, replaces nulls with defaults, and parses the schema of each record anew.
  */
 public final class ExactJsonConverter implements Converter, Versioned {
     static final String SCHEMAS = "schemas.enable";
     private static final String DECIMALS = "decimal.handling.mode";
 
-    private enum Decimals {
+    private static final String SCHEMA = "schema";
+private static final String PAYLOAD = "payload";
+
+private enum Decimals {
         PRECISE,
         DOUBLE,
         STRING
@@ -39,31 +44,22 @@ public final class ExactJsonConverter implements Converter, Versioned {
                     SCHEMAS,
                     ConfigDef.Type.BOOLEAN,
                     false,
-                    ExactJsonConverter::requireNoSchemas,
+                    
                     ConfigDef.Importance.LOW,
-                    "Whether each record contains its schema. This converter reads JSON without schemas, so only false"
-                            + " is accepted.")
+                    "Whether each record contains its schema, as Connect's JsonConverter writes it with schemas.enable=true.")
             .define(
                     DECIMALS,
                     ConfigDef.Type.STRING,
                     "precise",
                     ConfigDef.CaseInsensitiveValidString.in("precise", "double", "string"),
                     ConfigDef.Importance.LOW,
-                    "What becomes of a number with a fraction or with more than 64 bits. precise: a decimal, which Kafka's Flatten and Cast"
+                    "What becomes of a number without a schema that has a fraction or more than 64 bits. precise: a decimal, which Kafka's Flatten and Cast"
                             + " refuse. double: a double; the record is invalid if that would change the number. string: its digits as text.");
 
     private final JsonFactory json = new JsonFactory();
-    private Decimals decimals = Decimals.PRECISE;
-
-    private static void requireNoSchemas(String name, Object value) {
-        if (Boolean.TRUE.equals(value)) {
-            throw new ConfigException(
-                    name,
-                    value,
-                    "must be false: this converter reads JSON without schemas; for records that contain one, use"
-                            + " org.apache.kafka.connect.json.JsonConverter");
-        }
-    }
+    private final KnownSchemas known = new KnownSchemas();
+private Decimals chosen = Decimals.PRECISE;
+private boolean schemas;
 
     @Override
     public String version() {
@@ -77,8 +73,9 @@ public final class ExactJsonConverter implements Converter, Versioned {
 
     @Override
     public void configure(Map<String, ?> configs, boolean isKey) {
-        decimals =
-                Decimals.valueOf(OPTIONS.parse(configs).get(DECIMALS).toString().toUpperCase(Locale.ROOT));
+        Map<String, Object> options = OPTIONS.parse(configs);
+schemas = (Boolean) options.get(SCHEMAS);
+chosen = Decimals.valueOf(options.get(DECIMALS).toString().toUpperCase(Locale.ROOT));
     }
 
     @Override
@@ -92,17 +89,51 @@ public final class ExactJsonConverter implements Converter, Versioned {
         if (value == null) {
             return SchemaAndValue.NULL;
         }
+        return schemas ? withSchema(topic, value) : new SchemaAndValue(null, read(value, chosen));
+    }
+
+    private SchemaAndValue withSchema(String topic, byte[] record) {
+        Optional<KnownSchemas.Known> recognised = known.find(topic, record);
+        if (recognised.isPresent() && rest(recognised.get(), record) instanceof Map<?, ?> rest && rest.size() == 1 && rest.containsKey(PAYLOAD)) {
+            return typed(recognised.get().schema(), rest.get(PAYLOAD));
+        }
+        if (!(read(record, Decimals.PRECISE) instanceof Map<?, ?> envelope) || !envelope.keySet().equals(Set.of(SCHEMA, PAYLOAD))) {
+            throw new DataException("the record must have exactly the fields schema and payload; for plain JSON set the converter's "
+                    + SCHEMAS + " to false");
+        }
+        if (envelope.get(SCHEMA) == null) {
+            return new SchemaAndValue(null, ((Map<?, ?>) read(record, chosen)).get(PAYLOAD));
+        }
+        Schema schema = JsonSchemas.parse(envelope.get(SCHEMA));
+        known.add(topic, record, schema);
+        return typed(schema, envelope.get(PAYLOAD));
+    }
+
+    /** What follows the schema; null if it isn't JSON, because the message is to name the position in the whole record. */
+    private Object rest(KnownSchemas.Known recognised, byte[] record) {
+        try {
+            return read(recognised.withoutSchema(record), Decimals.PRECISE);
+        } catch (DataException e) {
+            return null;
+        }
+    }
+
+    private static SchemaAndValue typed(Schema schema, Object payload) {
+        return new SchemaAndValue(schema, TypedValues.of(schema, payload, PAYLOAD));
+    }
+
+    private Object read(byte[] value, Decimals decimals) {
         try (JsonParser parser = json.createParser(value)) {
             JsonToken first = parser.nextToken();
             if (first == null) {
                 throw new DataException(
                         "the record is empty or contains only spaces, which is not JSON; a tombstone must be null");
             }
-            Object read = value(parser, first);
+            Object read = value(decimals, parser, first);
             if (parser.nextToken() != null) {
                 throw new DataException("the record contains more than one JSON value");
             }
-            return new SchemaAndValue(null, read);
+            return read;
         } catch (IOException e) {
             throw new DataException("the record " + JsonText.problem(e) + "; correct it in the producer");
         } catch (NumberFormatException e) {
@@ -111,49 +142,49 @@ public final class ExactJsonConverter implements Converter, Versioned {
         }
     }
 
-    private Object value(JsonParser json, JsonToken token) throws IOException {
+    private static Object value(Decimals decimals, JsonParser json, JsonToken token) throws IOException {
         return switch (token) {
-            case START_OBJECT -> object(json);
-            case START_ARRAY -> array(json);
+            case START_OBJECT -> object(decimals, json);
+            case START_ARRAY -> array(decimals, json);
             case VALUE_STRING -> json.getText();
-            case VALUE_NUMBER_INT -> whole(json);
-            case VALUE_NUMBER_FLOAT -> decimal(json);
+            case VALUE_NUMBER_INT -> whole(decimals, json);
+            case VALUE_NUMBER_FLOAT -> decimal(decimals, json);
             case VALUE_TRUE -> true;
             case VALUE_FALSE -> false;
             default -> null;
         };
     }
 
-    private Map<String, Object> object(JsonParser json) throws IOException {
+    private static Map<String, Object> object(Decimals decimals, JsonParser json) throws IOException {
         Map<String, Object> object = new LinkedHashMap<>();
         for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
-            object.put(name, value(json, json.nextToken()));
+            object.put(name, value(decimals, json, json.nextToken()));
         }
         return object;
     }
 
-    private List<Object> array(JsonParser json) throws IOException {
+    private static List<Object> array(Decimals decimals, JsonParser json) throws IOException {
         List<Object> array = new ArrayList<>();
         for (JsonToken token = json.nextToken(); token != JsonToken.END_ARRAY; token = json.nextToken()) {
-            array.add(value(json, token));
+            array.add(value(decimals, json, token));
         }
         return array;
     }
 
     /** A long, as from Connect's own converter, if the number fits. */
-    private Object whole(JsonParser json) throws IOException {
+    private static Object whole(Decimals decimals, JsonParser json) throws IOException {
         return json.getNumberType() == JsonParser.NumberType.BIG_INTEGER
-                ? inChosenForm(json, json.getBigIntegerValue())
+                ? inChosenForm(decimals, json, json.getBigIntegerValue())
                 : json.getLongValue();
     }
 
     /** Negative zero stays a double, because a decimal can't represent it. */
-    private Object decimal(JsonParser json) throws IOException {
+    private static Object decimal(Decimals decimals, JsonParser json) throws IOException {
         BigDecimal number = json.getDecimalValue();
-        return number.signum() == 0 && json.getText().startsWith("-") ? (Object) (-0.0) : inChosenForm(json, number);
+        return number.signum() == 0 && json.getText().startsWith("-") ? (Object) (-0.0) : inChosenForm(decimals, json, number);
     }
 
-    private Object inChosenForm(JsonParser json, Number exact) throws IOException {
+    private static Object inChosenForm(Decimals decimals, JsonParser json, Number exact) throws IOException {
         return switch (decimals) {
             case PRECISE -> exact;
             case STRING -> ConnectValues.plain(json.getDecimalValue());

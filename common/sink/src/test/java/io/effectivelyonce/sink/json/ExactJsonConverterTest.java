@@ -64,11 +64,7 @@ class ExactJsonConverterTest {
     }
 
     @Test
-    void theMessagesForSchemasAndSourcesNameConnectsOwnConverter() {
-        converter.configure(Map.of("schemas.enable", "false", "converter.type", "value"), false);
-        assertThatThrownBy(() -> converter.configure(Map.of("schemas.enable", "true"), false))
-                .isInstanceOf(ConfigException.class)
-                .hasMessageContaining("org.apache.kafka.connect.json.JsonConverter");
+    void theMessageForSourcesNamesConnectsOwnConverter() {
         assertThatThrownBy(() -> converter.fromConnectData("t", null, "x"))
                 .isInstanceOf(DataException.class)
                 .hasMessageContaining("value.converter=org.apache.kafka.connect.json.JsonConverter");
