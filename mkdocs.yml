@@ -80,6 +80,7 @@ nav:
       - operating/jdbc-outages.md
       - operating/claims.md
       - operating/performance.md
+      - operating/slow-server.md
   - Runbook:
       - runbook/README.md
       - runbook/failover.md
@@ -104,6 +105,7 @@ nav:
       - reference/es-versioned-sink.md
       - reference/idempotent-http-sink.md
       - reference/metrics.md
+      - reference/http-responses.md
       - reference/sqlstates.md
       - reference/eventrouter-differences.md
       - compatibility.md
