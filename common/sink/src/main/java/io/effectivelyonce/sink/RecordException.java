@@ -26,7 +26,7 @@ public final class RecordException extends ConnectException {
     public static final String PROBABLY_DELIVERED = "probably delivered: ";
 
     /** The same with less reason to think so: an attempt has ended without a clear answer. */
- public static final String MAY_BE_PROCESSED = "the receiver may have processed it anyway";
+    public static final String MAY_BE_PROCESSED = "the receiver may have processed it anyway";
 
     /** The reason code of errors that no server has reported. */
     private static final String RECORD = "record";

@@ -45,7 +45,7 @@ public final class PartitionStarts {
     private final Set<PartitionAssignment> known = new HashSet<>();
     private final Set<PartitionAssignment> uncommitted = new HashSet<>();
     private final Set<TopicPartition> addedPartitions = new HashSet<>();
-private Map<TopicPartition, Start> claimsBegin = Map.of();
+    private Map<TopicPartition, Start> claimsBegin = Map.of();
     private Map<TopicPartition, Start> firstRecords = Map.of();
 
     /** These rows in a database. A kind is what follows the topic's name. */
@@ -97,7 +97,8 @@ private Map<TopicPartition, Start> claimsBegin = Map.of();
             Set<TopicPartition> earlier = rows.read(FIRST_RECORD).keySet();
             firsts.values().stream()
                     .map(first -> first.assignment().partition())
-                    .filter(own -> !earlier.contains(own) && earlier.stream().anyMatch(other -> !other.topic().equals(own.topic())))
+                    .filter(own -> !earlier.contains(own)
+                            && earlier.stream().anyMatch(other -> !other.topic().equals(own.topic())))
                     .forEach(addedPartitions::add);
             storeFirstRecords(rows, firsts.values());
             firstRecords = rows.read(FIRST_RECORD);

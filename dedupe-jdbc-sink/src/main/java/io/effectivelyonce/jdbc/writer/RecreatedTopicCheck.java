@@ -1,6 +1,5 @@
 package io.effectivelyonce.jdbc.writer;
 
-import java.time.Instant;
 import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.jdbc.config.DedupeOptions;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
@@ -12,13 +11,14 @@ import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.WriteResult;
 import io.effectivelyonce.sink.replay.ReusedOffsets;
 import io.effectivelyonce.sink.selector.SelectorRoot;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
 /** Looks for a recreated topic, if ids or versions consist of offsets. Thread-safe. */
 final class RecreatedTopicCheck {
     private final boolean needed;
-private final boolean offsetsAreVersions;
+    private final boolean offsetsAreVersions;
     private final ReusedOffsets reused;
 
     RecreatedTopicCheck(JdbcSinkConfig config, TaskMetrics metrics) {
@@ -31,7 +31,7 @@ private final boolean offsetsAreVersions;
         // the offsets of a dead letter queue are in no id or version
         this.needed = (idsAreOffsets || clearVersions.isPresent()) && !config.redrives();
         this.offsetsAreVersions = clearVersions.isPresent();
-this.reused = new ReusedOffsets("set another " + DedupeOptions.CONSUMER + clearVersions.orElse(""), metrics);
+        this.reused = new ReusedOffsets("set another " + DedupeOptions.CONSUMER + clearVersions.orElse(""), metrics);
     }
 
     boolean isNeeded() {

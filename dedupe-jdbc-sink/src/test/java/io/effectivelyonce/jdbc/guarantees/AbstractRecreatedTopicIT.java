@@ -1,7 +1,5 @@
 package io.effectivelyonce.jdbc.guarantees;
 
-import org.apache.kafka.common.TopicPartition;
-import org.junit.jupiter.api.Test;
 import static io.effectivelyonce.sink.testing.SinkRecords.id;
 import static io.effectivelyonce.sink.testing.SinkRecords.payment;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,8 +15,10 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -1,12 +1,12 @@
 package io.effectivelyonce.elasticsearch.bulk;
 
-import io.effectivelyonce.sink.limit.InFlightLimit;
 import io.effectivelyonce.core.Outage;
 import io.effectivelyonce.elasticsearch.bulk.BulkReply.Cause;
 import io.effectivelyonce.elasticsearch.config.ConnectionOptions;
 import io.effectivelyonce.elasticsearch.index.NotReady;
 import io.effectivelyonce.elasticsearch.queue.OperationQueue;
 import io.effectivelyonce.elasticsearch.queue.QueuedOperation;
+import io.effectivelyonce.sink.limit.InFlightLimit;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -216,7 +216,7 @@ final class BulkAttempt {
             stop(part, wrong.message());
         } else if (reply instanceof BulkReply.Unavailable unavailable) {
             part.forEach(QueuedOperation::markUnacknowledged);
-            
+
             stop(part, unavailable.reason());
         }
     }

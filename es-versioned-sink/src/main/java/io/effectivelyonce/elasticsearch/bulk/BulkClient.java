@@ -1,7 +1,7 @@
 package io.effectivelyonce.elasticsearch.bulk;
 
-import io.effectivelyonce.elasticsearch.bulk.BulkReply.Load;
 import io.effectivelyonce.elasticsearch.bulk.BulkReply.Cause;
+import io.effectivelyonce.elasticsearch.bulk.BulkReply.Load;
 import io.effectivelyonce.elasticsearch.bulk.BulkResponse.Item;
 import io.effectivelyonce.elasticsearch.client.HttpTransport;
 import io.effectivelyonce.elasticsearch.client.NodeResponse;
@@ -157,8 +157,8 @@ final class BulkClient {
         String reason = response.node() + ": status " + status + ", " + BulkResponse.errorType(response.body());
         return switch (status) {
             case 408, 504 -> new BulkReply.Unavailable(reason, Load.TIMED_OUT);
-case 429 -> new BulkReply.Unavailable(reason, Load.TOO_BUSY);
-case 502, 503 -> new BulkReply.Unavailable(reason, Load.CUT);
+            case 429 -> new BulkReply.Unavailable(reason, Load.TOO_BUSY);
+            case 502, 503 -> new BulkReply.Unavailable(reason, Load.CUT);
             case 400 -> new BulkReply.Failed(Cause.REFUSED, response.node(), reason);
             case 413 -> new BulkReply.Failed(Cause.TOO_LARGE, response.node(), reason);
             case 401 ->

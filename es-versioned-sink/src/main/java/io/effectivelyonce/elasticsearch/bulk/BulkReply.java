@@ -17,7 +17,8 @@ sealed interface BulkReply {
     record Accepted(List<Item> items, URI node) implements BulkReply {
         /** Whether the server was too busy for any of the operations. */
         boolean isOverloaded() {
-            return items.stream().anyMatch(item -> item.status() == 429 && !item.errorType().equals(BulkItemClassifier.BLOCK));
+            return items.stream()
+                    .anyMatch(item -> item.status() == 429 && !item.errorType().equals(BulkItemClassifier.BLOCK));
         }
     }
 

@@ -1,9 +1,9 @@
 package io.effectivelyonce.elasticsearch.bulk;
 
-import io.effectivelyonce.sink.limit.InFlightLimit;
 import io.effectivelyonce.core.Outage;
 import io.effectivelyonce.elasticsearch.queue.OperationQueue;
 import io.effectivelyonce.elasticsearch.queue.QueuedOperation;
+import io.effectivelyonce.sink.limit.InFlightLimit;
 import java.time.Duration;
 import java.util.List;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -36,8 +36,9 @@ final class BulkWorker {
             BulkMetrics metrics,
             LastProgress progress,
             Outage outage,
-            UnavailableIndices unavailableIndices, InFlightLimit limit) {
-this.limit = limit;
+            UnavailableIndices unavailableIndices,
+            InFlightLimit limit) {
+        this.limit = limit;
         this.client = client;
         this.sync = sync;
         this.resultHandler = resultHandler;

@@ -1,6 +1,5 @@
 package io.effectivelyonce.elasticsearch.bulk;
 
-import io.effectivelyonce.sink.limit.InFlightLimit;
 import io.effectivelyonce.core.Outage;
 import io.effectivelyonce.core.RepeatedWarning;
 import io.effectivelyonce.core.TaskThread;
@@ -17,6 +16,7 @@ import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.QueuedSinkWriter;
 import io.effectivelyonce.sink.WriteResult;
+import io.effectivelyonce.sink.limit.InFlightLimit;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -60,14 +60,16 @@ public final class ElasticsearchSinkWriter extends QueuedSinkWriter<BulkOperatio
                 inFlight,
                 metrics);
         ShardClient shards = new ShardClient(transport, config.readTimeout());
-        RecreatedTopics recreatedTopics = new RecreatedTopics(indices.offsets(), metrics.ofTask(), config.onTooOld(), config.hasOffsetsAsVersions());
+        RecreatedTopics recreatedTopics = new RecreatedTopics(
+                indices.offsets(), metrics.ofTask(), config.onTooOld(), config.hasOffsetsAsVersions());
         BulkResultHandler resultHandler = new BulkResultHandler(results, queue, tolerance, metrics, recreatedTopics);
         LastProgress progress = new LastProgress();
         RepeatedWarning warning = new RepeatedWarning(InstantSource.system());
         UnavailableIndices unavailableIndices = new UnavailableIndices(
                 queue, resultHandler, config.retry(), warning, progress, config.unavailableIndexTimeout());
-        InFlightLimit limit = new InFlightLimit(config.batching().operations() * config.bulksInFlight(), metrics.ofTask(), System::nanoTime);
-this.threads = IntStream.range(0, config.bulksInFlight())
+        InFlightLimit limit = new InFlightLimit(
+                config.batching().operations() * config.bulksInFlight(), metrics.ofTask(), System::nanoTime);
+        this.threads = IntStream.range(0, config.bulksInFlight())
                 .mapToObj(number -> new TaskThread(
                         config.name() + "-bulks-" + number,
                         new BulkWorker(
@@ -78,7 +80,8 @@ this.threads = IntStream.range(0, config.bulksInFlight())
                                 metrics,
                                 progress,
                                 new Outage("Writing to the cluster", config.retry(), warning, InstantSource.system()),
-                                unavailableIndices, limit)::run,
+                                unavailableIndices,
+                                limit)::run,
                         this::fail))
                 .toList();
     }

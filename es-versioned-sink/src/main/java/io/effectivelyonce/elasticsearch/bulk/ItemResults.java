@@ -25,7 +25,6 @@ final class ItemResults {
     private final List<QueuedOperation> toRetry = new ArrayList<>();
     private Optional<String> retryReason = Optional.empty();
     private Optional<String> misconfiguration = Optional.empty();
-    
 
     /**
      * @param sent the operations of the request
@@ -39,7 +38,7 @@ final class ItemResults {
     }
 
     private void add(QueuedOperation queued, Item item) {
-        
+
         ItemResult result = BulkItemClassifier.classify(queued.operation(), item);
         if (result instanceof ItemResult.Completed done) {
             complete(queued, done);
@@ -104,7 +103,8 @@ final class ItemResults {
     void checkConflicts(RecreatedTopics topics) {
         for (CompletedOperation each : completed) {
             if (each.outcome() != Outcome.APPLIED) {
-                topics.check(each.operation().record(), each.outcome()).ifPresent(error -> invalid.put(each.operation(), error));
+                topics.check(each.operation().record(), each.outcome())
+                        .ifPresent(error -> invalid.put(each.operation(), error));
             }
         }
         if (!invalid.isEmpty()) {
@@ -155,6 +155,4 @@ final class ItemResults {
     Optional<String> misconfiguration() {
         return misconfiguration;
     }
-
-    
 }

@@ -1,11 +1,11 @@
 package io.effectivelyonce.elasticsearch.bulk;
 
-import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.elasticsearch.config.DocumentOptions;
 import io.effectivelyonce.elasticsearch.document.BulkOperation;
 import io.effectivelyonce.elasticsearch.index.OffsetMark;
 import io.effectivelyonce.elasticsearch.index.OffsetMarks;
+import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.RecordException.Reaction;
@@ -23,11 +23,11 @@ final class RecreatedTopics {
     private final OffsetMarks marks;
     private final ReusedOffsets reused;
     private final TooOldBehavior behavior;
-private final boolean offsetsAreVersions;
+    private final boolean offsetsAreVersions;
     private final LongAdder tooOld = new LongAdder();
 
     RecreatedTopics(OffsetMarks marks, TaskMetrics metrics, TooOldBehavior behavior, boolean offsetsAreVersions) {
-this.offsetsAreVersions = offsetsAreVersions;
+        this.offsetsAreVersions = offsetsAreVersions;
         this.marks = marks;
         this.reused = new ReusedOffsets("name a new index in " + DocumentOptions.INDEX, metrics);
         this.behavior = behavior;

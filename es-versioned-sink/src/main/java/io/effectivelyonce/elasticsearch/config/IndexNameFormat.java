@@ -94,8 +94,8 @@ public final class IndexNameFormat {
     private static String valueOf(Placeholder placeholder, SinkRecord record) {
         SelectedValue found = placeholder.select(record);
         if (!found.hasValue() && placeholder.isRequired()) {
-            throw new RecordException(
-                    placeholder.selector() + ", which " + DocumentOptions.INDEX + " needs, is missing or null" + placeholder.selector().hint(record));
+            throw new RecordException(placeholder.selector() + ", which " + DocumentOptions.INDEX
+                    + " needs, is missing or null" + placeholder.selector().hint(record));
         }
         return found.hasValue() ? IdText.of(placeholder.selector(), found) : "";
     }

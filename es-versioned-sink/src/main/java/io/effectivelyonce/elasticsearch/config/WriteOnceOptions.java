@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
-import org.apache.kafka.common.config.ConfigException;
 
 /** Options for events that are written once, as data streams and aliases that roll over take them. */
 final class WriteOnceOptions {
@@ -42,7 +41,7 @@ final class WriteOnceOptions {
                         "insert: a record replaces its document if its version is higher. create: the first record with an id is written, and"
                                 + " later ones are duplicates; there are no versions and no deletes. Only create writes to data streams and to aliases"
                                 + " that roll over. There a record that comes again after a rollover is written a second time."
- + " upsert: only with key.ignore=true, where each record has its own document, so that it is the same as insert.")
+                                + " upsert: only with key.ignore=true, where each record has its own document, so that it is the same as insert.")
                 .add(
                         TYPE,
                         ConfigDef.Type.STRING,
@@ -92,7 +91,8 @@ final class WriteOnceOptions {
 
     static Map<String, String> problems(Map<String, String> props) {
         Map<String, String> problems = new TreeMap<>();
-        if (text(props, METHOD).equalsIgnoreCase("upsert") && !text(props, DocumentOptions.KEY_IGNORE).equalsIgnoreCase("true")) {
+        if (text(props, METHOD).equalsIgnoreCase("upsert")
+                && !text(props, DocumentOptions.KEY_IGNORE).equalsIgnoreCase("true")) {
             problems.put(METHOD, UPSERTS);
         }
         boolean named = dataStreamName(props).isPresent();

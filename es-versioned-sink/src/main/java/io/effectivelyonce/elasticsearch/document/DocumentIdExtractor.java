@@ -99,8 +99,8 @@ final class DocumentIdExtractor {
 
     private static String part(Selector selector, SelectedValue found, SinkRecord record) {
         if (!found.hasValue()) {
-            throw new RecordException("there is no document id: " + selector + " is missing or null" + selector.hint(record) + "; set "
-                    + DocumentOptions.ID_FROM + " to where the id is");
+            throw new RecordException("there is no document id: " + selector + " is missing or null"
+                    + selector.hint(record) + "; set " + DocumentOptions.ID_FROM + " to where the id is");
         }
         // header converters turn both 007 and 7 into the same number, so a header must be text
         Optional<String> ofColumn =

@@ -245,7 +245,8 @@ class ConfigValidatorTest {
     @Test
     void upsertsAreAcceptedWhereEachRecordHasItsOwnDocument() {
         for (String key : List.of("write.method", "index.write.method")) {
-            assertThat(problems(changed(with(key, "UPSERT"), "key.ignore", "true"))).isEmpty();
+            assertThat(problems(changed(with(key, "UPSERT"), "key.ignore", "true")))
+                    .isEmpty();
         }
     }
 

@@ -1,11 +1,10 @@
 package io.effectivelyonce.elasticsearch.docs;
 
-import org.apache.kafka.connect.storage.Converter;
-import io.effectivelyonce.sink.json.ExactJsonConverter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.effectivelyonce.sink.json.ExactJsonConverter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -14,6 +13,7 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.json.JsonConverter;
+import org.apache.kafka.connect.storage.Converter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -54,7 +54,9 @@ class ChangeCaptureConfigsTest {
                 options.put(key.substring(prefix.length()), value);
             }
         });
-        Converter converter = config(file).get("value.converter").equals(ExactJsonConverter.class.getName()) ? new ExactJsonConverter() : new JsonConverter();
+        Converter converter = config(file).get("value.converter").equals(ExactJsonConverter.class.getName())
+                ? new ExactJsonConverter()
+                : new JsonConverter();
         converter.configure(options, false);
         return converter;
     }

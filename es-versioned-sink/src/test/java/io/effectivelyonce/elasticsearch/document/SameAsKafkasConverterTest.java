@@ -31,7 +31,8 @@ class SameAsKafkasConverterTest {
     @ParameterizedTest
     @ValueSource(strings = {"base64", "numeric"})
     void bothReadTheSameSchemasAndValues(String decimals) {
-        Map<String, String> options = Map.of("schemas.enable", "true", "replace.null.with.default", "false", "decimal.format", decimals);
+        Map<String, String> options =
+                Map.of("schemas.enable", "true", "replace.null.with.default", "false", "decimal.format", decimals);
         ExactJsonConverter exact = new ExactJsonConverter();
         exact.configure(options, false);
         try (JsonConverter kafkas = new JsonConverter()) {
@@ -44,14 +45,18 @@ class SameAsKafkasConverterTest {
                     SchemaAndValue read = exact.toConnectData("t", written);
 
                     assertThat(read).isEqualTo(kafkas.toConnectData("t", written));
-                    assertThat(kafkas.fromConnectData("t", read.schema(), read.value())).hasSameSizeAs(written);
+                    assertThat(kafkas.fromConnectData("t", read.schema(), read.value()))
+                            .hasSameSizeAs(written);
                 }
             }
         }
     }
 
     private SchemaBuilder struct(int depth) {
-        SchemaBuilder struct = SchemaBuilder.struct().name("tables.public.orders.Value").version(2).doc("rows");
+        SchemaBuilder struct = SchemaBuilder.struct()
+                .name("tables.public.orders.Value")
+                .version(2)
+                .doc("rows");
         for (int field = random.nextInt(8); field > 0; field--) {
             struct.field("\"f" + field, schema(depth));
         }
@@ -98,7 +103,9 @@ class SameAsKafkasConverterTest {
         }
         return switch (String.valueOf(schema.name())) {
             case Decimal.LOGICAL_NAME ->
-                new BigDecimal(new BigInteger(100, random).negate(), Integer.parseInt(schema.parameters().get(Decimal.SCALE_FIELD)));
+                new BigDecimal(
+                        new BigInteger(100, random).negate(),
+                        Integer.parseInt(schema.parameters().get(Decimal.SCALE_FIELD)));
             case Date.LOGICAL_NAME -> Date.toLogical(schema, random.nextInt(-50_000, 50_000));
             case Time.LOGICAL_NAME -> Time.toLogical(schema, random.nextInt(86_400_000));
             case Timestamp.LOGICAL_NAME -> Timestamp.toLogical(schema, random.nextLong());
@@ -124,7 +131,8 @@ class SameAsKafkasConverterTest {
             }
             case MAP -> {
                 Map<Object, Object> map = new HashMap<>();
-                random.ints(random.nextInt(3)).forEach(any -> map.put(value(schema.keySchema()), value(schema.valueSchema())));
+                random.ints(random.nextInt(3))
+                        .forEach(any -> map.put(value(schema.keySchema()), value(schema.valueSchema())));
                 yield map;
             }
             case STRUCT -> {

@@ -26,7 +26,8 @@ class SlowServerTest {
                     return FakeElasticsearch.allApplied(bulk);
                 });
                 SinkTaskHarness task = TestConfigs.start(
-                        server.url(), Map.of("version.from", "offset", "batch.size", "100", "read.timeout.ms", "1000"))) {
+                        server.url(),
+                        Map.of("version.from", "offset", "batch.size", "100", "read.timeout.ms", "1000"))) {
             task.write(documents(0, DOCUMENTS));
 
             assertThat(task.count(Outcome.APPLIED)).isEqualTo(DOCUMENTS);

@@ -171,7 +171,7 @@ public final class CredentialOptions {
                         StatusCodes.VALIDATOR,
                         Importance.LOW,
                         "Statuses of the receiver that mean that the token has expired, so that a new one is fetched. For a token that came"
- + " without expires_in, 403 means that too.");
+                                + " without expires_in, 403 means that too.");
     }
 
     private static void webhooks(OptionGroup group) {

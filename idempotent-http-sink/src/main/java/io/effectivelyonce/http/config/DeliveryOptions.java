@@ -121,7 +121,7 @@ public final class DeliveryOptions {
                         Importance.HIGH,
                         "What to do with a request without a valid idempotency key if it is unknown, after a crash or a timeout, whether it"
                                 + " was processed. resend: send it again; it may take effect twice (at-least-once). skip: don't send it again; it may"
- + " never take effect (at-most-once). fail: stop the task at the record. reconcile: ask the receiver at reconcile.url. All"
+                                + " never take effect (at-most-once). fail: stop the task at the record. reconcile: ask the receiver at reconcile.url. All"
                                 + " but resend require the delivery table. Default: fail with a delivery table, resend without."
                                 + " If this is set, the id of a signed webhook doesn't count as a key, because receivers needn't honour it.")
                 .add(

@@ -148,8 +148,10 @@ public final class ConfiguredCredentials implements RequestCredentials {
         }
         if (config.type() == AuthType.OAUTH2) {
             // a token without a stated lifetime is replaced only when it is refused, and some services do that with 403
-            boolean mayHaveExpired = status == FORBIDDEN && !tokens.orElseThrow().knowsLifetime();
-            return (mayHaveExpired || config.oauth().orElseThrow().renewOn().contains(status)) && headers.stream()
+            boolean mayHaveExpired =
+                    status == FORBIDDEN && !tokens.orElseThrow().knowsLifetime();
+            return (mayHaveExpired || config.oauth().orElseThrow().renewOn().contains(status))
+                    && headers.stream()
                             .filter(header -> header.getKey().equals("Authorization"))
                             .allMatch(header -> tokens.orElseThrow()
                                     .refused(header.getValue().substring(BEARER.length())));

@@ -1,11 +1,11 @@
 package io.effectivelyonce.http.delivery;
 
-import java.util.Locale;
 import io.effectivelyonce.http.config.AnswerMeaning;
 import io.effectivelyonce.http.config.AnswerRules;
 import io.effectivelyonce.http.config.RequestOptions;
 import io.effectivelyonce.http.config.RetryOptions;
 import io.effectivelyonce.httpcommon.StatusCodes;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -109,14 +109,16 @@ final class AnswerClassifier {
     /** Whether a response may mean that the key was used with another body: 409, or the IETF draft's 422 or Stripe's 400 with a word about it. */
     static boolean isKeyConflict(int status, Supplier<String> body) {
         return status == 409
-                || ((status == 400 || status == 422) && body.get().toLowerCase(Locale.ROOT).contains("idempoten"));
+                || ((status == 400 || status == 422)
+                        && body.get().toLowerCase(Locale.ROOT).contains("idempoten"));
     }
 
     /** What to check after this status, as the end of a message. */
     static String remedy(int status) {
         return CREDENTIALS.contains(status) || CONFIGURATION.contains(status)
                 ? "; check the credentials, " + RequestOptions.URL + " and " + RequestOptions.METHOD
-                        + ". If the receiver means the record, add reject:" + status + ":TEXT to " + RetryOptions.RULES + ", with a text that only those responses contain"
+                        + ". If the receiver means the record, add reject:" + status + ":TEXT to " + RetryOptions.RULES
+                        + ", with a text that only those responses contain"
                 : "";
     }
 

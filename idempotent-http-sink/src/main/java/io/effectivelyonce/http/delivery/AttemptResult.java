@@ -21,7 +21,8 @@ record AttemptResult(
         String message,
         Optional<Duration> pause,
         Optional<String> excerpt,
-        boolean keyConflict, boolean atOnce) {
+        boolean keyConflict,
+        boolean atOnce) {
 
     static AttemptResult of(AttemptOutcome outcome, String cause, String message) {
         return new AttemptResult(outcome, false, cause, message, Optional.empty(), Optional.empty(), false, false);

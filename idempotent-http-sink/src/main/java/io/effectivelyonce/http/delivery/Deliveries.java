@@ -1,6 +1,5 @@
 package io.effectivelyonce.http.delivery;
 
-import io.effectivelyonce.sink.limit.InFlightLimit;
 import io.effectivelyonce.http.config.HttpSinkConfig;
 import io.effectivelyonce.http.request.DeliveryRequest;
 import io.effectivelyonce.http.table.Claim;
@@ -11,6 +10,7 @@ import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.limit.InFlightLimit;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -78,9 +78,9 @@ final class Deliveries {
             LongSupplier nanos) {
         long now = nanos.getAsLong();
         this.policy = new RetryPolicy(config);
-        this.health = new ReceiverHealth(
-                policy.newBackoff(), config.longestRequestedPause(), now);
-        this.limits = new RequestLimits(config, health, new InFlightLimit(config.receiver().maxInFlight(), metrics.ofTask(), nanos), now);
+        this.health = new ReceiverHealth(policy.newBackoff(), config.longestRequestedPause(), now);
+        this.limits = new RequestLimits(
+                config, health, new InFlightLimit(config.receiver().maxInFlight(), metrics.ofTask(), nanos), now);
         this.failing = new FailingRecords(config.retry(), health, metrics);
         this.unknownRequests = new UnknownRequests(config.onUnknown(), metrics);
         this.claims = new EventClaims(config, metrics);

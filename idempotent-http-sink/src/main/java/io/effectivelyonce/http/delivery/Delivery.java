@@ -49,7 +49,7 @@ final class Delivery {
     private OptionalLong lastError = OptionalLong.empty();
     private OptionalLong lastFailure = OptionalLong.empty();
     private OptionalLong firstError = OptionalLong.empty();
-private long errorNanos;
+    private long errorNanos;
     private int refusals;
 
     Delivery(PendingRecord<DeliveryRequest> pending, Backoff backoff) {

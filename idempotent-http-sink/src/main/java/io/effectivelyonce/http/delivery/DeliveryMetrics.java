@@ -51,7 +51,7 @@ public final class DeliveryMetrics {
     private final TaggedCounter retries;
     private final TaggedCounter unknown;
     private final TaskMetrics ofTask;
-private final WaitingMetrics waiting;
+    private final WaitingMetrics waiting;
     private final TooOldRecords tooOld;
     private final ReusedOffsets reusedOffsets;
     private volatile long waitingSince;
@@ -59,7 +59,7 @@ private final WaitingMetrics waiting;
 
     public DeliveryMetrics(TaskMetrics metrics) {
         this.ofTask = metrics;
-this.retries = new TaggedCounter(RETRIES, metrics);
+        this.retries = new TaggedCounter(RETRIES, metrics);
         this.unknown = new TaggedCounter(UNKNOWN, metrics);
         metrics.show(REQUESTS, requests::sum);
         metrics.show(REQUEST_MS_AVG, requestMillis::average);
@@ -74,9 +74,11 @@ this.retries = new TaggedCounter(RETRIES, metrics);
         waiting.add(() -> waitingSince, () -> waitCause);
     }
 
-    TaskMetrics ofTask() { return ofTask; }
+    TaskMetrics ofTask() {
+        return ofTask;
+    }
 
-WaitingMetrics waiting() {
+    WaitingMetrics waiting() {
         return waiting;
     }
 

@@ -21,7 +21,6 @@ final class ReceiverHealth {
     /** How many different records in a row have to fail before all others wait too, and none is rejected. */
     private static final int OUTAGE = 5;
 
-    
     private final Backoff pauses;
     private final Duration longestRequested;
     private final RepeatedWarning refusalWarning = new RepeatedWarning(InstantSource.system());
@@ -37,7 +36,7 @@ final class ReceiverHealth {
 
     /** @param longestRequested the longest pause that the receiver can request */
     ReceiverHealth(Backoff pauses, Duration longestRequested, long now) {
-        
+
         this.pauses = pauses;
         this.longestRequested = longestRequested;
         this.pauseBegan = now;
@@ -46,7 +45,9 @@ final class ReceiverHealth {
     }
 
     /** Whether no request has succeeded since the last pause. */
- boolean isProbing() { return probing; }
+    boolean isProbing() {
+        return probing;
+    }
 
     /** How many nanoseconds are left of a pause; 0 or less if there is none. */
     long pauseLeft(long now) {

@@ -1,7 +1,7 @@
 package io.effectivelyonce.http.delivery;
 
-import io.effectivelyonce.sink.limit.InFlightLimit;
 import io.effectivelyonce.http.config.HttpSinkConfig;
+import io.effectivelyonce.sink.limit.InFlightLimit;
 import java.time.Duration;
 
 /** Decides how many requests are recorded and sent at once. Used only by the delivery thread; all times are on the clock of {@link System#nanoTime()}. */
@@ -19,8 +19,8 @@ final class RequestLimits {
 
     private final ReceiverHealth health;
     private final InFlightLimit limit;
-private final long requestTimeout;
-private final RequestRate rate;
+    private final long requestTimeout;
+    private final RequestRate rate;
     private final int aheadFactor;
     private boolean fast;
     private int inFlight;
@@ -30,8 +30,8 @@ private final RequestRate rate;
     RequestLimits(HttpSinkConfig config, ReceiverHealth health, InFlightLimit limit, long now) {
         int withTable = config.reliesOnKeys() ? AHEAD_WITH_KEYS : AHEAD_WITHOUT_KEYS;
         this.health = health;
-this.limit = limit;
-this.requestTimeout = config.receiver().requestTimeout().toNanos();
+        this.limit = limit;
+        this.requestTimeout = config.receiver().requestTimeout().toNanos();
         this.rate = new RequestRate(config.receiver().maxRequestsPerSecond(), now);
         this.aheadFactor = config.deliveryTable().isPresent() ? withTable : 0;
     }
@@ -41,9 +41,11 @@ this.requestTimeout = config.receiver().requestTimeout().toNanos();
         return Math.max(health.pauseLeft(now), rate.pauseLeft(now));
     }
 
-    private int allowed() { return health.isProbing() ? 1 : limit.current(); }
+    private int allowed() {
+        return health.isProbing() ? 1 : limit.current();
+    }
 
-private int ahead() {
+    private int ahead() {
         return fast ? aheadFactor * allowed() : 0;
     }
 
@@ -79,7 +81,10 @@ private int ahead() {
         return inFlight < allowed();
     }
 
-    InFlightLimit.Work requestBegan(long now) { inFlight++; rate.began(now); return limit.begin(1);
+    InFlightLimit.Work requestBegan(long now) {
+        inFlight++;
+        rate.began(now);
+        return limit.begin(1);
     }
 
     void requestEnded(InFlightLimit.Work work, AttemptResult result, long nanos) {

@@ -1,6 +1,5 @@
 package io.effectivelyonce.http.delivery;
 
-import java.util.function.Supplier;
 import io.effectivelyonce.http.config.HttpSinkConfig;
 import io.effectivelyonce.http.request.DeliveryRequest;
 import io.effectivelyonce.httpcommon.HttpResult;
@@ -12,6 +11,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Sends single requests, and says what their responses mean. */
 final class RequestSender implements Sender {
@@ -96,15 +96,21 @@ final class RequestSender implements Sender {
         boolean sent = none.failure() == Failure.TOO_LATE || none.failure() == Failure.CUT;
         boolean idle = none.failure() == Failure.CUT && keyed && delivery.isFirst(Delivery.Once.LOST_CONNECTION);
         return new AttemptResult(
-                AttemptOutcome.UNAVAILABLE, sent, "none", none.message(), Optional.empty(), Optional.empty(), false, idle);
+                AttemptOutcome.UNAVAILABLE,
+                sent,
+                "none",
+                none.message(),
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                idle);
     }
 
     private AttemptResult classify(DeliveryRequest request, HttpResult.Response response) {
         int status = response.status();
         Function<String, Optional<String>> header = response.headers()::firstValue;
         Supplier<String> body = () -> new String(response.body(), StandardCharsets.UTF_8);
-AnswerClassifier.Meaning meaning = classifier.classify(
-                request.method(), status, header, body);
+        AnswerClassifier.Meaning meaning = classifier.classify(request.method(), status, header, body);
         boolean delivered = meaning.outcome() == AttemptOutcome.DELIVERED;
         String message = switch (meaning.outcome()) {
             case DELIVERED -> "";
@@ -121,7 +127,8 @@ AnswerClassifier.Meaning meaning = classifier.classify(
                 delivered
                         ? RequestedPause.afterSuccess(header, Instant.now())
                         : RequestedPause.in(header, Instant.now()),
-                delivered ? excerpts.ofSuccess(header, response.body()) : excerpts.ofFailure(response.body()), AnswerClassifier.isKeyConflict(status, body),
+                delivered ? excerpts.ofSuccess(header, response.body()) : excerpts.ofFailure(response.body()),
+                AnswerClassifier.isKeyConflict(status, body),
                 false);
     }
 

@@ -69,7 +69,8 @@ final class RetryPolicy {
      *
      * @param sent when the attempt was sent
      */
-    Optional<RecordException> fault(Delivery delivery, AttemptResult result, ReceiverHealth health, long sent, long now) {
+    Optional<RecordException> fault(
+            Delivery delivery, AttemptResult result, ReceiverHealth health, long sent, long now) {
         return whyInvalid(delivery, result, health, sent, now)
                 .map(why -> withDoubt(why, delivery, result))
                 .map(why -> new RecordException(why)
@@ -85,12 +86,11 @@ final class RetryPolicy {
                     + "the receiver seems to know the idempotency key from a request with another body, as after a lost response and a change"
                     + " of the template; ask it before you send this again. Otherwise " + why;
         }
-        return delivery.doubt().isPresent()
-                ? why + "; " + RecordException.MAY_BE_PROCESSED
-                : why;
+        return delivery.doubt().isPresent() ? why + "; " + RecordException.MAY_BE_PROCESSED : why;
     }
 
-    private Optional<String> whyInvalid(Delivery delivery, AttemptResult result, ReceiverHealth health, long sent, long now) {
+    private Optional<String> whyInvalid(
+            Delivery delivery, AttemptResult result, ReceiverHealth health, long sent, long now) {
         if (result.outcome() == AttemptOutcome.INVALID) {
             return Optional.of(result.message());
         }
@@ -101,9 +101,11 @@ final class RetryPolicy {
             case MISCONFIGURED, FORBIDDEN -> failsAlone;
             default -> false;
         };
-        // Whatever fails now, a record that failed while others succeeded is at fault. Waiting would hold the offset below those others.
-        boolean suspectsReceiver = delivery.firstError(result.outcome().isError(), sent).stream().noneMatch(health::succeededAfter)
-                && health.allFail();
+        // Whatever fails now, a record that failed while others succeeded is at fault. Waiting would hold the offset
+        // below those others.
+        boolean suspectsReceiver =
+                delivery.firstError(result.outcome().isError(), sent).stream().noneMatch(health::succeededAfter)
+                        && health.allFail();
         if (!suspectsReceiver && refused && delivery.refused() >= maxRefusals(result)) {
             return Optional.of("the receiver refuses the request repeatedly (" + result.message()
                     + "); compare the record with what the receiver's API expects");

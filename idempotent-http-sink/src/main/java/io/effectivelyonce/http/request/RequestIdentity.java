@@ -38,8 +38,8 @@ final class RequestIdentity {
         return ids.read(record)
                 .orElseThrow(() -> new RecordException(
                         config.onMissingId(),
-                        "the record has no event id at " + ids.places() + ids.hint(record) + "; set " + IdempotencyOptions.ID_FROM
-                                + " to where it is in the records"))
+                        "the record has no event id at " + ids.places() + ids.hint(record) + "; set "
+                                + IdempotencyOptions.ID_FROM + " to where it is in the records"))
                 .text();
     }
 

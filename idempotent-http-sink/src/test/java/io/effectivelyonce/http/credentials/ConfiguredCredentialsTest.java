@@ -266,7 +266,7 @@ class ConfiguredCredentialsTest {
 
     @Test
     void aTokenThatTheReceiverRefusesIsReplacedOnce() throws Exception {
-answer = "{\"access_token\":\"one\",\"expires_in\":3600}";
+        answer = "{\"access_token\":\"one\",\"expires_in\":3600}";
         ConfiguredCredentials credentials = credentials("auth.type", "OAUTH2");
         var first = headers(credentials, request());
         answer = "{\"access_token\":\"two\"}";

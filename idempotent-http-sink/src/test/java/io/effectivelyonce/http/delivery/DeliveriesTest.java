@@ -134,9 +134,11 @@ class DeliveriesTest {
     }
 
     /** Answers the requests that are due, and lets a minute pass. */
-    private void answerAll(AttemptOutcome outcome, int status) { answerAll(outcome, status, 60 * SECOND); }
+    private void answerAll(AttemptOutcome outcome, int status) {
+        answerAll(outcome, status, 60 * SECOND);
+    }
 
-private void answerAll(AttemptOutcome outcome, int status, long thenNanos) {
+    private void answerAll(AttemptOutcome outcome, int status, long thenNanos) {
         grantClaims();
         while (!inFlight.isEmpty()) {
             inFlight.remove().accept(AttemptResult.of(outcome, Integer.toString(status), "status " + status));

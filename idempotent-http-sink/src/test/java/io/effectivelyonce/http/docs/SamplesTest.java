@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 /** The samples in connect-configs send requests that match the published API descriptions of their receivers. */
 class SamplesTest {
     private static final ObjectMapper JSON = new ObjectMapper();
-private static final String TRACE = "00-" + "a".repeat(32) + "-" + "b".repeat(16) + "-01";
+    private static final String TRACE = "00-" + "a".repeat(32) + "-" + "b".repeat(16) + "-01";
 
     /** github.com/resend/resend-openapi, resend.yaml, SendEmailRequest: from, to and subject, and one of html, text and template. */
     @Test
@@ -111,7 +111,7 @@ private static final String TRACE = "00-" + "a".repeat(32) + "-" + "b".repeat(16
         ConnectHeaders headers = new ConnectHeaders();
         headers.addString("id", Records.ID);
         headers.addString("eventType", "OrderPaid");
-headers.addString("traceparent", TRACE);
+        headers.addString("traceparent", TRACE);
         Object read = converter
                 .toConnectData("events", value.getBytes(StandardCharsets.UTF_8))
                 .value();

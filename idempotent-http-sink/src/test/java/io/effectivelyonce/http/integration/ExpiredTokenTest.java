@@ -53,7 +53,7 @@ class ExpiredTokenTest {
     @ParameterizedTest
     @CsvSource({
         "401, retry.on.status.codes, 429",
-"403, retry.on.status.codes, 429",
+        "403, retry.on.status.codes, 429",
         "401, retry.on.status.codes, 400-",
         "401, response.rules, wait:401",
         "401, response.rules, reject:400-499",

@@ -20,11 +20,19 @@ class ProbablyDeliveredTest {
         "Idempotency-Key, 422, probably delivered: no, false",
         "'', 409, exists, false"
     })
-    void theDeadLetterOfAKeyThatWasUsedWithAnotherBodySaysSo(String header, int status, String text, boolean delivered) {
-        try (Receiver receiver = Receiver.start().treating(any -> Reply.refused(status).saying(text));
+    void theDeadLetterOfAKeyThatWasUsedWithAnotherBodySaysSo(
+            String header, int status, String text, boolean delivered) {
+        try (Receiver receiver =
+                        Receiver.start().treating(any -> Reply.refused(status).saying(text));
                 SinkTaskHarness task = TestConfigs.start(
                         receiver.url(),
-                        Map.of("idempotency.key.header", header, "response.rules", "reject:409", "response.error.max.length", "100"))) {
+                        Map.of(
+                                "idempotency.key.header",
+                                header,
+                                "response.rules",
+                                "reject:409",
+                                "response.error.max.length",
+                                "100"))) {
             task.write(SinkRecords.newTopic().mails(1));
 
             String message = task.deadLetters().get(0).error().getMessage();

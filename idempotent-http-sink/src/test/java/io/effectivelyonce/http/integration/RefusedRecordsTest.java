@@ -1,6 +1,5 @@
 package io.effectivelyonce.http.integration;
 
-import org.apache.kafka.connect.data.Schema;
 import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +10,7 @@ import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -117,7 +117,8 @@ class RefusedRecordsTest {
     @Test
     void aFieldOfJsonThatWasReadAsTextNamesTheConverter() {
         try (Receiver receiver = Receiver.start();
-                SinkTaskHarness task = TestConfigs.start(receiver.url() + "/${guid}", Map.of("event.id.from", "topic,partition,offset"))) {
+                SinkTaskHarness task = TestConfigs.start(
+                        receiver.url() + "/${guid}", Map.of("event.id.from", "topic,partition,offset"))) {
             task.write(new SinkRecord("mails", 0, null, null, Schema.STRING_SCHEMA, "{\"guid\": 1}", 0));
 
             assertThat(task.deadLetters().get(0).error())

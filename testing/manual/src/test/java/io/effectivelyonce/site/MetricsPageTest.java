@@ -1,10 +1,10 @@
 package io.effectivelyonce.site;
 
-import io.effectivelyonce.sink.limit.InFlightLimit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.core.metrics.Metric;
 import io.effectivelyonce.sink.OutcomeMetrics;
+import io.effectivelyonce.sink.limit.InFlightLimit;
 import io.effectivelyonce.sink.replay.ReusedOffsets;
 import io.effectivelyonce.sink.replay.TooOldRecords;
 import io.effectivelyonce.sink.task.LostRecords;
@@ -44,7 +44,11 @@ class MetricsPageTest {
                 "Every sink",
                 Stream.concat(
                                 OutcomeMetrics.METRICS.stream(),
-                                Stream.of(TooOldRecords.METRIC, ReusedOffsets.METRIC, LostRecords.METRIC, InFlightLimit.METRIC))
+                                Stream.of(
+                                        TooOldRecords.METRIC,
+                                        ReusedOffsets.METRIC,
+                                        LostRecords.METRIC,
+                                        InFlightLimit.METRIC))
                         .toList());
         sections.put("dedupe-jdbc-sink", metrics("io.effectivelyonce.jdbc.writer.WriterMetrics"));
         sections.put("es-versioned-sink", metrics("io.effectivelyonce.elasticsearch.bulk.BulkMetrics"));

@@ -83,6 +83,10 @@ public final class EventIdExtractor {
 
     /** For a message about a record without an id: the {@linkplain Selector#hint hint} of a selector, or nothing. */
     public String hint(SinkRecord record) {
-        return selectors.stream().map(selector -> selector.hint(record)).filter(hint -> !hint.isEmpty()).findFirst().orElse("");
+        return selectors.stream()
+                .map(selector -> selector.hint(record))
+                .filter(hint -> !hint.isEmpty())
+                .findFirst()
+                .orElse("");
     }
 }

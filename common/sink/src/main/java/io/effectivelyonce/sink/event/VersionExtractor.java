@@ -45,8 +45,7 @@ public final class VersionExtractor {
     public long of(SinkRecord record) {
         SelectedValue found = from.select(record);
         if (!found.hasValue()) {
-            throw invalid("is missing or null"
-                    + from.hint(record));
+            throw invalid("is missing or null" + from.hint(record));
         }
         if (found.value() instanceof String text && text.length() <= DIGITS_OF_A_LONG && isWhole(text)) {
             return nonNegative(Long.parseLong(text)); // the usual case: a header is text

@@ -1,7 +1,5 @@
 package io.effectivelyonce.sink.json;
 
-import java.util.Set;
-import java.util.Optional;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
@@ -14,8 +12,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import org.apache.kafka.common.config.ConfigDef;
-import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.connect.components.Versioned;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
@@ -31,9 +30,9 @@ public final class ExactJsonConverter implements Converter, Versioned {
     private static final String DECIMALS = "decimal.handling.mode";
 
     private static final String SCHEMA = "schema";
-private static final String PAYLOAD = "payload";
+    private static final String PAYLOAD = "payload";
 
-private enum Decimals {
+    private enum Decimals {
         PRECISE,
         DOUBLE,
         STRING
@@ -44,7 +43,6 @@ private enum Decimals {
                     SCHEMAS,
                     ConfigDef.Type.BOOLEAN,
                     false,
-                    
                     ConfigDef.Importance.LOW,
                     "Whether each record contains its schema, as Connect's JsonConverter writes it with schemas.enable=true.")
             .define(
@@ -58,8 +56,8 @@ private enum Decimals {
 
     private final JsonFactory json = new JsonFactory();
     private final KnownSchemas known = new KnownSchemas();
-private Decimals chosen = Decimals.PRECISE;
-private boolean schemas;
+    private Decimals chosen = Decimals.PRECISE;
+    private boolean schemas;
 
     @Override
     public String version() {
@@ -74,8 +72,8 @@ private boolean schemas;
     @Override
     public void configure(Map<String, ?> configs, boolean isKey) {
         Map<String, Object> options = OPTIONS.parse(configs);
-schemas = (Boolean) options.get(SCHEMAS);
-chosen = Decimals.valueOf(options.get(DECIMALS).toString().toUpperCase(Locale.ROOT));
+        schemas = (Boolean) options.get(SCHEMAS);
+        chosen = Decimals.valueOf(options.get(DECIMALS).toString().toUpperCase(Locale.ROOT));
     }
 
     @Override
@@ -94,12 +92,17 @@ chosen = Decimals.valueOf(options.get(DECIMALS).toString().toUpperCase(Locale.RO
 
     private SchemaAndValue withSchema(String topic, byte[] record) {
         Optional<KnownSchemas.Known> recognised = known.find(topic, record);
-        if (recognised.isPresent() && rest(recognised.get(), record) instanceof Map<?, ?> rest && rest.size() == 1 && rest.containsKey(PAYLOAD)) {
+        if (recognised.isPresent()
+                && rest(recognised.get(), record) instanceof Map<?, ?> rest
+                && rest.size() == 1
+                && rest.containsKey(PAYLOAD)) {
             return typed(recognised.get().schema(), rest.get(PAYLOAD));
         }
-        if (!(read(record, Decimals.PRECISE) instanceof Map<?, ?> envelope) || !envelope.keySet().equals(Set.of(SCHEMA, PAYLOAD))) {
-            throw new DataException("the record must have exactly the fields schema and payload; for plain JSON set the converter's "
-                    + SCHEMAS + " to false");
+        if (!(read(record, Decimals.PRECISE) instanceof Map<?, ?> envelope)
+                || !envelope.keySet().equals(Set.of(SCHEMA, PAYLOAD))) {
+            throw new DataException(
+                    "the record must have exactly the fields schema and payload; for plain JSON set the converter's "
+                            + SCHEMAS + " to false");
         }
         if (envelope.get(SCHEMA) == null) {
             return new SchemaAndValue(null, ((Map<?, ?>) read(record, chosen)).get(PAYLOAD));
@@ -181,7 +184,9 @@ chosen = Decimals.valueOf(options.get(DECIMALS).toString().toUpperCase(Locale.RO
     /** Negative zero stays a double, because a decimal can't represent it. */
     private static Object decimal(Decimals decimals, JsonParser json) throws IOException {
         BigDecimal number = json.getDecimalValue();
-        return number.signum() == 0 && json.getText().startsWith("-") ? (Object) (-0.0) : inChosenForm(decimals, json, number);
+        return number.signum() == 0 && json.getText().startsWith("-")
+                ? (Object) (-0.0)
+                : inChosenForm(decimals, json, number);
     }
 
     private static Object inChosenForm(Decimals decimals, JsonParser json, Number exact) throws IOException {

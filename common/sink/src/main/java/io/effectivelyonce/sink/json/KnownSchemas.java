@@ -36,7 +36,8 @@ final class KnownSchemas {
         }
 
         private boolean begins(byte[] record) {
-            return record.length > beginning.length && Arrays.equals(beginning, 0, beginning.length, record, 0, beginning.length);
+            return record.length > beginning.length
+                    && Arrays.equals(beginning, 0, beginning.length, record, 0, beginning.length);
         }
 
         /** A JSON object with the other fields of the record. */
@@ -49,7 +50,9 @@ final class KnownSchemas {
 
     synchronized Optional<Known> find(String topic, byte[] record) {
         Deque<Known> ofTopic = byTopic.get(topic);
-        return ofTopic == null ? Optional.empty() : ofTopic.stream().filter(known -> known.begins(record)).findFirst();
+        return ofTopic == null
+                ? Optional.empty()
+                : ofTopic.stream().filter(known -> known.begins(record)).findFirst();
     }
 
     /** Remembers the schema of a valid record, if it comes first there. */

@@ -33,15 +33,18 @@ final class TypedValues {
     static Object of(Schema schema, Object json, String name) {
         if (json == null) {
             if (!schema.isOptional() && schema.defaultValue() == null) {
-                throw new DataException("'" + name + "' is missing or null, but its schema requires it; correct it in the producer");
+                throw new DataException(
+                        "'" + name + "' is missing or null, but its schema requires it; correct it in the producer");
             }
             return schema.isOptional() ? null : schema.defaultValue();
         }
         try {
             return typed(schema, json, name);
-        } catch (ClassCastException | ArithmeticException | IllegalArgumentException e) { // their messages may quote the value
-            throw new DataException("'" + name + "' doesn't fit the type " + schema.type().getName()
-                    + " of its schema; correct it in the producer");
+        } catch (ClassCastException
+                | ArithmeticException
+                | IllegalArgumentException e) { // their messages may quote the value
+            throw new DataException("'" + name + "' doesn't fit the type "
+                    + schema.type().getName() + " of its schema; correct it in the producer");
         }
     }
 
@@ -54,7 +57,8 @@ final class TypedValues {
             case INT32 -> int32(schema, exact(json).intValueExact());
             case INT64 -> int64(schema, exact(json).longValueExact());
             case FLOAT32 -> isNotFinite(json) ? Float.parseFloat((String) json) : finite(((Number) json).floatValue());
-            case FLOAT64 -> isNotFinite(json) ? Double.parseDouble((String) json) : finite(((Number) json).doubleValue());
+            case FLOAT64 ->
+                isNotFinite(json) ? Double.parseDouble((String) json) : finite(((Number) json).doubleValue());
             case BYTES -> bytes(schema, json);
             case ARRAY -> array(schema, (List<?>) json, name);
             case MAP -> map(schema, json, name);

@@ -32,7 +32,7 @@ public final class ReusedOffsets {
     private static final Duration CLOCK_SKEW = Duration.ofSeconds(5);
 
     private final long startedAt = System.currentTimeMillis();
-private final String remedy;
+    private final String remedy;
     private final LongAdder count = new LongAdder();
     private final RepeatedWarning warning = new RepeatedWarning(InstantSource.system());
 

@@ -78,7 +78,9 @@ public final class Selector {
             if (root == SelectorRoot.HEADER && depth == 0) {
                 record.headers().forEach(header -> names.add(header.key()));
             } else {
-                Object parent = new Selector(root, path.subList(0, depth), text).select(record, item).value();
+                Object parent = new Selector(root, path.subList(0, depth), text)
+                        .select(record, item)
+                        .value();
                 if (depth == 0 && root != SelectorRoot.ITEM && (parent instanceof String || parent instanceof byte[])) {
                     return Optional.of(withoutFields(parent instanceof String));
                 }
@@ -98,12 +100,15 @@ public final class Selector {
 
     /** The {@link #nearMiss} in brackets after a space, or nothing. */
     public String hint(SinkRecord record) {
-        return nearMiss(record, SelectedValue.missing()).map(hint -> " (" + hint + ")").orElse("");
+        return nearMiss(record, SelectedValue.missing())
+                .map(hint -> " (" + hint + ")")
+                .orElse("");
     }
 
     private String withoutFields(boolean isText) {
-        return "the record's " + root.word() + " has no fields: it is " + (isText ? "text, as StringConverter" : "bytes, as ByteArrayConverter")
-                + " reads it; for JSON set " + root.word() + ".converter=io.effectivelyonce.sink.json.ExactJsonConverter";
+        return "the record's " + root.word() + " has no fields: it is "
+                + (isText ? "text, as StringConverter" : "bytes, as ByteArrayConverter") + " reads it; for JSON set "
+                + root.word() + ".converter=io.effectivelyonce.sink.json.ExactJsonConverter";
     }
 
     private static List<String> fieldNames(Object parent) {

@@ -51,14 +51,17 @@ class JsonWithSchemasTest {
         assertThat(value("'type':'double'", "'NaN'")).isEqualTo(Double.NaN);
         assertThat(value("'type':'float'", "'-Infinity'")).isEqualTo(Float.NEGATIVE_INFINITY);
         assertThat(value("'type':'double'", "-0.0")).isEqualTo(-0.0);
-        assertThat(value("'type':'bytes','name':'org.apache.kafka.connect.data.Decimal','parameters':{'scale':'3'}", "12345678901234567.890"))
+        assertThat(value(
+                        "'type':'bytes','name':'org.apache.kafka.connect.data.Decimal','parameters':{'scale':'3'}",
+                        "12345678901234567.890"))
                 .isEqualTo(new BigDecimal("12345678901234567.890"));
     }
 
     @Test
     void theEnvelopeMayHaveSpacesAnotherOrderOrNoSchema() {
         for (int time = 0; time < 2; time++) {
-            assertThat(read("{ 'schema': {'type': 'int8'} , 'payload': 1 }").value()).isEqualTo((byte) 1);
+            assertThat(read("{ 'schema': {'type': 'int8'} , 'payload': 1 }").value())
+                    .isEqualTo((byte) 1);
             assertThat(read("{'payload':1,'schema':{'type':'int16'}}").value()).isEqualTo((short) 1);
             assertThat(read("{'schema':null,'payload':1}")).isEqualTo(new SchemaAndValue(null, 1L));
         }
@@ -69,8 +72,17 @@ class JsonWithSchemasTest {
     @CsvSource(
             quoteCharacter = '"',
             value = {
-                "int8, 777", "int32, 777.5", "int64, 77777777777777777777", "int64, 777e999999999", "int32, '777'", "float, 777e99",
-                "double, '777'", "boolean, 777", "string, 777", "bytes, '777!'", "string, null"
+                "int8, 777",
+                "int32, 777.5",
+                "int64, 77777777777777777777",
+                "int64, 777e999999999",
+                "int32, '777'",
+                "float, 777e99",
+                "double, '777'",
+                "boolean, 777",
+                "string, 777",
+                "bytes, '777!'",
+                "string, null"
             })
     void aValueThatDoesNotFitIsRefusedAndNotQuoted(String type, String value) {
         assertThatThrownBy(() -> value("'type':'" + type + "'", value))

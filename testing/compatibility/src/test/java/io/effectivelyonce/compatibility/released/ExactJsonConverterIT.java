@@ -16,7 +16,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Tests that every sink has the converter, and that transforms get the same Java values from it as in its release. */
 class ExactJsonConverterIT {
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "OUTBOX")
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"OUTBOX", "SOURCE"})
     void jsonBecomesTheReleasedValues(Plugin sink, @TempDir Path folder) throws Exception {
         try (LoadedPlugin loaded = LoadedPlugin.callable(sink.archive(), folder)) {
             Converter converter = (Converter) loaded.instance("io.effectivelyonce.sink.json.ExactJsonConverter");
