@@ -36,6 +36,25 @@ class GuaranteesPageTest {
         assertThat(PROOF.matcher(page).results()).allSatisfy(proof -> exists(tests, proof));
     }
 
+    @Test
+    void aTestThatTheBuildLeavesOutIsMarked() throws IOException {
+        Map<String, String> tests = Sources.of("test");
+        String page = Sources.page("contributing/guarantee-tests.md");
+
+        assertThat(PROOF.matcher(page).results())
+                .filteredOn(proof -> proof.group(2) != null)
+                .allSatisfy(proof -> assertThat(page.startsWith(" (slow)", proof.end()))
+                        .as("whether %s is marked as slow", proof.group())
+                        .isEqualTo(isSlow(tests.get(proof.group(1)), proof.group(2))));
+    }
+
+    /** Whether the tag is among the annotations of the outer class or of the method. */
+    private static boolean isSlow(String source, String method) {
+        return Pattern.compile("(?m)^@Tag\\(\"slow\"\\)|@Tag\\(\"slow\"\\)\\s+(@.*\\s+)*void " + method + "\\(")
+                .matcher(source)
+                .find();
+    }
+
     private static void exists(Map<String, String> tests, MatchResult proof) {
         assertThat(tests).containsKey(proof.group(1));
         if (proof.group(2) != null) {

@@ -117,7 +117,8 @@ public final class Chaos implements Callable<Integer> {
             for (int i = 0; i < rounds && !onlyScenarios; i++) {
                 Path servers = folder.resolve("round-" + (first + i));
                 log.tell("Logs in " + servers.resolve("logs"));
-                Round.Result result = new Round(checkout, servers, first + i, 0, number(), limit()).run(source, log);
+                List<Schedule.Step> steps = new Schedule(first + i).steps(number());
+                Round.Result result = new Round(checkout, servers, first + i, steps, limit()).run(source, log);
                 results.add(result);
                 screen.println();
                 ChaosReport.of(result).forEach(log::tell);

@@ -24,23 +24,20 @@ final class Round {
     private final Checkout checkout;
     private final Path folder;
     private final long seed;
-    private final int least;
-    private final int most;
+    private final List<Schedule.Step> steps;
     private final Duration limit;
     private final Map<String, Integer> struck = new TreeMap<>();
 
     /**
      * Creates the round of a seed.
      *
-     * @param least the minimum number of faults, however long they take
-     * @param most the maximum number of faults
+     * @param limit the time after which no further step begins
      */
-    Round(Checkout checkout, Path folder, long seed, int least, int most, Duration limit) {
+    Round(Checkout checkout, Path folder, long seed, List<Schedule.Step> steps, Duration limit) {
         this.checkout = checkout;
         this.folder = folder;
         this.seed = seed;
-        this.least = least;
-        this.most = most;
+        this.steps = steps;
         this.limit = limit;
     }
 
@@ -80,11 +77,10 @@ final class Round {
 
     private void strikeAll(ShopRun run, RunLog log) {
         long end = System.nanoTime() + limit.toNanos();
-        List<Schedule.Step> steps = new Schedule(seed).steps(most);
-        for (int i = 0; i < steps.size() && (i < least || System.nanoTime() - end < 0); i++) {
+        for (int i = 0; i < steps.size() && System.nanoTime() - end < 0; i++) {
             Schedule.Step step = steps.get(i);
             run.keepFor(step.pause());
-            log.tell("%3d/%d  %s".formatted(i + 1, most, step.fault().description()));
+            log.tell("%3d/%d  %s".formatted(i + 1, steps.size(), step.fault().description()));
             strike(step.fault(), run, log);
         }
         Fault last = Schedule.last(seed);

@@ -15,6 +15,8 @@ final class Schedule {
     /** The number of events that the last fault publishes again. It is large enough that some are about paid orders. */
     private static final int LAST = 50;
 
+    private static final int ROUNDS_TO_SEARCH = 100;
+
     private final Random random;
     private List<FaultCatalog.Kind> round = List.of();
     private int next;
@@ -38,6 +40,15 @@ final class Schedule {
             steps.add(next());
         }
         return steps;
+    }
+
+    /** The next step with a fault of this kind. Unlike a seed, a name still means the same fault when the catalog grows. */
+    Step next(String kind) {
+        // some kinds share an entry of the catalog, and come only in some rounds
+        return steps(ROUNDS_TO_SEARCH * FaultCatalog.kinds().size()).stream()
+                .filter(step -> step.fault().kind().equals(kind))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("There is no fault of the kind: " + kind));
     }
 
     private Step next() {

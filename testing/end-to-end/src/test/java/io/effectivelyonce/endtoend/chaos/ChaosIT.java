@@ -11,32 +11,52 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import org.junit.jupiter.api.Order;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** A short run of {@code bin/chaos}, with a seed whose schedule begins with the hardest faults. */
-// it takes the longest, so it starts first, and other tests run at the same time
-@Order(1)
-@Execution(ExecutionMode.CONCURRENT)
-@Tag("slow")
+/** Short runs of {@code bin/chaos} with chosen faults. Each has its own servers, and takes all of a small machine. */
 class ChaosIT {
-    private static final long SEED = 662_539_545;
-    private static final int HARDEST = 9;
-    private static final Duration LIMIT = Duration.ofMinutes(5);
+    private static final long SEED = Long.getLong("seed", 22);
+
+    /** Every fault is to happen, however long they take. */
+    private static final Duration LIMIT = Duration.ofHours(1);
+
+    /** With the polled outbox, so that all five plugins take part. */
+    @Test
+    void whenAWorkerAndTheBrokerAreKilledNothingIsLostDoubledOrWrong() throws SQLException, IOException {
+        assertHolds(OutboxSource.POLLING, "worker killed", "broker killed", "offsets reset to the beginning");
+    }
 
     @Test
+    @Tag("slow")
     void underTheHardestFaultsNothingIsLostDoubledOrWrong() throws SQLException, IOException {
+        assertHolds(
+                OutboxSource.DEBEZIUM,
+                "offsets reset to the beginning",
+                "table of the sink renamed",
+                "answer to a bulk request lost",
+                "search server answers 429",
+                "business database shut down immediately during a batch",
+                "poison of every kind",
+                "worker frozen beyond its session",
+                "answer to COMMIT lost",
+                "answers of the mail provider lost");
+    }
+
+    private static void assertHolds(OutboxSource source, String... kinds) throws SQLException, IOException {
         Checkout checkout = Checkout.find();
-        Path folder = Folder.emptied(checkout.target().resolve("tests").resolve("chaos"));
+        Path folder = Folder.emptied(
+                checkout.target().resolve("tests/chaos-" + source.name().toLowerCase(Locale.ROOT)));
+        Schedule schedule = new Schedule(SEED);
+        List<Schedule.Step> steps = Stream.of(kinds).map(schedule::next).toList();
         PrintStream screen = System.out;
         Round.Result round;
         try (RunLog log = new RunLog(screen, folder)) {
-            round = new Round(checkout, folder.resolve("round"), SEED, HARDEST, HARDEST, LIMIT)
-                    .run(OutboxSource.DEBEZIUM, log);
+            round = new Round(checkout, folder.resolve("round"), SEED, steps, LIMIT).run(source, log);
         }
 
         assertThat(round.result().report().violations()).isEmpty();
@@ -46,17 +66,7 @@ class ChaosIT {
                 .as("invoices that the sink without claims has doubled, which shows that the faults were effective")
                 .isPositive();
         Map<String, Integer> met = round.faultsByKind();
-        assertThat(new String[] {
-                    "offsets reset to the beginning",
-                    "table of the sink renamed",
-                    "answer to a bulk request lost",
-                    "search server answers 429",
-                    "business database shut down immediately during a batch",
-                    "poison of every kind",
-                    "worker frozen beyond its session",
-                    "answer to COMMIT lost",
-                    "answers of the mail provider lost"
-                })
+        assertThat(kinds)
                 .allSatisfy(kind -> assertThat(met.getOrDefault(kind, 0))
                         .as(kind + ": had an effect")
                         .isPositive());
