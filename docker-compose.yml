@@ -19,8 +19,8 @@
 
 services:
   kafka:
-    # the same image as the worker's
-    image: apache/kafka:4.3.1
+    # not 4.3.0 to 4.4.0, see "A transaction that hangs" in docs/operating/worker-configuration.md
+    image: apache/kafka:4.2.1
     environment:
       KAFKA_NODE_ID: "1"
       KAFKA_PROCESS_ROLES: broker,controller
@@ -99,13 +99,7 @@ services:
 
   connect:
     image: apache/kafka:4.3.1
-    # one broker: transactions must outlast its restart, see docs/operating/worker-configuration.md
-    command:
-      - sh
-      - -c
-      - >-
-        { cat /connect-configs/worker.properties; echo producer.transaction.timeout.ms=20000; } > /tmp/worker.properties &&
-        exec /opt/kafka/bin/connect-distributed.sh /tmp/worker.properties
+    command: ["/opt/kafka/bin/connect-distributed.sh", "/connect-configs/worker.properties"]
     environment:
       KAFKA_BOOTSTRAP_SERVERS: kafka:19092
       POSTGRES_HOST: postgres
@@ -118,7 +112,7 @@ services:
       MAIL_API_KEY: ${MAIL_API_KEY:-}
       # for the command: docker compose exec connect effectively-once status
       EFFECTIVELY_ONCE_CONNECT: http://localhost:8083
-      EFFECTIVELY_ONCE_WORKER_CONFIG: /tmp/worker.properties
+      EFFECTIVELY_ONCE_WORKER_CONFIG: /connect-configs/worker.properties
       KAFKA_HEAP_OPTS: -Xms256m -Xmx1g
       LOG_DIR: /tmp/connect-logs
       # exports the worker's metrics, also if Prometheus doesn't run

@@ -73,7 +73,8 @@
     <checker-qual.version>3.55.1</checker-qual.version>
 
     <!-- The real parts that local-stack starts as processes of their own. -->
-    <broker.version>4.4.0</broker.version>
+    <!-- 4.3.0 to 4.4.0 can lose a committed transaction when a single broker is killed: KAFKA-20734 -->
+    <broker.version>4.2.1</broker.version>
     <worker.version>4.3.1</worker.version>
     <debezium.version>3.7.1.Final</debezium.version>
     <elasticsearch.version>9.5.3</elasticsearch.version>

@@ -15,7 +15,6 @@ import java.util.Properties;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
@@ -128,25 +127,9 @@ class ComposeTest {
     }
 
     @Test
-    void theWorkerHasThePropertiesOfTheTestsAndTheTimeoutForOneBroker(@TempDir Path folder) throws IOException {
-        Map<?, ?> connect = service("connect");
-        assertThat((List<?>) connect.get("volumes")).asString().contains("./connect-configs:/connect-configs:ro");
-        Files.copy(checkout.configs().resolve("worker.properties"), folder.resolve("worker.properties"));
-        List<String> command = ((List<?>) connect.get("command"))
-                .stream()
-                        .map(part -> part.toString()
-                                .replace("/connect-configs/", "")
-                                .replace("/tmp/", "extended-")
-                                .replace("/opt/kafka/bin/connect-distributed.sh", "cat"))
-                        .toList();
-
-        Properties worker = new Properties();
-        worker.load(
-                new ProcessBuilder(command).directory(folder.toFile()).start().getInputStream());
-
-        Properties expected = workerProperties();
-        expected.setProperty("producer.transaction.timeout.ms", "20000");
-        assertThat(worker).isEqualTo(expected);
+    void theWorkerHasThePropertiesOfTheTests() {
+        assertThat(mounts()).contains("./connect-configs:/connect-configs:ro");
+        assertThat(service("connect").get("command")).asString().endsWith("/connect-configs/worker.properties]");
     }
 
     @Test
@@ -230,7 +213,7 @@ class ComposeTest {
         assertThat(mounts()).contains("./cli/target/unpacked/unpacked:/usr/local");
         assertThat(service("connect").get("command"))
                 .asString()
-                .contains("connect-distributed.sh " + environment("connect").get("EFFECTIVELY_ONCE_WORKER_CONFIG"));
+                .contains("connect-distributed.sh, " + environment("connect").get("EFFECTIVELY_ONCE_WORKER_CONFIG"));
     }
 
     @Test

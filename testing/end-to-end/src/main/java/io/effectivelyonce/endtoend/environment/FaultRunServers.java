@@ -70,9 +70,7 @@ final class FaultRunServers {
 
     /**
      * Configures a worker like the shipped ones, but a lost group member is noticed after three seconds, and its tasks are reassigned
-     * almost at once. The transaction timeout is long: a killed broker returns only after its own session of nine seconds, and aborts
-     * transactions that timed out before that without writing markers to the partitions. A consumer that reads only committed records would
-     * wait there forever.
+     * almost at once. The transaction timeout is long, because a killed broker returns only after its own session of nine seconds.
      */
     private static void equip(WorkerSettings worker, Checkout checkout, MailProvider mail) {
         Pipeline.equip(worker, checkout, mail);

@@ -23,9 +23,8 @@ import org.apache.kafka.common.TopicPartition;
 /**
  * Aborts hanging transactions, as {@code kafka-transactions.sh find-hanging} and {@code abort} do.
  *
- * <p>A single broker may restart just when transactions time out. Its coordinator then regards them as aborted, but writes no markers to
- * the partitions. A consumer that reads only committed records would wait there forever, so sooner or later every fault run would get
- * stuck.
+ * <p>A run needs this only with a {@code broker.version} of 4.3.0 to 4.4.0, which drops markers while it restarts (KAFKA-20734). If the
+ * marker was that of a commit, the run then loses those events, and reports it.
  *
  * <p>A transaction counts as hanging if nothing was written to it for longer than its timeout plus the broker's downtime, in two checks in
  * a row, because a broker that has just restarted may be about to end it. Aborting a live transaction would lose the records that it
