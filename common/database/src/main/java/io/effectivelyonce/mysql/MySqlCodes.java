@@ -197,6 +197,7 @@ final class MySqlCodes {
             new Row(List.of(1054), FailureCause.MISCONFIGURED, "no such column", ""),
             new Row(List.of(1305), FailureCause.MISCONFIGURED, "no such function or procedure", ""),
             new Row(List.of(1136), FailureCause.MISCONFIGURED, "not as many values as columns", ""),
+            new Row(List.of(1832, 1833, 3780), FailureCause.MISCONFIGURED, "a foreign key fixes the column's type", ""),
             new Row(List.of(1071, 1170), FailureCause.MISCONFIGURED, "key too long", ""),
             new Row(List.of(1906, 3105), FailureCause.MISCONFIGURED, "value for a generated column", ""),
             new Row(

@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.table;
 
+import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.SqlStateClassifier;
@@ -29,6 +30,7 @@ final class ColumnWidener {
     private final TableConfig config;
     private final ColumnRules rules;
     private final RowStore rows;
+    private final DatabaseKind kind;
     private final Set<String> warned = new HashSet<>();
 
     /** Changes that don't fit but won't be written, as in a replay after source and copy were given a narrower type. */
@@ -42,6 +44,7 @@ final class ColumnWidener {
         this.config = access.config();
         this.rules = access.columns();
         this.rows = access.rows();
+        this.kind = access.kind();
     }
 
     boolean fits(TableDefinition table, RowChange change) {
@@ -107,23 +110,38 @@ final class ColumnWidener {
         }
     }
 
-    private void alter(TableName name, TableDefinition table, Widening widening) throws DatabaseException {
+    private void alter(TableName name, TableDefinition table, Widening widening) throws SQLException, DatabaseException {
         String obstacle = TableModeOptions.AUTO_EVOLVE + " is false";
+        String byHand = byHand(table, widening);
+        String remedy = "widen it with: ";
         if (config.evolve()) {
             try {
                 evolver.alterColumn(
                         name, widening.column(), table.column(widening.column()), statement(table, widening));
                 return;
             } catch (SQLException e) {
-                obstacle = SqlStateClassifier.ofStatement("widening it", e).getMessage();
+                DatabaseException failure = SqlStateClassifier.ofStatement(kind, "widening it", e);
+                // the server's text quotes a row only if one is the cause
+                boolean quotesRow = failure.kind() == DatabaseException.Kind.RECORD;
+                obstacle = (quotesRow ? failure : SqlStateClassifier.beforeAnyRecord(kind, "widening it", e)).getMessage();
+                if (byHand.equals(statement(table, widening)) && failure.kind() != DatabaseException.Kind.ENVIRONMENT) {
+                    remedy = "remove that obstacle; the sink then tries again, or you run: ";
+                }
             }
         }
         throw new DatabaseException(
                 FailureCause.COLUMN_TOO_NARROW,
                 "",
                 "column " + ColumnValue.quoted(widening.column()) + " of table " + name
-                        + " would change or refuse a value of its source, and " + obstacle + "; widen it with: "
-                        + statement(table, widening));
+                        + " would change or refuse a value of its source, and " + obstacle + "; " + remedy + byHand);
+    }
+
+    private String byHand(TableDefinition table, Widening widening) throws SQLException {
+        try {
+            return evolver.wideningByHand(connection, table, widening.column(), widening.type());
+        } finally {
+            connection.rollback();
+        }
     }
 
     private String statement(TableDefinition table, Widening widening) {

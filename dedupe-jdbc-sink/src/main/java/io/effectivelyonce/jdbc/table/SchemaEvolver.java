@@ -62,6 +62,12 @@ public abstract class SchemaEvolver {
     /** The statement that changes the type of a column and nothing else. */
     protected abstract String widening(TableDefinition table, String column, String type);
 
+    /** The SQL with which an operator widens a column, together with what the server demands for that. */
+    protected String wideningByHand(Connection connection, TableDefinition table, String column, String type)
+            throws SQLException {
+        return widening(table, column, type);
+    }
+
     /** Runs a statement that may convert times. */
     protected void executeInUtc(Connection connection, String sql) throws SQLException {
         Sql.run(connection, sql);

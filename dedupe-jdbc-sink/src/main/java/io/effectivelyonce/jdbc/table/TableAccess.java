@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.table;
 
+import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import java.sql.Connection;
 import java.util.Optional;
@@ -10,6 +11,7 @@ import java.util.Optional;
  * @param deletedRows empty unless the versions of deleted rows are stored
  */
 public record TableAccess(
+ DatabaseKind kind,
         Connection connection,
         TableConfig config,
         TableCatalog catalog,

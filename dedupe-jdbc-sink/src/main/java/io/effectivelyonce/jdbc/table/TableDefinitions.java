@@ -1,5 +1,7 @@
 package io.effectivelyonce.jdbc.table;
 
+import io.effectivelyonce.database.FailureCause;
+import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.database.TableName;
@@ -25,6 +27,7 @@ import java.util.stream.Collectors;
  * statement fail, and the next session reads all definitions again.
  */
 public final class TableDefinitions {
+    private final DatabaseKind kind;
     private final Connection connection;
     private final TableCatalog reader;
     private final ColumnRules rules;
@@ -39,6 +42,7 @@ public final class TableDefinitions {
     private final Map<TableName, Set<List<String>>> checkedKeys = new HashMap<>();
 
     TableDefinitions(TableAccess access) {
+        this.kind = access.kind();
         this.connection = access.connection();
         this.reader = access.catalog();
         this.config = access.config();
@@ -155,7 +159,7 @@ public final class TableDefinitions {
             checkedKeys.remove(table);
             current.ifPresentOrElse(definition -> known.put(table, definition), () -> known.remove(table));
         } catch (SQLException e) {
-            throw SqlStateClassifier.beforeAnyRecord("looking at table " + table, e);
+            throw SqlStateClassifier.beforeAnyRecord(kind, "looking at table " + table, e);
         } finally {
             connection.rollback();
         }
@@ -199,7 +203,11 @@ public final class TableDefinitions {
             try {
                 evolver.create(table, example.get());
             } catch (SQLException e) {
-                throw SqlStateClassifier.beforeAnyRecord("creating table " + table, e);
+                DatabaseException failure = SqlStateClassifier.beforeAnyRecord(kind, "creating table " + table, e);
+                String dots = config.tables().remedyForDots(table);
+                throw failure.reason() == FailureCause.MISCONFIGURED && !dots.isEmpty()
+                        ? new DatabaseException(failure.reason(), failure.sqlState(), failure.getMessage() + "; " + dots + "create the schema")
+                        : failure;
             }
             read(table);
         }
@@ -275,8 +283,7 @@ public final class TableDefinitions {
             try {
                 evolver.add(table, columns);
             } catch (SQLException e) {
-                throw SqlStateClassifier.beforeAnyRecord(
-                        "adding columns to table " + table + " (" + statement.get() + ")", e);
+                throw SqlStateClassifier.beforeAnyRecord(kind, "adding columns to table " + table + " (" + statement.get() + ")", e);
             }
             read(table);
         }

@@ -103,7 +103,7 @@ public final class TableValidator {
                 .ifPresent(reason -> problems.put(
                         TableModeOptions.AUTO_CREATE,
                         "table " + table + " does not exist and " + reason
-                                + "; create it, or create the schema and grant the role CREATE on it"));
+                                + "; " + config.tables().remedyForDots(table) + "create it, or create the schema and grant the role CREATE on it"));
     }
 
     /** The columns of the key; none if they depend on the record. */

@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.guarantees;
 
+import java.util.function.Supplier;
 import static io.effectivelyonce.sink.testing.SinkRecords.fields;
 import static io.effectivelyonce.sink.testing.SinkRecords.row;
 import static io.effectivelyonce.sink.testing.SinkRecords.versionedRow;
@@ -124,6 +125,72 @@ abstract class AbstractMySqlSchemasIT extends TableModePart {
         assertThat(db.rows("SHOW CREATE TABLE orders").get(0))
                 .containsPattern("NOT NULL DEFAULT '?5'? COMMENT 'kept'")
                 .contains("COLLATE utf8mb4_bin");
+    }
+
+    private static SchemaAndValue decimal(String text) {
+        return new SchemaAndValue(Decimal.schema(new BigDecimal(text).scale()), new BigDecimal(text));
+    }
+
+    @Test
+    void aCreatedDecimalGetsThePlacesThatItsSourceGets() {
+        SourceRows source = new SourceRows("orders");
+        try (SinkTaskHarness task = copy("orders").set("auto.create", "true").start()) {
+            task.write(source.put(1, "id", 1, "d", decimal("1.23")));
+            task.write(source.put(2, "id", 2, "d", decimal("1.2345")));
+        }
+        assertThat(db.rows("SELECT d FROM orders ORDER BY id")).containsExactly("1.2300", "1.2345");
+    }
+
+    @Test
+    void aTableWithZeroDatesIsWidenedAndGetsColumns() {
+        db.run("SET sql_mode = ''; CREATE TABLE orders (id int PRIMARY KEY, n int, at datetime NOT NULL DEFAULT '0000-00-00');"
+                + " INSERT INTO orders (id) VALUES (1); SET sql_mode = DEFAULT");
+        try (SinkTaskHarness task = copy("orders").start()) {
+            task.write(new SourceRows("orders").put(2, "n", 1L << 40, "at", "2026-01-01 00:00:00", "more", 1));
+        }
+        assertThat(db.rows("SELECT n, more FROM orders WHERE id = 2")).containsExactly("1099511627776 1");
+    }
+
+    @Test
+    void theSqlThatIsAdvisedForAColumnUnderForeignKeysWorks() {
+        db.run("""
+                SET sql_mode = ''; CREATE TABLE customers (id int PRIMARY KEY, since date DEFAULT '0000-00-00'); SET sql_mode = DEFAULT;
+                CREATE TABLE notes (customer int NOT NULL, FOREIGN KEY (customer) REFERENCES customers (id) ON DELETE CASCADE);
+                CREATE TABLE orders (id int PRIMARY KEY, customer int, CONSTRAINT buyer FOREIGN KEY (customer) REFERENCES customers (id))""");
+        try (LogCapture log = new LogCapture();
+                SinkTaskHarness task =
+                        copy("orders").set("session.replication.role", "replica").start()) {
+            task.put(new SourceRows("orders").put(1, "customer", 1L << 40)).awaitWaiting();
+            Waiting.await().until(() -> log.text().contains("foreign_key_checks = 1"));
+            assertThat(log.text()).containsPattern("widening it failed with .*buyer.*; widen it with");
+            db.run(log.text().replaceFirst("(?s).*?widen it with: (.*?foreign_key_checks = 1).*", "$1"));
+            db.run("SET sql_mode = DEFAULT");
+            task.awaitOutcomes();
+        }
+        assertThat(db.rows("SELECT customer FROM orders")).containsExactly("1099511627776");
+        assertThat(db.rows("SHOW CREATE TABLE notes").get(0)).contains("bigint", "NOT NULL", "ON DELETE CASCADE");
+        assertThat(db.rows("SHOW CREATE TABLE orders").get(0)).contains("buyer");
+    }
+
+    @Test
+    void aUserWhoCannotSeeTriggersIsToldSoAndGetsTheGrant() {
+        db.run("CREATE TABLE orders (id int PRIMARY KEY, n int, kafka_offset bigint)");
+        JdbcSinkProperties setup = server.asUser(copy("orders"), "SELECT, INSERT, UPDATE, DELETE, CREATE")
+                .set("delete.enabled", "false");
+        SourceRows source = new SourceRows("orders");
+        Supplier<String> logOfAStart = () -> LogCapture.during(() -> {
+            try (SinkTaskHarness task = setup.start()) {
+                task.write(source.put(1, "n", 1));
+            }
+        });
+        String blind = logOfAStart.get();
+        assertThat(blind).contains("can't see whether [orders] have triggers");
+        db.run(blind.replaceFirst("(?s).*(GRANT TRIGGER [^\\n]*).*", "$1"));
+        assertThat(logOfAStart.get()).doesNotContain("trigger");
+        db.run("CREATE TRIGGER stamps BEFORE UPDATE ON orders FOR EACH ROW SET NEW.n = 0");
+        assertThat(logOfAStart.get()).contains("trigger stamps of orders");
+        db.run("DROP TRIGGER stamps; REVOKE TRIGGER ON orders FROM " + db.name() + "; GRANT TRIGGER ON `te%`.* TO " + db.name());
+        assertThat(logOfAStart.get()).doesNotContain("trigger");
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.effectivelyonce.jdbc.integration;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import org.apache.kafka.connect.sink.SinkRecord;
 import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -27,6 +29,9 @@ class SourceMigrationsIT {
     private static final List<Migration> MIGRATIONS = List.of(
             new Migration("date", MOMENT, "timestamp without time zone", "2024-02-29 12:00:00.5"),
             new Migration("timestamp(0)", MOMENT, "timestamp without time zone", "2024-02-29 12:00:00.5"),
+            new Migration("time", micros("MicroTime", 30 * 3_600_000_000L), "interval", "30:00:00"),
+            new Migration("time", micros("MicroTime", -1_000_000), "interval", "-00:00:01"),
+            new Migration("time", micros("MicroTime", 24 * 3_600_000_000L), "time without time zone", "24:00:00"),
             new Migration("int", "01067", "text", "01067"),
             new Migration("int", "1067", "integer", "1067"),
             new Migration("int", new SchemaAndValue(Schema.INT64_SCHEMA, 3_000_000_000L), "bigint", "3000000000"),
@@ -89,6 +94,7 @@ class SourceMigrationsIT {
                         .start()) {
             task.put(orders.put(1, "zip", "01067")).awaitWaiting();
             await().until(() -> log.text().contains(alter));
+            assertThat(log.text()).contains(evolve.equals("true") ? "used by a view" : "auto.evolve is false");
             postgres.run("DROP VIEW zips; " + alter);
             task.awaitOutcomes();
         }
@@ -121,5 +127,20 @@ class SourceMigrationsIT {
                     .containsOnlyOnce("REPLICA IDENTITY FULL")
                     .containsOnlyOnce("ALTER COLUMN \"due\" TYPE text");
         }
+    }
+
+    @Test
+    void aTopicWhoseDotsMakeAMissingSchemaIsToldToQuoteThem() {
+        SourceRows people = new SourceRows("crm.eu.person-hist");
+        JdbcSinkProperties setup = SourceRows.sink(postgres, "crm.eu.person-hist").set("auto.create", "true");
+        assertThat(setup.problems().toString()).contains("\"${topic}\" with the quotes");
+        SinkRecord person = people.put(1, "id", 1);
+        try (SinkTaskHarness task = setup.start()) {
+            assertThatThrownBy(() -> task.write(person)).hasMessageContaining("\"${topic}\" with the quotes");
+        }
+        try (SinkTaskHarness task = setup.set("table.name.format", "\"${topic}\"").start()) {
+            task.write(person);
+        }
+        assertThat(postgres.count("\"crm.eu.person-hist\"")).isOne();
     }
 }

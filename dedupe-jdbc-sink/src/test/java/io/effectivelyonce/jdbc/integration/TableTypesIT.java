@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.integration;
 
+import io.effectivelyonce.sink.testing.SinkRecords;
 import static io.effectivelyonce.sink.testing.SinkRecords.fields;
 import static io.effectivelyonce.sink.testing.SinkRecords.row;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -288,5 +289,35 @@ class TableTypesIT {
         assertThat(postgres.rows("SELECT DISTINCT e, c, i, t, n, z, d, s FROM orders"))
                 .containsExactly("it's MiX ::1 {\"{\",NULL,\"\\\\\"} 0.000000000000000001 2026-11-30 21:00:00.123456+00"
                         + " {\"a\": [1, {\"b\": \"x\"}]} '; -- $1 ? {}");
+    }
+
+    @Test
+    void aTypeWithALengthCutsNeitherAValueNorAKey() {
+        postgres.run("""
+                CREATE DOMAIN code AS varchar(3); CREATE DOMAIN nested AS code CHECK (VALUE <> 'no'); CREATE DOMAIN codes AS char(3)[];
+                CREATE DOMAIN flags AS bit(3);
+                CREATE TABLE orders (id code PRIMARY KEY, v nested, several code[], list codes, bits flags, who name, sign "char")""");
+        List<Map<String, Object>> tooLong = List.of(
+                Map.of("v", "abcdef"),
+                Map.of("v", "no"),
+                Map.of("several", List.of("abcdef")),
+                Map.of("list", List.of("abcdef")),
+                Map.of("bits", "10101"),
+                Map.of("who", "x".repeat(64)),
+                Map.of("sign", "ab"));
+        try (SinkTaskHarness task = JdbcSinkProperties.rows(postgres)
+                .set("insert.mode", "upsert")
+                .set("pk.mode", "record_key")
+                .set("pk.fields", "id")
+                .set("delete.enabled", "true")
+                .start()) {
+            task.write(SinkRecords.row(0, "abc", Map.of("v", "one", "list", List.of("abc"), "bits", "101", "sign", "a")));
+            task.write(SinkRecords.row(1, "abc-2", Map.of("v", "two")), SinkRecords.row(2, "abc-3", null));
+            for (int i = 0; i < tooLong.size(); i++) {
+                task.write(SinkRecords.row(3 + i, "abc", tooLong.get(i)));
+            }
+            assertThat(task.deadLetters()).hasSize(1 + tooLong.size());
+        }
+        assertThat(postgres.rows("SELECT id, v, list, bits, sign FROM orders")).containsExactly("abc one {abc} 101 a");
     }
 }

@@ -91,11 +91,11 @@ final class MySqlColumnRules implements ColumnRules {
     private static Stream<String> wider(MySqlType type, Schema field) {
         return switch (type.name()) {
             case "tinyint", "smallint", "mediumint", "int" ->
-                Stream.concat(Stream.of("bigint"), decimals(0, MOST_PLACES, field));
+                Stream.concat(Stream.of("bigint"), decimals(0, field));
             // Debezium sends the upper half of bigint unsigned as negative numbers, which must not be stored
-            case "bigint" -> type.isUnsigned() ? Stream.empty() : decimals(0, MOST_PLACES, field);
-            case "decimal" ->
-                decimals(type.scale(), Math.min(MOST_PLACES, MOST_DIGITS - type.length() + type.scale()), field);
+            case "bigint" -> type.isUnsigned() ? Stream.empty() : decimals(0, field);
+            // more places may leave fewer whole digits; the server refuses that if a row needs them
+            case "decimal" -> decimals(type.scale(), field);
             case "bit" -> Stream.of("bit(64)");
             case "float", "double" -> Stream.of("double");
             case "date", "datetime" -> Stream.of("datetime(6)");
@@ -111,9 +111,9 @@ final class MySqlColumnRules implements ColumnRules {
     }
 
     /** Begins with the places of the source, because each change of the type copies the table. */
-    private static Stream<String> decimals(int fewestPlaces, int mostPlaces, Schema field) {
+    private static Stream<String> decimals(int fewestPlaces, Schema field) {
         return IntStream.rangeClosed(
-                        Math.max(fewestPlaces, Math.min(mostPlaces, parameter(field, "scale", 0))), mostPlaces)
+                        Math.max(fewestPlaces, Math.min(MOST_PLACES, parameter(field, "scale", 0))), MOST_PLACES)
                 .mapToObj(MySqlColumnRules::decimal);
     }
 

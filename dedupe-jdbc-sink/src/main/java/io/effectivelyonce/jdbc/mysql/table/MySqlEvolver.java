@@ -1,5 +1,7 @@
 package io.effectivelyonce.jdbc.mysql.table;
 
+import java.util.ArrayList;
+import java.util.List;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.IdentifierSyntax;
 import io.effectivelyonce.database.Sql;
@@ -21,6 +23,9 @@ import java.util.regex.Pattern;
 final class MySqlEvolver extends SchemaEvolver {
     private static final Pattern NOW = Pattern.compile("(?i)( DEFAULT| ON UPDATE) current_timestamp(\\(\\d?\\))?");
 
+    /** Strict, but the server alters a table with zero dates in its rows or defaults only if they are allowed. */
+    private static final String MODES = "SET SESSION sql_mode = 'STRICT_ALL_TABLES,NO_AUTO_VALUE_ON_ZERO,NO_ENGINE_SUBSTITUTION'";
+
     MySqlEvolver(ConnectionFactory connections, TableConfig config, ColumnRules rules) {
         super(connections, config, rules, IdentifierSyntax.MYSQL);
     }
@@ -28,6 +33,7 @@ final class MySqlEvolver extends SchemaEvolver {
     @Override
     protected void exclusively(Connection connection, TableName table, SchemaEvolver.Work work) throws SQLException {
         Sql.execute(connection, "SET SESSION lock_wait_timeout = ?", LOCK_TIMEOUT.toSeconds());
+        Sql.run(connection, MODES);
         new NamedLock(table).run(connection, work::run);
     }
 
@@ -54,5 +60,24 @@ final class MySqlEvolver extends SchemaEvolver {
         String attributes = shape.sqlType().replaceFirst(Pattern.quote(((MySqlType) shape.type()).declared()), "");
         return "ALTER TABLE " + table.sql() + " MODIFY " + BoundSql.quoted(column) + " " + type
                 + NOW.matcher(attributes).replaceAll("$1 CURRENT_TIMESTAMP(6)");
+    }
+
+    /** The columns at both ends of a foreign key must have one type, so the keys are dropped for the change. */
+    @Override
+    protected String wideningByHand(Connection connection, TableDefinition table, String column, String type)
+            throws SQLException {
+        LinkedColumns linked = new LinkedColumns(connection, table, column);
+        List<String> statements = new ArrayList<>();
+        if (linked.columns().stream().anyMatch(each -> hasZeroDate(each.table()))) {
+            statements.add(MODES);
+        }
+        statements.addAll(linked.droppingKeys());
+        linked.columns().forEach(each -> statements.add(widening(each.table(), each.name(), type)));
+        statements.addAll(linked.addingKeys());
+        return String.join("; ", statements);
+    }
+
+    private static boolean hasZeroDate(TableDefinition table) {
+        return table.columns().values().stream().anyMatch(column -> column.sqlType().contains("DEFAULT '0000-"));
     }
 }

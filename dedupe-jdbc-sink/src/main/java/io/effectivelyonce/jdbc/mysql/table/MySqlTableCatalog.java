@@ -124,7 +124,7 @@ final class MySqlTableCatalog implements TableCatalog {
     }
 
     /** Modes such as ANSI change the quotes and leave out attributes. The session keeps them for the user's statements. */
-    private String fullCreateTable(TableName table) throws SQLException {
+    String fullCreateTable(TableName table) throws SQLException {
         try (Statement modes = connection.createStatement()) {
             modes.execute(
                     "SET @effectively_once_modes = @@sql_mode, sql_mode = 'STRICT_ALL_TABLES', sql_quote_show_create = 1");

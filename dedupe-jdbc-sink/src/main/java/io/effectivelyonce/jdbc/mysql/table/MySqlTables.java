@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.mysql.table;
 
+import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.mysql.statement.RunningStatements;
@@ -23,7 +24,7 @@ public final class MySqlTables {
         Optional<DeletedRowsTable> deletedRows = config.guard()
                 .filter(guard -> config.remembersDeleted())
                 .map(guard -> new MySqlDeletedRows(runner, catalog, guard));
-        return new TableAccess(
+        return new TableAccess(DatabaseKind.MYSQL, 
                 connection,
                 config,
                 catalog,

@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.postgres.encoding;
 
+import java.nio.charset.StandardCharsets;
 import io.effectivelyonce.jdbc.encoding.TimeEncoder;
 import io.effectivelyonce.sink.RecordException;
 import java.time.DateTimeException;
@@ -11,6 +12,8 @@ import java.time.ZoneOffset;
  */
 final class TextEncoder {
     private static final String FIRST_DAY = "1970-01-01T";
+
+    private static final int LONGEST_NAME = 63;
 
     private TextEncoder() {}
 
@@ -26,8 +29,19 @@ final class TextEncoder {
             case "timestamp" -> withoutOffset(LocalDateText.withoutDots(text), type);
             case "time" -> withoutOffset(text, type);
             case "hstore" -> text.startsWith("{") ? HstoreEncoder.ofJson(text) : text;
+            case "name" -> demandLength(text, LONGEST_NAME, type);
+            case "char" -> text.matches("\\\\[0-7]{3}") ? text : demandLength(text, 1, type);
             default -> text;
         };
+    }
+
+    /** These types cut a longer text without a word. */
+    private static String demandLength(String text, int bytes, PostgresType type) {
+        if (text.getBytes(StandardCharsets.UTF_8).length > bytes) {
+            throw new RecordException("a string is too long for the type \"" + type.name() + "\", which keeps " + bytes
+                    + (bytes == 1 ? " byte" : " bytes") + "; correct the record, or make the column text");
+        }
+        return text;
     }
 
     /** The server would store base64 characters as they are, not the bytes that they encode. */

@@ -1,5 +1,8 @@
 package io.effectivelyonce.jdbc.postgres.table;
 
+import io.effectivelyonce.core.data.TimeValues;
+import io.effectivelyonce.core.data.LogicalType;
+import java.time.Duration;
 import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
 import io.effectivelyonce.jdbc.postgres.encoding.ValueEncoder;
 import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
@@ -56,6 +59,9 @@ final class ColumnFit {
 
     /** The type that the column needs for this value; empty if it holds the value as it is. */
     static Optional<String> neededType(SelectedValue value, ColumnShape column) {
+        if (column.type().name().equals("time") && !column.generated() && isOutsideOfADay(value)) {
+            return Optional.of("interval");
+        }
         if (value.schema() == null
                 || column.generated()
                 || holds((PostgresType) column.type(), column.modifier(), value.schema(), value.value())) {
@@ -68,6 +74,14 @@ final class ColumnFit {
                         .getOrDefault(element, Set.of())
                         .contains(column.type().name().replace("_", ""));
         return Optional.of(keepsRows ? type : type.replace(element, "numeric"));
+    }
+
+    /** A time in MySQL may be negative or longer than a day. */
+    private static boolean isOutsideOfADay(SelectedValue value) {
+        if (!(value.value() instanceof Number count) || LogicalType.of(value.schema()) != LogicalType.TIME) {
+            return false;
+        }
+        return count.longValue() < 0 || count.longValue() > TimeValues.unit(value.schema()).convert(Duration.ofDays(1));
     }
 
     /** Whether the column may store values of this field in another form. */

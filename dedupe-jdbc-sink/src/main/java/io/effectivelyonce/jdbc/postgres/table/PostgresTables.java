@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.postgres.table;
 
+import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.table.ColumnRules;
@@ -20,7 +21,7 @@ public final class PostgresTables {
         Optional<DeletedRowsTable> deletedRows = config.guard()
                 .filter(guard -> config.remembersDeleted())
                 .map(guard -> new PostgresDeletedRows(connection, catalog, guard));
-        return new TableAccess(
+        return new TableAccess(DatabaseKind.POSTGRES, 
                 connection,
                 config,
                 catalog,

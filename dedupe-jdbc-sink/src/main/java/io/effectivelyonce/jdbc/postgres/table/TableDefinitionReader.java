@@ -32,15 +32,23 @@ final class TableDefinitionReader implements TableCatalog {
             + RowOrder.DECODED
             + RowOrder.FROM_TABLE + " JOIN pg_namespace n ON n.oid = relnamespace WHERE c.oid = to_regclass(?)";
 
-    /** For a view, the catalog has only the types of columns. The rest is read from the underlying column of the same name. */
+    /**
+     * For a view, the catalog has only the types of columns. The rest is read from the underlying column of the same name. A cast to a domain
+     * with a length would cut values, so they are cast to its base type; storing them then checks length and constraints.
+     */
     private static final String COLUMNS = """
-            SELECT a.attname, nspname, t.typname, own.attidentity = 'a', own.attgenerated <> '',
+            SELECT a.attname, nspname, cast_to.typname, own.attidentity = 'a', own.attgenerated <> '',
                 coalesce(collisdeterministic, true),
                 (own.attnotnull OR t.typnotnull) AND NOT own.atthasdef AND own.attidentity = '' AND t.typdefault IS NULL,
                 own.attidentity <> '' OR coalesce(pg_get_expr(adbin, adrelid), '')
                     ~ '[[:<:]](nextval|clock_timestamp|timeofday|uuidv7|uuid_generate_v1(mc)?)[(]',
-                greatest(a.atttypmod, t.typtypmod) AS modifier
-            FROM pg_attribute a JOIN pg_type t ON t.oid = a.atttypid JOIN pg_namespace n ON n.oid = t.typnamespace
+                greatest(a.atttypmod, limited.typtypmod) AS modifier
+            FROM pg_attribute a JOIN pg_type t ON t.oid = a.atttypid
+                LEFT JOIN LATERAL (WITH RECURSIVE nested AS (SELECT t.typbasetype, t.typtypmod
+                        UNION ALL SELECT under.typbasetype, under.typtypmod FROM nested JOIN pg_type under ON under.oid = nested.typbasetype)
+                    SELECT * FROM nested WHERE typtypmod >= 0 LIMIT 1) limited ON true
+                JOIN pg_type cast_to ON cast_to.oid = coalesce(limited.typbasetype, t.oid)
+                JOIN pg_namespace n ON n.oid = cast_to.typnamespace
                 LEFT JOIN pg_collation co ON co.oid = a.attcollation
                 LEFT JOIN LATERAL (SELECT below.attrelid, below.attnum FROM pg_rewrite r
                         JOIN pg_depend d ON d.classid = 'pg_rewrite'::regclass AND d.objid = r.oid

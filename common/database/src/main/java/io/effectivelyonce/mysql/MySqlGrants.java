@@ -1,0 +1,64 @@
+package io.effectivelyonce.mysql;
+
+import io.effectivelyonce.database.Sql;
+import io.effectivelyonce.database.TableName;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The privileges of the session's user with its active roles, for what no statement can try out. */
+public final class MySqlGrants {
+    private static final String NAME = "(\\*|`(?:[^`]|``)+`|\"(?:[^\"]|\"\")+\"|[^ .]+)";
+    private static final Pattern LINE = Pattern.compile("(GRANT|REVOKE) (.+?) ON " + NAME + "\\." + NAME + " (?:TO|FROM) .*");
+    private static final Pattern WILDCARD = Pattern.compile("\\\\?.");
+
+    private final List<String> lines;
+    private final String database;
+
+    public MySqlGrants(Connection connection) throws SQLException {
+        this.lines = Sql.texts(connection, "SHOW GRANTS");
+        this.database = MySqlSessions.value(connection, "database()");
+    }
+
+    /** Whether the catalog shows the table's triggers for certain. Otherwise it may show none although there are some. */
+    public boolean showsTriggers(TableName table) {
+        List<String> parts = table.parts();
+        String schema = parts.size() == 2 ? parts.get(0) : database;
+        boolean granted = false;
+        for (String line : lines) {
+            Matcher grant = LINE.matcher(line);
+            if (grant.matches()
+                    && grant.group(2).matches("ALL PRIVILEGES|(.*, )?TRIGGER(,.*)?")
+                    && covers(grant.group(3), grant.group(4), schema, parts.get(parts.size() - 1))) {
+                // a partial revoke follows the global grant that it limits
+                granted = grant.group(1).equals("GRANT");
+            }
+        }
+        return granted;
+    }
+
+    /** Only a grant on a whole database may have wildcards. */
+    private static boolean covers(String grantedSchema, String grantedTable, String schema, String table) {
+        if (!grantedTable.equals("*")) {
+            return unquoted(grantedSchema).equals(schema) && unquoted(grantedTable).equals(table);
+        }
+        return grantedSchema.equals("*")
+                || schema.matches(WILDCARD.matcher(unquoted(grantedSchema))
+                        .replaceAll(sign -> Matcher.quoteReplacement(regexOf(sign.group()))));
+    }
+
+    private static String regexOf(String sign) {
+        return switch (sign) {
+            case "%" -> ".*";
+            case "_" -> ".";
+            default -> Pattern.quote(sign.length() > 1 && sign.startsWith("\\") ? sign.substring(1) : sign);
+        };
+    }
+
+    private static String unquoted(String name) {
+        String quote = name.substring(0, 1);
+        return quote.matches("[`\"]") ? name.substring(1, name.length() - 1).replace(quote + quote, quote) : name;
+    }
+}
