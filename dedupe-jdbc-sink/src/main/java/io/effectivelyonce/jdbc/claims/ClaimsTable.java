@@ -155,8 +155,14 @@ public abstract class ClaimsTable {
                 return Optional.empty();
             }
         }
-        Optional<String> layout = layoutProblem(connection)
-                .map(problem -> "claims table " + config.table() + " " + problem + "; expected: " + definition());
-        return layout.isPresent() ? layout : privilegeProblem(connection);
+        Optional<String> layout = layoutProblem(connection);
+        if (layout.isEmpty()) {
+            return privilegeProblem(connection);
+        }
+        return Optional.of("claims table " + config.table() + " " + layout.get()
+                + new ClaimsMigration(config, database)
+                        .remedy(connection, definition())
+                        .map(remedy -> ". " + remedy)
+                        .orElse("; expected: " + definition()));
     }
 }

@@ -117,4 +117,11 @@ abstract class AbstractGuaranteesIT {
             super(server());
         }
     }
+
+    @Nested
+    class OwnClaims extends AbstractOwnClaimsIT {
+        OwnClaims() {
+            super(server());
+        }
+    }
 }
