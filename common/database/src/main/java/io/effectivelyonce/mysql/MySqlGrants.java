@@ -11,7 +11,8 @@ import java.util.regex.Pattern;
 /** The privileges of the session's user with its active roles, for what no statement can try out. */
 public final class MySqlGrants {
     private static final String NAME = "(\\*|`(?:[^`]|``)+`|\"(?:[^\"]|\"\")+\"|[^ .]+)";
-    private static final Pattern LINE = Pattern.compile("(GRANT|REVOKE) (.+?) ON " + NAME + "\\." + NAME + " (?:TO|FROM) .*");
+    private static final Pattern LINE =
+            Pattern.compile("(GRANT|REVOKE) (.+?) ON " + NAME + "\\." + NAME + " (?:TO|FROM) .*");
     private static final Pattern WILDCARD = Pattern.compile("\\\\?.");
 
     private final List<String> lines;
@@ -42,7 +43,8 @@ public final class MySqlGrants {
     /** Only a grant on a whole database may have wildcards. */
     private static boolean covers(String grantedSchema, String grantedTable, String schema, String table) {
         if (!grantedTable.equals("*")) {
-            return unquoted(grantedSchema).equals(schema) && unquoted(grantedTable).equals(table);
+            return unquoted(grantedSchema).equals(schema)
+                    && unquoted(grantedTable).equals(table);
         }
         return grantedSchema.equals("*")
                 || schema.matches(WILDCARD.matcher(unquoted(grantedSchema))

@@ -66,6 +66,13 @@ public final class RecordException extends ConnectException {
         return new RecordException(reaction, getMessage(), reason, text);
     }
 
+    /** The same error with at most this many characters of a server's response as its detail. */
+    public RecordException withResponseUpTo(int length) {
+        String response = detail.substring(Math.min(detail.length(), BEFORE_DETAIL.length()));
+        int end = response.offsetByCodePoints(0, Math.min(length, response.codePointCount(0, response.length())));
+        return withDetail(end == 0 ? "" : BEFORE_DETAIL + response.substring(0, end));
+    }
+
     /** The same error with the detail at the end of its message, which must not be logged. */
     RecordException showingDetail() {
         return new RecordException(reaction, getMessage() + detail, reason, "");

@@ -5,8 +5,8 @@ import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.ClaimsConfig;
 import io.effectivelyonce.jdbc.config.DedupeOptions;
-import io.effectivelyonce.sink.event.EventIdType;
 import io.effectivelyonce.mysql.MySqlCatalog;
+import io.effectivelyonce.sink.event.EventIdType;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -53,11 +53,15 @@ final class ClaimsMigration {
                 .filter(column -> keys.size() == 1 || column.name().equalsIgnoreCase("event_id"))
                 .findFirst();
         // the partitions of days would need the time of each event
-        if (id.isEmpty() || config.daily() || columns.stream().anyMatch(column -> column.name().equals("consumer"))) {
+        if (id.isEmpty()
+                || config.daily()
+                || columns.stream().anyMatch(column -> column.name().equals("consumer"))) {
             return Optional.empty();
         }
-        return Optional.of("If its " + id.get().name() + " holds the events that this connector must not apply again, stop the program"
-                + " that fills it, and check that " + DedupeOptions.ID_TYPE + " fits those ids. Otherwise name another table with "
+        return Optional.of("If its " + id.get().name()
+                + " holds the events that this connector must not apply again, stop the program"
+                + " that fills it, and check that " + DedupeOptions.ID_TYPE
+                + " fits those ids. Otherwise name another table with "
                 + DedupeOptions.TABLE + ". To keep them as claims, and the table as " + old() + ", run: "
                 + switch (database.kind()) {
                     case POSTGRES -> inPostgres(id.get(), definition);
@@ -68,7 +72,8 @@ final class ClaimsMigration {
     private List<Column> columns(Connection connection) throws SQLException {
         Sql.RowReader<Column> column = row -> new Column(row.getString(1), row.getString(2), row.getBoolean(3));
         return switch (database.kind()) {
-            case POSTGRES -> Sql.query(connection, POSTGRES_COLUMNS, column, config.table().sql());
+            case POSTGRES ->
+                Sql.query(connection, POSTGRES_COLUMNS, column, config.table().sql());
             case MYSQL -> MySqlCatalog.about(connection, config.table(), MYSQL_COLUMNS, column);
         };
     }
@@ -79,8 +84,9 @@ final class ClaimsMigration {
 
     private String inPostgres(Column id, String definition) {
         String ids = quoted(id.name()) + "::text::" + config.type().columnType();
-        return "BEGIN; ALTER TABLE " + config.table().sql() + " RENAME TO " + quoted(old().parts().get(old().parts().size() - 1))
-                + "; " + definition + "; " + copy(config.table(), "'" + config.consumer().replace("'", "''") + "'", ids) + "; COMMIT";
+        return "BEGIN; ALTER TABLE " + config.table().sql() + " RENAME TO "
+                + quoted(old().parts().get(old().parts().size() - 1)) + "; " + definition + "; "
+                + copy(config.table(), "'" + config.consumer().replace("'", "''") + "'", ids) + "; COMMIT";
     }
 
     /** MySQL commits each statement, so the table gets its name only when it has all claims. */
@@ -88,18 +94,20 @@ final class ClaimsMigration {
         TableName filled = config.table().with("_new");
         String ids = config.type() == EventIdType.UUID && !id.type().endsWith("binary(16)")
                 ? "unhex(replace(" + quoted(id.name()) + ", '-', ''))"
-                : "convert(" + quoted(id.name()) + " USING " + (id.type().contains("binary") ? "binary" : "utf8mb4") + ")";
+                : "convert(" + quoted(id.name()) + " USING " + (id.type().contains("binary") ? "binary" : "utf8mb4")
+                        + ")";
         String consumer = "'" + config.consumer().replace("\\", "\\\\").replace("'", "''") + "'";
         return definition.replace(config.table().sql() + " (", filled.sql() + " (") + "; " + copy(filled, consumer, ids)
-                + "; RENAME TABLE " + config.table().sql() + " TO " + old().sql() + ", " + filled.sql() + " TO " + config.table().sql();
+                + "; RENAME TABLE " + config.table().sql() + " TO " + old().sql() + ", " + filled.sql() + " TO "
+                + config.table().sql();
     }
 
     /** With a retention the claims get today's date, so that they are kept for all of it. */
     private String copy(TableName to, String consumer, String ids) {
         boolean hasDay = config.retention().isPresent();
         TableName from = to.equals(config.table()) ? old() : config.table();
-        return "INSERT INTO " + to.sql() + " (consumer, event_id" + (hasDay ? ", event_day" : "") + ") SELECT DISTINCT " + consumer + ", "
-                + ids + (hasDay ? ", current_date" : "") + " FROM " + from.sql();
+        return "INSERT INTO " + to.sql() + " (consumer, event_id" + (hasDay ? ", event_day" : "") + ") SELECT DISTINCT "
+                + consumer + ", " + ids + (hasDay ? ", current_date" : "") + " FROM " + from.sql();
     }
 
     private String quoted(String name) {

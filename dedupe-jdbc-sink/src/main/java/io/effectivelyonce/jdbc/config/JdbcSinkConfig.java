@@ -44,6 +44,7 @@ import org.apache.kafka.common.config.ConfigException;
  * @param linger how long an incomplete batch waits for more records
  * @param retry how long to retry, and at which intervals
  * @param referenceWait how long a record with a foreign key violation waits
+ * @param errorLength how much of the server's message a dead letter gets
  */
 public record JdbcSinkConfig(
         ConnectionConfig connection,
@@ -63,7 +64,8 @@ public record JdbcSinkConfig(
         int writers,
         Duration linger,
         RetryConfig retry,
-        Duration referenceWait) {
+        Duration referenceWait,
+        int errorLength) {
 
     /**
      * Parses a configuration.
@@ -102,7 +104,8 @@ public record JdbcSinkConfig(
                 options.getInt(BatchOptions.WRITERS),
                 Duration.ofMillis(options.getLong(BatchOptions.LINGER)),
                 RetryConfig.of(options),
-                Duration.ofMillis(options.getLong(BatchOptions.REFERENCE_WAIT)));
+                Duration.ofMillis(options.getLong(BatchOptions.REFERENCE_WAIT)),
+                options.getInt(ValueOptions.ERROR_LENGTH));
     }
 
     /** The name in {@code pg_stat_activity}: the consumer, and the connector if it has another name. */

@@ -62,8 +62,10 @@ public final class TableNameFormat {
     /** The first part of a remedy for a table that can't be created, if a dot in its topic has made a schema; else empty. */
     public String remedyForDots(TableName table) {
         return table.parts().size() == SCHEMA_AND_TABLE && !constant() && !format.contains(".")
-                ? "a dot in the topic has made " + table.parts().get(0) + " a schema. Set " + TableModeOptions.TABLE_NAME_FORMAT
-                        + " to \"" + format + "\" with the quotes to keep the dots in the table's name, or to ${topic.table}"
+                ? "a dot in the topic has made " + table.parts().get(0) + " a schema. Set "
+                        + TableModeOptions.TABLE_NAME_FORMAT
+                        + " to \"" + format
+                        + "\" with the quotes to keep the dots in the table's name, or to ${topic.table}"
                         + " for the topic's last part; or "
                 : "";
     }

@@ -13,6 +13,8 @@ public final class ValueOptions {
     public static final String UNAVAILABLE = "unavailable.value.placeholder";
     private static final String DECODE = "json.decode.logical.types";
 
+    static final String ERROR_LENGTH = "response.error.max.length";
+
     private ValueOptions() {}
 
     static void define(OptionGroup group) {
@@ -33,6 +35,15 @@ public final class ValueOptions {
                 Importance.LOW,
                 "Whether Debezium's types inside a struct, map or array are decoded when that is written as JSON. true: as in the"
                         + " other sinks, where a date is \"2024-10-04\". false: as they are in the record, where that date is 20000.");
+        group.add(
+                ERROR_LENGTH,
+                ConfigDef.Type.INT,
+                0,
+                ConfigDef.Range.between(0, 16_384),
+                Importance.MEDIUM,
+                "How many characters of the database's own message are added to the reason in a dead letter, such as the text"
+                        + " of a RAISE or a SIGNAL. They may quote values, so they are never logged, and are left out with"
+                        + " errors.log.enable=true.");
     }
 
     static NamedValueEncoder encoder(AbstractConfig options) {

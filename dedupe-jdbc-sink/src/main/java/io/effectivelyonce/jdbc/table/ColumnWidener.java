@@ -1,7 +1,7 @@
 package io.effectivelyonce.jdbc.table;
 
-import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.database.TableName;
@@ -110,7 +110,8 @@ final class ColumnWidener {
         }
     }
 
-    private void alter(TableName name, TableDefinition table, Widening widening) throws SQLException, DatabaseException {
+    private void alter(TableName name, TableDefinition table, Widening widening)
+            throws SQLException, DatabaseException {
         String obstacle = TableModeOptions.AUTO_EVOLVE + " is false";
         String byHand = byHand(table, widening);
         String remedy = "widen it with: ";
@@ -123,7 +124,8 @@ final class ColumnWidener {
                 DatabaseException failure = SqlStateClassifier.ofStatement(kind, "widening it", e);
                 // the server's text quotes a row only if one is the cause
                 boolean quotesRow = failure.kind() == DatabaseException.Kind.RECORD;
-                obstacle = (quotesRow ? failure : SqlStateClassifier.beforeAnyRecord(kind, "widening it", e)).getMessage();
+                obstacle =
+                        (quotesRow ? failure : SqlStateClassifier.beforeAnyRecord(kind, "widening it", e)).getMessage();
                 if (byHand.equals(statement(table, widening)) && failure.kind() != DatabaseException.Kind.ENVIRONMENT) {
                     remedy = "remove that obstacle; the sink then tries again, or you run: ";
                 }

@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param deletedRows empty unless the versions of deleted rows are stored
  */
 public record TableAccess(
- DatabaseKind kind,
+        DatabaseKind kind,
         Connection connection,
         TableConfig config,
         TableCatalog catalog,

@@ -1,8 +1,8 @@
 package io.effectivelyonce.jdbc.table;
 
-import io.effectivelyonce.database.FailureCause;
-import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.DatabaseKind;
+import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.TableConfig;
@@ -206,7 +206,10 @@ public final class TableDefinitions {
                 DatabaseException failure = SqlStateClassifier.beforeAnyRecord(kind, "creating table " + table, e);
                 String dots = config.tables().remedyForDots(table);
                 throw failure.reason() == FailureCause.MISCONFIGURED && !dots.isEmpty()
-                        ? new DatabaseException(failure.reason(), failure.sqlState(), failure.getMessage() + "; " + dots + "create the schema")
+                        ? new DatabaseException(
+                                failure.reason(),
+                                failure.sqlState(),
+                                failure.getMessage() + "; " + dots + "create the schema")
                         : failure;
             }
             read(table);
@@ -283,7 +286,8 @@ public final class TableDefinitions {
             try {
                 evolver.add(table, columns);
             } catch (SQLException e) {
-                throw SqlStateClassifier.beforeAnyRecord(kind, "adding columns to table " + table + " (" + statement.get() + ")", e);
+                throw SqlStateClassifier.beforeAnyRecord(
+                        kind, "adding columns to table " + table + " (" + statement.get() + ")", e);
             }
             read(table);
         }

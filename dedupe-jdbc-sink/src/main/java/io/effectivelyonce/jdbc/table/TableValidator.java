@@ -102,8 +102,9 @@ public final class TableValidator {
         catalog.reasonNotCreatable(table)
                 .ifPresent(reason -> problems.put(
                         TableModeOptions.AUTO_CREATE,
-                        "table " + table + " does not exist and " + reason
-                                + "; " + config.tables().remedyForDots(table) + "create it, or create the schema and grant the role CREATE on it"));
+                        "table " + table + " does not exist and " + reason + "; "
+                                + config.tables().remedyForDots(table)
+                                + "create it, or create the schema and grant the role CREATE on it"));
     }
 
     /** The columns of the key; none if they depend on the record. */

@@ -248,7 +248,8 @@ final class BatchWriter {
                 .named(
                         failure instanceof RecordFailed failed
                                 ? failed.error()
-                                : FailurePolicy.asInvalid(((Refusal) failure).error()));
+                                : FailurePolicy.asInvalid(((Refusal) failure).error()))
+                .withResponseUpTo(task.config().errorLength());
         task.results().put(List.of(new WriteResult.Rejected<>(record, error)));
         // later records would overtake this one when the task is restarted
         stopped = task.tolerance().stopsAt(error);

@@ -94,7 +94,8 @@ final class FailurePolicy {
     /** The error with which a record is rejected that the database has refused. */
     static RecordException asInvalid(DatabaseException error) {
         return new RecordException(error.getMessage() + "; repair the record, the table, or the rows it refers to")
-                .withReason(error.sqlState());
+                .withReason(error.sqlState())
+                .withDetail(RecordException.BEFORE_DETAIL + error.serverText());
     }
 
     static Action after(Failure failure, History history) {

@@ -1,6 +1,5 @@
 package io.effectivelyonce.jdbc.guarantees;
 
-import java.util.function.Supplier;
 import static io.effectivelyonce.sink.testing.SinkRecords.fields;
 import static io.effectivelyonce.sink.testing.SinkRecords.row;
 import static io.effectivelyonce.sink.testing.SinkRecords.versionedRow;
@@ -21,6 +20,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.SchemaAndValue;
@@ -143,8 +143,9 @@ abstract class AbstractMySqlSchemasIT extends TableModePart {
 
     @Test
     void aTableWithZeroDatesIsWidenedAndGetsColumns() {
-        db.run("SET sql_mode = ''; CREATE TABLE orders (id int PRIMARY KEY, n int, at datetime NOT NULL DEFAULT '0000-00-00');"
-                + " INSERT INTO orders (id) VALUES (1); SET sql_mode = DEFAULT");
+        db.run(
+                "SET sql_mode = ''; CREATE TABLE orders (id int PRIMARY KEY, n int, at datetime NOT NULL DEFAULT '0000-00-00');"
+                        + " INSERT INTO orders (id) VALUES (1); SET sql_mode = DEFAULT");
         try (SinkTaskHarness task = copy("orders").start()) {
             task.write(new SourceRows("orders").put(2, "n", 1L << 40, "at", "2026-01-01 00:00:00", "more", 1));
         }
@@ -158,8 +159,9 @@ abstract class AbstractMySqlSchemasIT extends TableModePart {
                 CREATE TABLE notes (customer int NOT NULL, FOREIGN KEY (customer) REFERENCES customers (id) ON DELETE CASCADE);
                 CREATE TABLE orders (id int PRIMARY KEY, customer int, CONSTRAINT buyer FOREIGN KEY (customer) REFERENCES customers (id))""");
         try (LogCapture log = new LogCapture();
-                SinkTaskHarness task =
-                        copy("orders").set("session.replication.role", "replica").start()) {
+                SinkTaskHarness task = copy("orders")
+                        .set("session.replication.role", "replica")
+                        .start()) {
             task.put(new SourceRows("orders").put(1, "customer", 1L << 40)).awaitWaiting();
             Waiting.await().until(() -> log.text().contains("foreign_key_checks = 1"));
             assertThat(log.text()).containsPattern("widening it failed with .*buyer.*; widen it with");
@@ -189,7 +191,8 @@ abstract class AbstractMySqlSchemasIT extends TableModePart {
         assertThat(logOfAStart.get()).doesNotContain("trigger");
         db.run("CREATE TRIGGER stamps BEFORE UPDATE ON orders FOR EACH ROW SET NEW.n = 0");
         assertThat(logOfAStart.get()).contains("trigger stamps of orders");
-        db.run("DROP TRIGGER stamps; REVOKE TRIGGER ON orders FROM " + db.name() + "; GRANT TRIGGER ON `te%`.* TO " + db.name());
+        db.run("DROP TRIGGER stamps; REVOKE TRIGGER ON orders FROM " + db.name() + "; GRANT TRIGGER ON `te%`.* TO "
+                + db.name());
         assertThat(logOfAStart.get()).doesNotContain("trigger");
     }
 

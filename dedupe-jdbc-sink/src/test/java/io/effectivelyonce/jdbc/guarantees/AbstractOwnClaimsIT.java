@@ -40,7 +40,8 @@ abstract class AbstractOwnClaimsIT extends SuitePart {
 
     @Test
     void theIdsOfSeveralConsumersAreNotTaken() {
-        db.run("CREATE TABLE processed_events (handler varchar(9), event_id varchar(36), PRIMARY KEY (handler, event_id))");
+        db.run(
+                "CREATE TABLE processed_events (handler varchar(9), event_id varchar(36), PRIMARY KEY (handler, event_id))");
         assertThat(server.counting().problems().get("dedupe.table.name").get(0)).doesNotContain("INSERT");
     }
 }

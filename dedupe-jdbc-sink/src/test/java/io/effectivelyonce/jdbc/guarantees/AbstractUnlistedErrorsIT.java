@@ -3,6 +3,7 @@ package io.effectivelyonce.jdbc.guarantees;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
+import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.util.List;
@@ -10,6 +11,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** One bad value doesn't hold up its partition, whether or not the sink knows the server's error. */
 abstract class AbstractUnlistedErrorsIT extends SuitePart {
@@ -75,6 +78,23 @@ abstract class AbstractUnlistedErrorsIT extends SuitePart {
                                 .containsPattern("(error|SQLSTATE) \\w+ \\(.+\\)")
                                 .doesNotContain("private"));
             }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, false, it refers to", "12, false, The response: over the lim", "12, true, it refers to"})
+    void theTextThatARoutineRaisesReachesOnlyADeadLetterAndOnlyOnRequest(String length, String logs, String end) {
+        db.run(
+                server.pick(
+                        "CREATE FUNCTION refuse() RETURNS int LANGUAGE plpgsql AS $$ BEGIN RAISE 'over the limit'; END $$",
+                        "CREATE FUNCTION refuse() RETURNS int DETERMINISTIC BEGIN SIGNAL SQLSTATE '45000' SET MESSAGE_TEXT = 'over the limit'; RETURN 0; END"));
+        try (LogCapture log = new LogCapture();
+                SinkTaskHarness task = once("SELECT refuse()")
+                        .set("response.error.max.length", length)
+                        .set("errors.log.enable", logs)
+                        .start()) {
+            assertThat(task.write(events(1)).deadLetters().get(0).error()).hasMessageEndingWith(end);
+            assertThat(log.text()).doesNotContain("over the");
         }
     }
 }

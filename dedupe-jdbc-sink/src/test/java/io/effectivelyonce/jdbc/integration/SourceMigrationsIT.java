@@ -1,9 +1,8 @@
 package io.effectivelyonce.jdbc.integration;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import org.apache.kafka.connect.sink.SinkRecord;
 import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.sink.Outcome;
@@ -15,6 +14,7 @@ import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.data.SchemaBuilder;
+import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -132,13 +132,15 @@ class SourceMigrationsIT {
     @Test
     void aTopicWhoseDotsMakeAMissingSchemaIsToldToQuoteThem() {
         SourceRows people = new SourceRows("crm.eu.person-hist");
-        JdbcSinkProperties setup = SourceRows.sink(postgres, "crm.eu.person-hist").set("auto.create", "true");
+        JdbcSinkProperties setup =
+                SourceRows.sink(postgres, "crm.eu.person-hist").set("auto.create", "true");
         assertThat(setup.problems().toString()).contains("\"${topic}\" with the quotes");
         SinkRecord person = people.put(1, "id", 1);
         try (SinkTaskHarness task = setup.start()) {
             assertThatThrownBy(() -> task.write(person)).hasMessageContaining("\"${topic}\" with the quotes");
         }
-        try (SinkTaskHarness task = setup.set("table.name.format", "\"${topic}\"").start()) {
+        try (SinkTaskHarness task =
+                setup.set("table.name.format", "\"${topic}\"").start()) {
             task.write(person);
         }
         assertThat(postgres.count("\"crm.eu.person-hist\"")).isOne();

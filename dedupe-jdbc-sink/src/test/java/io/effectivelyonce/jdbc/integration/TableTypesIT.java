@@ -1,11 +1,11 @@
 package io.effectivelyonce.jdbc.integration;
 
-import io.effectivelyonce.sink.testing.SinkRecords;
 import static io.effectivelyonce.sink.testing.SinkRecords.fields;
 import static io.effectivelyonce.sink.testing.SinkRecords.row;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -311,7 +311,8 @@ class TableTypesIT {
                 .set("pk.fields", "id")
                 .set("delete.enabled", "true")
                 .start()) {
-            task.write(SinkRecords.row(0, "abc", Map.of("v", "one", "list", List.of("abc"), "bits", "101", "sign", "a")));
+            task.write(
+                    SinkRecords.row(0, "abc", Map.of("v", "one", "list", List.of("abc"), "bits", "101", "sign", "a")));
             task.write(SinkRecords.row(1, "abc-2", Map.of("v", "two")), SinkRecords.row(2, "abc-3", null));
             for (int i = 0; i < tooLong.size(); i++) {
                 task.write(SinkRecords.row(3 + i, "abc", tooLong.get(i)));

@@ -35,7 +35,8 @@ final class LinkedColumns {
 
     LinkedColumns(Connection connection, TableDefinition table, String column) throws SQLException {
         MySqlTableCatalog catalog = new MySqlTableCatalog(connection);
-        List<End> ends = new ArrayList<>(List.of(new End(TableName.parse(table.sql(), IdentifierSyntax.MYSQL), column)));
+        List<End> ends =
+                new ArrayList<>(List.of(new End(TableName.parse(table.sql(), IdentifierSyntax.MYSQL), column)));
         for (int i = 0; i < ends.size(); i++) {
             End end = ends.get(i);
             Optional<TableDefinition> definition = catalog.read(end.table());
@@ -51,7 +52,9 @@ final class LinkedColumns {
                         .filter(line -> line.startsWith(start))
                         .forEach(clause -> keys.put(new Key(link.child().table(), link.name()), clause));
                 for (End other : List.of(link.child(), link.parent())) {
-                    if (ends.stream().noneMatch(known -> known.table().equals(other.table()) && known.column().equalsIgnoreCase(other.column()))) {
+                    if (ends.stream()
+                            .noneMatch(known -> known.table().equals(other.table())
+                                    && known.column().equalsIgnoreCase(other.column()))) {
                         ends.add(other);
                     }
                 }
@@ -94,7 +97,8 @@ final class LinkedColumns {
     /** Without a check of the rows, because in a copy a child may have arrived before its parent. */
     List<String> addingKeys() {
         List<String> statements = new ArrayList<>();
-        keys.forEach((key, clause) -> statements.add("ALTER TABLE " + key.table().sql() + " ADD " + clause));
+        keys.forEach(
+                (key, clause) -> statements.add("ALTER TABLE " + key.table().sql() + " ADD " + clause));
         if (!statements.isEmpty()) {
             statements.add(0, "SET foreign_key_checks = 0");
             statements.add("SET foreign_key_checks = 1");

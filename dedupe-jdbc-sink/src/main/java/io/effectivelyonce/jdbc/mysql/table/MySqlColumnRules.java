@@ -90,8 +90,7 @@ final class MySqlColumnRules implements ColumnRules {
     /** The types that hold all values of a type, the narrowest first. */
     private static Stream<String> wider(MySqlType type, Schema field) {
         return switch (type.name()) {
-            case "tinyint", "smallint", "mediumint", "int" ->
-                Stream.concat(Stream.of("bigint"), decimals(0, field));
+            case "tinyint", "smallint", "mediumint", "int" -> Stream.concat(Stream.of("bigint"), decimals(0, field));
             // Debezium sends the upper half of bigint unsigned as negative numbers, which must not be stored
             case "bigint" -> type.isUnsigned() ? Stream.empty() : decimals(0, field);
             // more places may leave fewer whole digits; the server refuses that if a row needs them

@@ -1,21 +1,21 @@
 package io.effectivelyonce.jdbc.mysql.table;
 
-import java.util.stream.Collectors;
-import io.effectivelyonce.sink.selector.SelectorRoot;
-import io.effectivelyonce.mysql.MySqlGrants;
-import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.Database;
+import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.config.TableModeOptions;
 import io.effectivelyonce.jdbc.table.TableValidator;
 import io.effectivelyonce.mysql.MySqlCatalog;
+import io.effectivelyonce.mysql.MySqlGrants;
+import io.effectivelyonce.sink.selector.SelectorRoot;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The foreign keys and triggers that can make a copy differ from its source, where they have acted already. */
 public final class MySqlCopyRules {
@@ -64,7 +64,9 @@ public final class MySqlCopyRules {
     }
 
     private static boolean hasOffsetsAsVersions(TableConfig config) {
-        return config.guard().filter(guard -> guard.from().root() == SelectorRoot.OFFSET).isPresent();
+        return config.guard()
+                .filter(guard -> guard.from().root() == SelectorRoot.OFFSET)
+                .isPresent();
     }
 
     private static String unseen(List<TableName> tables, String user) {

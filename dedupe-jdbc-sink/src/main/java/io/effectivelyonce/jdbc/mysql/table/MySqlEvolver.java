@@ -1,7 +1,5 @@
 package io.effectivelyonce.jdbc.mysql.table;
 
-import java.util.ArrayList;
-import java.util.List;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.IdentifierSyntax;
 import io.effectivelyonce.database.Sql;
@@ -17,6 +15,8 @@ import io.effectivelyonce.mysql.MySqlCatalog;
 import io.effectivelyonce.mysql.NamedLock;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /** Alters tables under a named lock, because MySQL has no {@code ADD COLUMN IF NOT EXISTS}. */
@@ -24,7 +24,8 @@ final class MySqlEvolver extends SchemaEvolver {
     private static final Pattern NOW = Pattern.compile("(?i)( DEFAULT| ON UPDATE) current_timestamp(\\(\\d?\\))?");
 
     /** Strict, but the server alters a table with zero dates in its rows or defaults only if they are allowed. */
-    private static final String MODES = "SET SESSION sql_mode = 'STRICT_ALL_TABLES,NO_AUTO_VALUE_ON_ZERO,NO_ENGINE_SUBSTITUTION'";
+    private static final String MODES =
+            "SET SESSION sql_mode = 'STRICT_ALL_TABLES,NO_AUTO_VALUE_ON_ZERO,NO_ENGINE_SUBSTITUTION'";
 
     MySqlEvolver(ConnectionFactory connections, TableConfig config, ColumnRules rules) {
         super(connections, config, rules, IdentifierSyntax.MYSQL);
@@ -78,6 +79,7 @@ final class MySqlEvolver extends SchemaEvolver {
     }
 
     private static boolean hasZeroDate(TableDefinition table) {
-        return table.columns().values().stream().anyMatch(column -> column.sqlType().contains("DEFAULT '0000-"));
+        return table.columns().values().stream()
+                .anyMatch(column -> column.sqlType().contains("DEFAULT '0000-"));
     }
 }

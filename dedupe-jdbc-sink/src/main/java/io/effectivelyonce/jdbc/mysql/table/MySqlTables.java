@@ -1,7 +1,7 @@
 package io.effectivelyonce.jdbc.mysql.table;
 
-import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.ConnectionFactory;
+import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.mysql.statement.RunningStatements;
 import io.effectivelyonce.jdbc.table.ColumnRules;
@@ -24,7 +24,8 @@ public final class MySqlTables {
         Optional<DeletedRowsTable> deletedRows = config.guard()
                 .filter(guard -> config.remembersDeleted())
                 .map(guard -> new MySqlDeletedRows(runner, catalog, guard));
-        return new TableAccess(DatabaseKind.MYSQL, 
+        return new TableAccess(
+                DatabaseKind.MYSQL,
                 connection,
                 config,
                 catalog,

@@ -1,8 +1,8 @@
 package io.effectivelyonce.jdbc.postgres.encoding;
 
-import java.nio.charset.StandardCharsets;
 import io.effectivelyonce.jdbc.encoding.TimeEncoder;
 import io.effectivelyonce.sink.RecordException;
+import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;

@@ -1,13 +1,13 @@
 package io.effectivelyonce.jdbc.postgres.table;
 
-import io.effectivelyonce.core.data.TimeValues;
 import io.effectivelyonce.core.data.LogicalType;
-import java.time.Duration;
+import io.effectivelyonce.core.data.TimeValues;
 import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
 import io.effectivelyonce.jdbc.postgres.encoding.ValueEncoder;
 import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -81,7 +81,8 @@ final class ColumnFit {
         if (!(value.value() instanceof Number count) || LogicalType.of(value.schema()) != LogicalType.TIME) {
             return false;
         }
-        return count.longValue() < 0 || count.longValue() > TimeValues.unit(value.schema()).convert(Duration.ofDays(1));
+        return count.longValue() < 0
+                || count.longValue() > TimeValues.unit(value.schema()).convert(Duration.ofDays(1));
     }
 
     /** Whether the column may store values of this field in another form. */

@@ -1,7 +1,7 @@
 package io.effectivelyonce.jdbc.postgres.table;
 
-import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.ConnectionFactory;
+import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.table.ColumnRules;
 import io.effectivelyonce.jdbc.table.DeletedRowsTable;
@@ -21,7 +21,8 @@ public final class PostgresTables {
         Optional<DeletedRowsTable> deletedRows = config.guard()
                 .filter(guard -> config.remembersDeleted())
                 .map(guard -> new PostgresDeletedRows(connection, catalog, guard));
-        return new TableAccess(DatabaseKind.POSTGRES, 
+        return new TableAccess(
+                DatabaseKind.POSTGRES,
                 connection,
                 config,
                 catalog,
