@@ -1,5 +1,11 @@
 package io.effectivelyonce.jdbc.guarantees;
 
+import org.junit.jupiter.api.Test;
+import java.nio.charset.StandardCharsets;
+import java.io.ByteArrayOutputStream;
+import io.effectivelyonce.localstack.proxy.TcpProxy;
+import java.util.regex.Pattern;
+import io.effectivelyonce.jdbc.statement.OptimisticWrites;
 import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -50,6 +56,7 @@ abstract class AbstractCrashPointsIT extends SuitePart {
             CREATE TABLE accounts (run int PRIMARY KEY, balance bigint NOT NULL, trail text NOT NULL);
             CREATE TABLE stock (run int, sku varchar(9), pieces bigint NOT NULL, PRIMARY KEY (run, sku));
             CREATE TABLE orders (id int PRIMARY KEY, amount int CHECK (amount < 1000), version bigint, deleted boolean DEFAULT false);
+            CREATE TABLE seen (id int PRIMARY KEY, amount int);
             INSERT INTO accounts VALUES""";
 
     private static final AtomicInteger RUNS = new AtomicInteger();
@@ -83,10 +90,32 @@ abstract class AbstractCrashPointsIT extends SuitePart {
     }
 
     /**
-     * A kind of statement or row that the sink handles in its own way, with six events in two batches: the third one can't be applied,
+     * A kind of statement or row that the sink handles in its own way, with its events in two batches. Of the usual six, the third one can't be applied,
      * and the fifth is a duplicate of the second.
      */
-    private interface Kind {
+    interface Kind {
+        default int events() {
+            return 6;
+        }
+
+        default int claims() {
+            return 4;
+        }
+
+        default Set<Long> rejected() {
+            return Set.of(2L);
+        }
+
+        default UUID id(int run, int n) {
+            return SinkRecords.id(run * 10_000 + (n == 4 ? 1 : n));
+        }
+
+        /** Patterns for what a run without a crash sends, which show that it takes the way that is meant. */
+        default List<String> sends() {
+            return List.of();
+        }
+
+
         JdbcSinkProperties setup(ServerUnderTest server);
 
         SinkRecord event(int run, int n);
@@ -98,21 +127,23 @@ abstract class AbstractCrashPointsIT extends SuitePart {
             return setup(server)
                     .set("connection.url", server.url(port))
                     .set("connection.socketTimeout", server.pick("5", "15000"))
-                    .set("batch.size", "3")
+                    .set("batch.size", Integer.toString(events() / 2))
                     .start();
         }
     }
 
-    /** Several statements, with their order and the number of writers. */
+    /** Several statements, with their order, which is empty for the default, and the number of writers. */
     private record Statements(String statements, String order, int writers) implements Kind {
         @Override
         public JdbcSinkProperties setup(ServerUnderTest server) {
             JdbcSinkProperties setup = server.payments()
-                    .set("batch.order", order)
                     .set("writers", Integer.toString(writers))
                     .set("statements", statements)
                     .set("statements.payment.sql", "INSERT INTO payments VALUES (:run, :amount)");
-            setup.without("statements.balance.sql").without("statements.balance.when.in");
+            if (!order.isEmpty()) {
+setup.set("batch.order", order);
+}
+setup.without("statements.balance.sql").without("statements.balance.when.in");
             if (statements.contains("balance")) {
                 setup.set("statements.balance.when.in", "Paid")
                         .set(
@@ -137,7 +168,7 @@ abstract class AbstractCrashPointsIT extends SuitePart {
         public SinkRecord event(int run, int n) {
             SinkRecord event = SinkRecords.event(
                     n,
-                    idOf(run, n),
+                    id(run, n),
                     "Paid",
                     Map.of(
                             "run",
@@ -180,7 +211,7 @@ abstract class AbstractCrashPointsIT extends SuitePart {
             int row = n == 2 ? 2 : n % 3 == 0 ? 0 : 1;
             return SinkRecords.row(
                     n,
-                    idOf(run, n),
+                    id(run, n),
                     3 * run + row,
                     n == 3 ? null : SinkRecords.fields("amount", n == 2 ? HOPELESS : n == 4 ? 1 : n),
                     n == 4 ? 1L : n);
@@ -199,18 +230,89 @@ abstract class AbstractCrashPointsIT extends SuitePart {
         }
     }
 
-    private static UUID idOf(int run, int n) {
-        return SinkRecords.id(run * 10 + (n == 4 ? 1 : n));
+    /** Two batches of new events, large enough for the fast ways. The second is written optimistically. */
+    private interface Backlog extends Kind {
+        @Override
+        default int events() {
+            return 2 * OptimisticWrites.BACKLOG;
+        }
+
+        @Override
+        default int claims() {
+            return events();
+        }
+
+        @Override
+        default Set<Long> rejected() {
+            return Set.of();
+        }
+
+        @Override
+        default UUID id(int run, int n) {
+            return SinkRecords.id(run * 10_000 + n);
+        }
     }
 
-    static Stream<Kind> kinds() {
-        return Stream.of(new Statements("payment,stock", "statement", 1), new Rows("hard"));
+    /** An insert as COPY, an upsert as arrays and then as COPY, and an increment as a sum. */
+    record BacklogOfStatements() implements Backlog {
+        @Override
+        public JdbcSinkProperties setup(ServerUnderTest server) {
+            return server.statement("INSERT INTO payments (run, amount) VALUES (:run, :amount)")
+                    .set("statements", "one,seen,sum")
+                    .set(
+                            "statements.seen.sql",
+                            "INSERT INTO seen (id, amount) VALUES (:id, :amount) ON CONFLICT (id) DO UPDATE SET amount = excluded.amount")
+                    .set("statements.sum.sql", "UPDATE accounts SET balance = balance + :amount WHERE run = :run");
+        }
+
+        @Override
+        public SinkRecord event(int run, int n) {
+            return SinkRecords.event(n, id(run, n), "Paid", Map.of("run", run, "id", run * 10_000 + n, "amount", n % 100));
+        }
+
+        @Override
+        public List<String> questions(int run) {
+            return List.of(
+                    "SELECT count(*), sum(amount) FROM payments WHERE run = " + run,
+                    "SELECT count(*), sum(amount) FROM seen WHERE id / 10000 = " + run,
+                    "SELECT balance FROM accounts WHERE run = " + run);
+        }
+
+        @Override
+        public List<String> sends() {
+            // 49500 is the sum of a batch
+            return List.of("COPY \\S*payments", "INTO \\S*seen[^\0]*unnest", "COPY \\S*seen", "\0\5" + "49500");
+        }
+    }
+
+    /** Upserts with versions, as arrays and then as COPY. */
+    record BacklogOfRows() implements Backlog {
+        @Override
+        public JdbcSinkProperties setup(ServerUnderTest server) {
+            return new Rows("hard").setup(server);
+        }
+
+        @Override
+        public SinkRecord event(int run, int n) {
+            return SinkRecords.row(n, id(run, n), run * 10_000 + n, SinkRecords.fields("amount", n % 100), 1L);
+        }
+
+        @Override
+        public List<String> questions(int run) {
+            return List.of("SELECT count(*), sum(amount), sum(version) FROM orders WHERE id / 10000 = " + run);
+        }
+
+        @Override
+        public List<String> sends() {
+            return List.of("INTO \\S*orders[^\0]*unnest", "COPY \\S*orders");
+        }
     }
 
     static Stream<Kind> furtherKinds() {
         return Stream.of(
+                new Statements("payment,stock", "statement", 1),
                 new Statements("payment,stock", "statement", 2),
-                new Statements("payment,balance", "event", 1),
+                new Rows("hard"),
                 new Rows("soft"));
     }
 
@@ -225,14 +327,14 @@ abstract class AbstractCrashPointsIT extends SuitePart {
         }
 
         List<SinkRecord> log() {
-            return IntStream.range(0, 6)
+            return IntStream.range(0, kind.events())
                     .mapToObj(n -> SinkRecords.at(partition(), kind.event(number, n)))
                     .toList();
         }
 
         List<String> state(ServerUnderTest server) {
-            String ids = IntStream.range(0, 6)
-                    .mapToObj(n -> server.literal(idOf(number, n)))
+            String ids = IntStream.range(0, kind.events())
+                    .mapToObj(n -> server.literal(kind.id(number, n)))
                     .collect(Collectors.joining(","));
             List<String> questions = new ArrayList<>(kind.questions(number));
             questions.add("SELECT count(*), 'claims' FROM processed_events WHERE event_id IN (" + ids + ")");
@@ -245,9 +347,12 @@ abstract class AbstractCrashPointsIT extends SuitePart {
         }
     }
 
-    @ParameterizedTest
-    @MethodSource("kinds")
-    void aCrashBetweenAnyTwoCallsHasTheSameResultAsNoCrash(Kind kind) throws Exception {
+    @Test
+    void aCrashBetweenAnyTwoCallsHasTheSameResultAsNoCrash() throws Exception {
+        crashAtEachPoint(new Statements("payment,balance", "", 1));
+    }
+
+    void crashAtEachPoint(Kind kind) throws Exception {
         Run honest = Run.of(kind);
         int points;
         try (SinkTaskHarness successor = successor(kind)) {
@@ -255,7 +360,7 @@ abstract class AbstractCrashPointsIT extends SuitePart {
         }
         List<String> expected = honest.state(server);
         assertThat(points).isGreaterThan(12);
-        assertThat(expected).contains("4 claims", "6");
+        assertThat(expected).contains(kind.claims() + " claims", Integer.toString(kind.events()));
 
         List<Future<?>> all = IntStream.range(0, THREADS)
                 .<Future<?>>mapToObj(thread -> threads.submit(() -> crash(kind, thread, points, expected)))
@@ -268,8 +373,8 @@ abstract class AbstractCrashPointsIT extends SuitePart {
     @Tag("slow")
     @ParameterizedTest
     @MethodSource("furtherKinds")
-    void aCrashChangesNothingWithSeveralWritersEventOrderOrSoftDeletes(Kind kind) throws Exception {
-        aCrashBetweenAnyTwoCallsHasTheSameResultAsNoCrash(kind);
+    void aCrashChangesNothingWithSeveralWritersStatementOrderOrDeletes(Kind kind) throws Exception {
+        crashAtEachPoint(kind);
     }
 
     /** Runs the crash points of one thread, one after the other. */
@@ -283,7 +388,7 @@ abstract class AbstractCrashPointsIT extends SuitePart {
                         .isEqualTo(expected);
                 assertThat(rejected)
                         .as("%s, rejected after a crash at point %d", kind, point)
-                        .containsExactly(2L);
+                        .isEqualTo(kind.rejected());
             }
         }
     }
@@ -294,10 +399,21 @@ abstract class AbstractCrashPointsIT extends SuitePart {
 
     /** Returns how many points there are in a run without a crash. */
     private int points(Run run, SinkTaskHarness successor) {
-        try (CrashPointProxy wire = new CrashPointProxy(db.server().port(), firstBatch(), NEVER);
+        ByteArrayOutputStream sent = new ByteArrayOutputStream();
+        TcpProxy.Filter listener = new TcpProxy.Filter() {
+            @Override
+            public boolean passesRequest(byte[] bytes, int length) {
+                sent.write(bytes, 0, length);
+                return true;
+            }
+        };
+        try (TcpProxy listening = new TcpProxy(db.server().port(), client -> listener);
+                CrashPointProxy wire = new CrashPointProxy(listening.port(), firstBatch(), NEVER);
                 SinkTaskHarness task = run.kind().start(server, wire.port())) {
             deliverUntilTheEnd(run, task, wire);
             int points = wire.points();
+            String text = sent.toString(StandardCharsets.ISO_8859_1);
+            assertThat(run.kind().sends()).allMatch(pattern -> Pattern.compile(pattern).matcher(text).find());
             goOn(run, 0, successor);
             return points;
         }

@@ -25,9 +25,7 @@ class MariaDbGuaranteesIT extends AbstractMySqlGuaranteesIT {
         }
     }
 
-    /** A transaction has several times as many messages as with PostgreSQL. */
     @Nested
-    @Tag("slow")
     class CrashPoints extends AbstractCrashPointsIT {
         CrashPoints() {
             super(server());

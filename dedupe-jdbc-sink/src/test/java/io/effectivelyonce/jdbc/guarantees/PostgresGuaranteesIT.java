@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.guarantees;
 
+import org.junit.jupiter.api.Test;
 import io.effectivelyonce.localstack.PostgresExtension;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -24,6 +25,16 @@ class PostgresGuaranteesIT extends AbstractGuaranteesIT {
     class CrashPoints extends AbstractCrashPointsIT {
         CrashPoints() {
             super(server());
+        }
+
+        @Test
+        void aCrashChangesNothingDuringCopyArraysSumsOrOptimisticWrites() throws Exception {
+            crashAtEachPoint(new BacklogOfStatements());
+        }
+
+        @Test
+        void aCrashChangesNothingDuringABacklogOfRows() throws Exception {
+            crashAtEachPoint(new BacklogOfRows());
         }
     }
 }
