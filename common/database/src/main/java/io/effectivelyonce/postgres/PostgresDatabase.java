@@ -103,7 +103,7 @@ public final class PostgresDatabase implements Database {
 
     @Override
     public DatabaseError errorOf(SQLException thrown) {
-        return new PostgresError(ServerFailure.of(thrown));
+        return PostgresError.of(thrown);
     }
 
     @Override

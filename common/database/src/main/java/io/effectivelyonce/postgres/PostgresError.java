@@ -1,5 +1,6 @@
 package io.effectivelyonce.postgres;
 
+import java.net.SocketTimeoutException;
 import io.effectivelyonce.database.BoundValue;
 import io.effectivelyonce.database.ConnectionOptionNames;
 import io.effectivelyonce.database.DatabaseError;
@@ -13,8 +14,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** An error of PostgreSQL, as messages describe it. */
-record PostgresError(ServerFailure failure) implements DatabaseError {
+/**
+ * An error of PostgreSQL, as messages describe it.
+ *
+ * @param unanswered whether the driver has given up waiting, which it reports as a lost connection
+ */
+record PostgresError(ServerFailure failure, boolean unanswered) implements DatabaseError {
     private static final Map<String, String> NAMES = Map.ofEntries(
             Map.entry("08001", "no connection"),
             Map.entry("08004", "connection refused"),
@@ -35,7 +40,8 @@ record PostgresError(ServerFailure failure) implements DatabaseError {
             Map.entry("23514", "check violation"),
             Map.entry("23P01", "exclusion violation"),
             Map.entry("25006", "server is read-only"),
-            Map.entry("28P01", "password refused"),
+            Map.entry("25P04", "transaction timed out"),
+Map.entry("28P01", "password refused"),
             Map.entry("28000", "authorization refused"),
             Map.entry("3D000", "no such database"),
             Map.entry("3F000", "no such schema"),
@@ -62,6 +68,13 @@ record PostgresError(ServerFailure failure) implements DatabaseError {
             Map.entry("57P03", "server starts up or recovers"),
             Map.entry("P0001", "raised by the database"));
 
+    static PostgresError of(SQLException thrown) {
+        ServerFailure failure = ServerFailure.of(thrown);
+        return new PostgresError(
+                failure,
+                failure.state().equals("08006") && ServerFailure.deepest(thrown).getCause() instanceof SocketTimeoutException);
+    }
+
     @Override
     public String code() {
         return failure.state();
@@ -69,6 +82,9 @@ record PostgresError(ServerFailure failure) implements DatabaseError {
 
     @Override
     public String title() {
+if (unanswered) {
+return "SQLSTATE 08006 (no answer within socketTimeout)";
+}
         return code().isEmpty()
                 ? "SQLSTATE unknown"
                 : "SQLSTATE " + code() + " (" + NAMES.getOrDefault(code(), SqlStateClass.nameOf(code())) + ")";
@@ -135,6 +151,6 @@ record PostgresError(ServerFailure failure) implements DatabaseError {
 
     @Override
     public Optional<String> hint(ConnectionOptionNames options) {
-        return new PostgresHints(options).of(code());
+        return unanswered ? Optional.of("the transaction is too slow, or the server is out of reach; smaller ones follow. If one record needs longer, raise " + options.driverPrefix() + "socketTimeout") : new PostgresHints(options).of(code());
     }
 }

@@ -44,6 +44,9 @@ public interface WriteSession extends AutoCloseable {
 
     boolean closed();
 
+    /** Asks the server to cancel the statement of a connection that has broken, and doesn't wait. Never called for a COMMIT. */
+    default void cancelAbandoned() {}
+
     @Override
     void close();
 

@@ -1,5 +1,8 @@
 package io.effectivelyonce.jdbc.postgres;
 
+import io.effectivelyonce.core.TaskThread;
+import org.postgresql.core.QueryExecutor;
+import org.postgresql.core.BaseConnection;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.RefreshableConnectionConfig;
@@ -53,6 +56,10 @@ final class PostgresSession extends JdbcSession {
     private final BeginStatement beginStatement;
     private final Optional<CopyRules> copyRules;
 
+/** Unlike the connection, it can still cancel after the socket has been closed. */
+private final QueryExecutor executor;
+
+
     PostgresSession(
             JdbcSinkConfig config,
             Connection connection,
@@ -63,6 +70,7 @@ final class PostgresSession extends JdbcSession {
             throws SQLException, DatabaseException {
         super(connection, offsets);
         this.sharedConsumer = sharedConsumer;
+this.executor = connection.unwrap(BaseConnection.class).getQueryExecutor();
         this.statements = PreparedStatements.describe(connection, config.statements());
         this.commitIfCurrent = statements.commitIfCurrent();
         this.tableConfig = config.table();
@@ -167,6 +175,18 @@ final class PostgresSession extends JdbcSession {
         } catch (SQLException e) {
             throw SqlStateClassifier.ofStatement("COMMIT", e);
         }
+    }
+
+    @Override
+    public void cancelAbandoned() {
+        Runnable cancel = () -> {
+            try {
+                executor.sendQueryCancel();
+            } catch (SQLException e) {
+                // the server's own time limit ends the statement
+            }
+        };
+        TaskThread.factory("dedupe-jdbc-sink-abort").newThread(cancel).start();
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.effectivelyonce.jdbc.writer;
 
+import io.effectivelyonce.sink.limit.InFlightLimit;
+import io.effectivelyonce.jdbc.writer.TransactionResult.Unavailable;
 import io.effectivelyonce.core.Outage;
 import io.effectivelyonce.core.metrics.WaitCause;
 import io.effectivelyonce.database.DatabaseException;
@@ -165,20 +167,35 @@ final class BatchWriter {
             recover(part, FailurePolicy.classify(e, false, false), history);
             return;
         }
-        int size = sharingTransaction(session, part);
+        int allowed = Math.max(1, task.limit().current() / task.config().writers());
+int size = sharingTransaction(session, part.subList(0, Math.min(allowed, part.size())));
         List<PendingRecord<JdbcEvent>> records = part.subList(0, size);
         putBack(part.subList(size, part.size()));
 
         long begin = task.scheduler().nanoTime();
         Optional<OffsetUpdates> updates =
                 offsets.map(store -> index == 0 ? store.updatesFor(records) : store.markersFor(records, index));
-        TransactionResult result = transactions.write(session, records, updates);
+        TransactionResult result = write(session, records, updates);
         if (result instanceof Committed committed) {
             updates.ifPresent(stored -> offsets.orElseThrow().committed(stored, records));
             committed(records, committed, Duration.ofNanos(task.scheduler().nanoTime() - begin));
         } else {
             Followers known = size == 1 && records.get(0) == suspect ? Followers.WRITTEN_BEFORE : Followers.NOT_TRIED;
             recover(records, (Failure) result, new History(size, hasWritten, pauses, true, known));
+        }
+    }
+
+    /** Writes a transaction, from whose end the limit learns how much the server can take. */
+    private TransactionResult write(
+            WriteSession session, List<PendingRecord<JdbcEvent>> records, Optional<OffsetUpdates> updates) {
+        try (InFlightLimit.Work work = task.limit().begin(records.size())) {
+            TransactionResult result = transactions.write(session, records, updates);
+            if (result instanceof Committed) {
+                work.succeeded();
+            } else if (result instanceof Unavailable refusal) {
+                FailurePolicy.lowerLimit(refusal, work);
+            }
+            return result;
         }
     }
 

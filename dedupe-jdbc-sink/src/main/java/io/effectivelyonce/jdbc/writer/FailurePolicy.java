@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.writer;
 
+import io.effectivelyonce.sink.limit.InFlightLimit;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.DatabaseException.Kind;
 import io.effectivelyonce.database.FailureCause;
@@ -14,10 +15,10 @@ import io.effectivelyonce.sink.RecordException;
 
 /**
  * What happens after any failure. A table of codes for each database gives the {@link FailureCause}, {@link #classify} says whose fault it
- * is, and {@link #after} chooses what {@link BatchWriter} does. The functions have no state and no effects.
+ * is, and {@link #after} chooses what {@link BatchWriter} does. They have no state and no effects.
  */
 final class FailurePolicy {
-    /** After this many pauses in a row, the batch itself may be too slow or too large for the server. */
+    /** After this many pauses in a row, the batch itself may be the cause, as if it keeps meeting a deadlock or a locked row. */
     private static final int PAUSES_BEFORE_SPLIT = 3;
 
     enum Action {
@@ -120,6 +121,15 @@ final class FailurePolicy {
             return alone ? Action.PAUSE : Action.SPLIT;
         }
         return alone || history.pauses() + 1 < PAUSES_BEFORE_SPLIT ? Action.PAUSE : Action.PAUSE_AND_SPLIT;
+    }
+
+    /** A slow server gets less work. Its time limit may also show as a lost connection: that of a proxy, or the driver's. */
+    static void lowerLimit(Unavailable failure, InFlightLimit.Work work) {
+        if (failure.error().reason() == FailureCause.STATEMENT_TIMEOUT) {
+            work.timedOut();
+        } else if (failure.error().reason() == FailureCause.UNAVAILABLE) {
+            work.cut();
+        }
     }
 
     private static Action byFollowers(DatabaseException error, History history) {

@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.writer;
 
+import io.effectivelyonce.sink.limit.InFlightLimit;
 import io.effectivelyonce.core.Scheduler;
 import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.core.metrics.WaitCause;
@@ -71,7 +72,8 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
         metrics.showDays(
                 () -> cleaner.flatMap(ClaimsCleanerThread::cutoff),
                 () -> cleaner.flatMap(ClaimsCleanerThread::oldestDay));
-        startThreads(new WriterContext(config, scheduler, tolerance, results, offsets, metrics), sources, task, shown);
+        InFlightLimit limit = new InFlightLimit(config.batchSize() * config.writers(), shown, scheduler::nanoTime);
+startThreads(new WriterContext(config, scheduler, tolerance, results, offsets, limit, metrics), sources, task, shown);
     }
 
     private void startThreads(WriterContext context, Supplier<SessionSource> sources, String task, TaskMetrics shown) {

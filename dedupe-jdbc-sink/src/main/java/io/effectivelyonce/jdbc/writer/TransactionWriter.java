@@ -56,11 +56,13 @@ final class TransactionWriter {
     TransactionResult write(
             WriteSession session, List<PendingRecord<JdbcEvent>> records, Optional<OffsetUpdates> offsets) {
         monitor.begun(records);
-        boolean committed = false;
+        boolean committing = false;
+boolean committed = false;
         try {
             Committed applied = apply(session, records, offsets);
             requireVisibleLoss(applied, offsets);
-            commit(session, records, applied);
+            committing = true;
+commit(session, records, applied);
             committed = true;
             newEvents.committed(applied.results(), offsets);
             return applied;
@@ -70,6 +72,10 @@ final class TransactionWriter {
             return records.size() == 1 ? unlessAltered(session, records.get(0).event(), e) : new RecordFailed(e);
         } finally {
             if (!committed && !session.rollback()) {
+                if (!committing) {
+                    // the server would go on with it, and the retry would wait for its locks
+                    session.cancelAbandoned();
+                }
                 session.close();
             }
             monitor.ended();

@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.writer;
 
+import io.effectivelyonce.sink.limit.InFlightLimit;
 import io.effectivelyonce.core.Scheduler;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.offsets.JdbcOffsetStore;
@@ -11,6 +12,7 @@ import java.util.Optional;
  * What the writers of a task share.
  *
  * @param offsets the offsets stored in the database; empty if none are
+ * @param limit the records of all open transactions; each writer has an equal share
  */
 record WriterContext(
         JdbcSinkConfig config,
@@ -18,4 +20,5 @@ record WriterContext(
         ErrorTolerance tolerance,
         ResultQueue<JdbcEvent> results,
         Optional<JdbcOffsetStore<JdbcEvent>> offsets,
-        WriterMetrics metrics) {}
+        InFlightLimit limit,
+WriterMetrics metrics) {}

@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.integration;
 
+import io.effectivelyonce.sink.testing.LogCapture;
 import static io.effectivelyonce.sink.testing.SinkRecords.event;
 import static io.effectivelyonce.sink.testing.SinkRecords.id;
 import static io.effectivelyonce.sink.testing.Waiting.await;
@@ -93,6 +94,49 @@ class ServerLimitsIT {
             assertThat(task.deadLetters()).isEmpty();
         }
         assertThat(postgres.count("notes")).isEqualTo(20);
+    }
+
+    @Test
+    void aServerThatIsTooSlowForABatchGetsSmallerOnes() {
+        postgres.run("CREATE TABLE notes (event_id uuid, body text)");
+        postgres.run("""
+                CREATE FUNCTION dawdle() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+                    IF clock_timestamp() > now() + interval '500 ms' THEN
+                        PERFORM pg_sleep(60);
+                    END IF;
+                    PERFORM pg_sleep(0.01);
+                    RETURN NEW;
+                END $$;
+                CREATE TRIGGER dawdle BEFORE INSERT ON notes FOR EACH ROW EXECUTE FUNCTION dawdle()""");
+        postgres.run("ALTER DATABASE " + postgres.name() + " SET statement_timeout = '700ms'");
+        try (SinkTaskHarness task = notes("INSERT INTO notes VALUES (:event.id, :body)").start()) {
+            task.write(notes(0, 200));
+            assertThat(task.count("retries-total", "57014")).isBetween(1L, 8L);
+            assertThat(task.metric("in-flight-limit").intValue()).isLessThan(100);
+        }
+        assertThat(postgres.count("notes")).isEqualTo(200);
+    }
+
+    @Test
+    void aStatementThatOutlastsTheSocketTimeoutIsNotCalledALostConnectionAndIsCancelled() {
+        postgres.run("CREATE TABLE notes (event_id uuid, body text); CREATE TABLE pace (seconds float);"
+                + " INSERT INTO pace VALUES (600)");
+        postgres.run("ALTER DATABASE " + postgres.name() + " SET statement_timeout = '10min'");
+        try (LogCapture log = new LogCapture();
+                SinkTaskHarness task = notes(
+                                "INSERT INTO notes SELECT :event.id::uuid, :body::text FROM pace, pg_sleep(seconds)")
+                        .set("connection.socketTimeout", "2")
+                        .start()) {
+            task.put(notes(0, 5));
+            await().until(() -> postgres.count("pg_stat_activity WHERE wait_event = 'PgSleep'") > 0);
+            postgres.run("UPDATE pace SET seconds = 0");
+
+            // the abandoned transaction has the claims
+            task.awaitOutcomes();
+
+            assertThat(log.text()).contains("no answer within socketTimeout").doesNotContain("connection lost");
+        }
+        assertThat(postgres.count("notes")).isEqualTo(5);
     }
 
     /** Statements that run one by one are sent before their results are read, until all buffers are full. */
