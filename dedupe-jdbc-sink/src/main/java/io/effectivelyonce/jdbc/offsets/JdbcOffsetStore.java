@@ -127,6 +127,11 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
         lastCheck = clock.nanoTime() - BETWEEN_CHECKS.toNanos();
     }
 
+    /** Gives up the check that is due, because the server is out of reach. */
+    public synchronized void postponeCheck() {
+        lastCheck = clock.nanoTime();
+    }
+
     /** The offsets that a transaction with these records writes and checks. */
     public synchronized OffsetUpdates updatesFor(List<PendingRecord<E>> records) {
         removeRevoked();

@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.writer;
 
+import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.core.Scheduler;
 import io.effectivelyonce.sink.PendingRecord;
 import java.time.Duration;
@@ -72,6 +73,7 @@ final class BatchQueue {
     /** Drops the records of revoked partitions. */
     synchronized void dropRevoked() {
         waiting.removeIf(record -> !record.assignment().isActive());
+notifyAll();
     }
 
     synchronized void close() {
@@ -82,6 +84,14 @@ final class BatchQueue {
 
     synchronized boolean closed() {
         return closed;
+    }
+
+    /** Waits until the assignment has ended, or the queue is closed. */
+    void pauseWhileActive(PartitionAssignment assignment) throws InterruptedException {
+        boolean over = false;
+        while (!over) {
+            over = scheduler.await(this, () -> closed || !assignment.isActive(), Duration.ofHours(1));
+        }
     }
 
     /** Waits for this time, or until the queue is closed. */

@@ -260,7 +260,7 @@ int size = sharingTransaction(session, part.subList(0, Math.min(allowed, part.si
         putBack(records.subList(0, half));
     }
 
-    private void reject(PendingRecord<JdbcEvent> record, Failure failure) {
+    private void reject(PendingRecord<JdbcEvent> record, Failure failure) throws InterruptedException {
         RecordException error = record.event()
                 .named(
                         failure instanceof RecordFailed failed
@@ -268,8 +268,10 @@ int size = sharingTransaction(session, part.subList(0, Math.min(allowed, part.si
                                 : FailurePolicy.asInvalid(((Refusal) failure).error()))
                 .withResponseUpTo(task.config().errorLength());
         task.results().put(List.of(new WriteResult.Rejected<>(record, error)));
-        // later records would overtake this one when the task is restarted
-        stopped = task.tolerance().stopsAt(error);
+        if (task.tolerance().stopsAt(error)) {
+            // Later records would overtake this one. The task fails at it, unless it loses the partition first and goes on.
+            queue.pauseWhileActive(record.assignment());
+        }
     }
 
     private void keep(List<PendingRecord<JdbcEvent>> records, Refusal failure, History history)
@@ -304,6 +306,7 @@ int size = sharingTransaction(session, part.subList(0, Math.min(allowed, part.si
     private void pause(List<PendingRecord<JdbcEvent>> records, DatabaseException error) throws InterruptedException {
         if (records.isEmpty() && !hasOffsetsToWrite()) {
             // the offsets only had to be checked, and the next check does that
+            offsets.ifPresent(JdbcOffsetStore::postponeCheck);
             return;
         }
         String first = records.isEmpty()
