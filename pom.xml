@@ -454,6 +454,59 @@
         <error-prone.options>-XepDisableAllChecks</error-prone.options>
       </properties>
     </profile>
+    <!-- Changes the writer's decisions and the tracking of offsets, one place at a time, and counts how often the tests notice. -->
+    <profile>
+      <id>mutation</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <version>1.20.4</version>
+            <dependencies>
+              <dependency>
+                <groupId>org.pitest</groupId>
+                <artifactId>pitest-junit5-plugin</artifactId>
+                <version>1.2.3</version>
+              </dependency>
+            </dependencies>
+            <configuration>
+              <targetClasses>
+                <class>io.effectivelyonce.jdbc.writer.FailurePolicy*</class>
+                <class>io.effectivelyonce.jdbc.writer.FollowerTrial</class>
+                <class>io.effectivelyonce.jdbc.writer.CommitFence</class>
+                <class>io.effectivelyonce.sink.OffsetTracker</class>
+                <class>io.effectivelyonce.sink.CommittableOffsets</class>
+              </targetClasses>
+              <targetTests>
+                <tests>io.effectivelyonce.jdbc.writer.*Test</tests>
+                <tests>io.effectivelyonce.sink.*Test</tests>
+              </targetTests>
+              <excludedTestClasses>
+                <tests>*MemoryTest</tests>
+              </excludedTestClasses>
+              <jvmArgs>
+                <arg>-XX:+UseSerialGC</arg>
+                <arg>-XX:TieredStopAtLevel=1</arg>
+                <arg>-Dproject.root=${project.root}</arg>
+              </jvmArgs>
+              <outputFormats>HTML,CSV</outputFormats>
+              <mutationThreshold>85</mutationThreshold>
+              <failWhenNoMutations>false</failWhenNoMutations>
+              <skipTests>false</skipTests>
+            </configuration>
+            <executions>
+              <execution>
+                <phase>package</phase>
+                <goals>
+                  <goal>mutationCoverage</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- What Maven Central asks for: Javadoc, and signatures by the key in MAVEN_GPG_KEY. deploy writes it all to target/central. -->
     <profile>
       <id>release</id>
