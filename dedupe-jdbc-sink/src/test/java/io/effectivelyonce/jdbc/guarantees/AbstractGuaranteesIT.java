@@ -7,6 +7,13 @@ abstract class AbstractGuaranteesIT {
     abstract ServerUnderTest server();
 
     @Nested
+    class Session extends AbstractSessionIT {
+        Session() {
+            super(server());
+        }
+    }
+
+    @Nested
     class Claims extends AbstractClaimsIT {
         Claims() {
             super(server());

@@ -20,7 +20,8 @@ import org.apache.kafka.connect.errors.ConnectException;
  * can, the clock jumps. So a seed repeats a run exactly, and an hour of waiting takes no time.
  */
 public final class SimulatedScheduler implements Scheduler {
-    static final Instant BEGIN = Instant.parse("2030-01-20T12:00:00Z");
+    /** In the past, because the sink refuses events from the future by the real clock. */
+static final Instant BEGIN = Instant.parse("2025-01-20T12:00:00Z");
 
     /** Reading the clock takes this long, so that a loop which watches it ends. */
     private static final long TICK = 100;
@@ -28,7 +29,7 @@ public final class SimulatedScheduler implements Scheduler {
     /** A run that reads the clock or waits more often than this is taken for an endless loop. */
     private static final int MOST_STEPS = 3_000_000;
 
-    private static final Executor POOL = Executors.newCachedThreadPool(TaskThread.factory("simulated"));
+    static final Executor POOL = Executors.newCachedThreadPool(TaskThread.factory("simulated"));
 
     /** Threads that die or freeze together. */
     static final class Jvm {

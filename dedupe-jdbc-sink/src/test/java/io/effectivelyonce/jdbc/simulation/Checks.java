@@ -1,0 +1,172 @@
+package io.effectivelyonce.jdbc.simulation;
+
+import java.util.Arrays;
+import java.util.Map;
+import java.util.List;
+import org.apache.kafka.connect.errors.ConnectException;
+import java.util.Set;
+import java.util.BitSet;
+import java.util.TreeSet;
+import java.util.TreeMap;
+import java.time.LocalDate;
+import java.util.Optional;
+import java.util.HashMap;
+import io.effectivelyonce.jdbc.simulation.MemoryTable.Deleted;
+import io.effectivelyonce.jdbc.simulation.MemoryTable.Row;
+import io.effectivelyonce.jdbc.simulation.MemoryTable.Trail;
+/** The guarantees. They are checked at each commit, dead letter and failure of a task, and what remains when the life ends. */
+final class Checks {
+    private final Life life;
+    private final Setup setup;
+    private final Map<Integer, Event> events = new TreeMap<>();
+    private final Map<Integer, Long> firstDelivery = new HashMap<>();
+
+    /** Also those whose commit was lost afterwards. */
+    private final BitSet everApplied = new BitSet();
+
+    private final Map<Integer, Integer> highestVersion = new HashMap<>();
+    private final BitSet inQueue = new BitSet();
+    private final BitSet waitedInVain = new BitSet();
+    private LocalDate latestCutoff = LocalDate.MIN;
+    private boolean mayFail;
+
+    Checks(Life life, Scenario scenario) {
+        this.life = life;
+        this.setup = scenario.setup();
+        scenario.events().stream().filter(Event::hasEffect).forEach(event -> events.put(event.n(), event));
+// if these are the first, the table seems to refuse all rows
+mayFail = events.values().stream().filter(event -> event.kind() == Event.Kind.NO_PARTITION).count() > 1;
+    }
+
+    private static void require(boolean holds, String guarantee, Object... details) {
+        if (!holds) {
+            throw new AssertionError(guarantee + ": " + Arrays.toString(details));
+        }
+    }
+
+    void delivered(Event event) {
+        firstDelivery.putIfAbsent(event.n(), life.scheduler.now());
+    }
+
+    void lacksParent(int n) {
+        if (life.scheduler.now() - firstDelivery.getOrDefault(n, 0L) >= Setup.PARENT_WAIT.toNanos() * 3 / 4) {
+            waitedInVain.set(n);
+        }
+    }
+
+    private boolean isOfAnotherSink(Event event) {
+        return event.n() <= setup.begin();
+    }
+
+    private boolean mayBeRejected(Event event) {
+        return event.isInvalid()
+                || waitedInVain.get(event.n())
+                || isOfAnotherSink(event)
+                || Life.TODAY.minusDays(event.age()).isBefore(latestCutoff);
+    }
+
+    void rejected(Event event, Throwable error) {
+        require(mayBeRejected(event), "a valid event is rejected", event, error.getMessage());
+    }
+
+    /** How many events have been applied. */
+    int applied() {
+        return everApplied.cardinality();
+    }
+
+    void inQueue(Event event) {
+        inQueue.set(event.n());
+    }
+
+    /** A fault has come that may stop a task. */
+    void allowFailure() {
+        mayFail = true;
+    }
+
+    void taskFailed(ConnectException error) {
+        require(
+                mayFail || (!setup.tolerant() && events.values().stream().anyMatch(this::mayBeRejected)),
+                "a task fails without a reason",
+                error.getMessage());
+    }
+
+    void committing(Map<Object, Object> writes) {
+        require(!writes.containsKey(MemoryTable.WRONG_PLAN), "a batch is committed by an outdated plan");
+        Set<Integer> claimed = new TreeSet<>();
+        Set<Integer> applied = new TreeSet<>();
+        writes.forEach((key, value) -> {
+            if (key instanceof Trail row) {
+                List<Integer> trail = MemoryTable.trail(value);
+                for (int at = MemoryTable.trail(life.database.get(key)).size(); at < trail.size(); at++) {
+                    checkWrite(events.get(trail.get(at)), trail.subList(0, at));
+                    applied.add(trail.get(at));
+                    highestVersion.merge(row.id(), trail.get(at), Math::max);
+                }
+            } else if (key instanceof Deleted row) {
+                highestVersion.merge(row.id(), (Integer) value, Math::max);
+            } else if (key instanceof MemorySession.Claim claim && value != null) {
+                claimed.add(claim.n());
+            } else if (value instanceof LocalDate cutoff && cutoff.isAfter(latestCutoff)) {
+                latestCutoff = cutoff;
+            }
+        });
+        applied.forEach(everApplied::set);
+        require(
+                !setup.mode().claims() || claimed.equals(applied),
+                "claims and effects differ",
+                claimed,
+                applied);
+    }
+
+    /** @param before the events that its row has had */
+    private void checkWrite(Event event, List<Integer> before) {
+        if (setup.mode() == Setup.Mode.VERSIONS) {
+            int floor = Math.max(before.isEmpty() ? 0 : before.get(before.size() - 1), number(new Deleted(event.key())));
+            require(event.n() > floor, "a version goes back", event, floor);
+        } else if (setup.mode().claims()) {
+            require(!before.contains(event.n()), "an event is applied twice", event);
+            require(!isOfAnotherSink(event), "an event of another sink is applied", event);
+            for (Event earlier : events.values()) {
+                if (earlier.key() == event.key() && earlier.n() < event.n() && !before.contains(earlier.n())) {
+                    require(setup.tolerant() && mayBeRejected(earlier), "an event overtakes another", event, earlier);
+                }
+            }
+        }
+    }
+
+    private int number(Object key) {
+        return life.database.get(key) instanceof Integer n ? n : 0;
+    }
+
+    void offsetCommitted(Partition partition) {
+        for (int offset = partition.begin; offset < partition.committed; offset++) {
+            Event event = partition.events.get(offset);
+            boolean stale = setup.mode() == Setup.Mode.VERSIONS && highestVersion.getOrDefault(event.key(), 0) >= event.n();
+            require(
+                    !event.hasEffect() || everApplied.get(event.n()) || inQueue.get(event.n()) || stale,
+                    "an offset passes a record without an outcome",
+                    event);
+        }
+    }
+
+    /** What the sink has yet to do; empty if nothing. */
+    Optional<String> unfinished() {
+        for (Event event : events.values()) {
+            if (!isOfAnotherSink(event) && !inQueue.get(event.n()) && !isInDatabase(event)) {
+                return Optional.of("an event is lost or never written: " + event);
+            }
+        }
+        return life.partitions.stream()
+                .filter(partition -> partition.committed < partition.end)
+                .findFirst()
+                .map(partition -> "an offset is never committed: " + partition.name + " stays at " + partition.committed);
+    }
+
+    private boolean isInDatabase(Event event) {
+        if (setup.mode().claims()) {
+            return MemoryTable.trail(life.database.get(new Trail(event.key()))).contains(event.n());
+        }
+        int row = number(new Row(event.key()));
+        return (row == 0 ? number(new Deleted(event.key())) : row) >= event.n();
+    }
+}

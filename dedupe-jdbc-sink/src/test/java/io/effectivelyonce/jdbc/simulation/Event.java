@@ -1,0 +1,106 @@
+package io.effectivelyonce.jdbc.simulation;
+
+import java.time.Duration;
+import org.apache.kafka.connect.data.SchemaBuilder;
+import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.apache.kafka.connect.header.ConnectHeaders;
+import java.time.Instant;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.common.record.TimestampType;
+import java.util.UUID;
+/**
+ * An event in the topic. One that occurs twice was sent twice by its producer.
+ *
+ * @param n its number, id and version
+ * @param key the row that it changes
+ * @param parent the row that it refers to; 0 for none
+ * @param age in days
+ */
+record Event(int n, int partition, int key, Kind kind, int parent, int age) {
+    static final String TOPIC = "orders";
+
+    private static final Schema ROW = schema(Schema.INT32_SCHEMA);
+    private static final Schema WRONG_ROW = schema(Schema.STRING_SCHEMA);
+
+    enum Kind {
+        VALID,
+        DELETION,
+        /** No statement matches it, or it is a tombstone that deletes nothing. */
+        FILTERED,
+        /** No record, but a transaction's marker that takes an offset. */
+        GAP,
+        /** It lacks its id or its version. */
+        UNREADABLE,
+        /** A value doesn't have the type of its column. */
+        WRONG_TYPE,
+        BREAKS_CHECK,
+        /** No partition of the table takes it, so that only later records show whose fault that is. */
+        NO_PARTITION
+    }
+
+    static Event valid(int n, int key) {
+        return new Event(n, 0, key, Kind.VALID, 0, 0);
+    }
+
+    /** Named as by Debezium, whose rows are known to be whole. */
+    private static Schema schema(Schema amount) {
+        return SchemaBuilder.struct()
+                .name("shop.orders.Value")
+                .field("n", Schema.INT32_SCHEMA)
+                .field("amount", amount)
+                .field("parent", Schema.OPTIONAL_INT32_SCHEMA)
+                .build();
+    }
+
+    boolean isInvalid() {
+        return kind.compareTo(Kind.UNREADABLE) >= 0;
+    }
+
+    boolean hasEffect() {
+        return kind != Kind.FILTERED && kind != Kind.GAP;
+    }
+
+    /** Ids don't have the order of their events. */
+    UUID id() {
+        return new UUID(n * 0x9E3779B97F4A7C15L, n);
+    }
+
+    SinkRecord record(long offset, Setup.Mode mode) {
+        Instant time = SimulatedScheduler.BEGIN.minus(Duration.ofDays(age));
+        ConnectHeaders headers = new ConnectHeaders();
+        headers.addString("eventType", kind == Kind.FILTERED ? "Other" : "Changed");
+        headers.addLong("time", time.toEpochMilli());
+        if (kind != Kind.UNREADABLE) {
+            headers.addString("id", id().toString());
+            headers.addLong("version", n);
+        }
+        boolean tombstone = kind == Kind.DELETION || (kind == Kind.FILTERED && mode != Setup.Mode.STATEMENTS);
+        Struct row = tombstone ? null : row();
+        return new SinkRecord(
+                TOPIC,
+                partition,
+                Schema.INT32_SCHEMA,
+                key,
+                tombstone ? null : row.schema(),
+                row,
+                offset,
+                time.toEpochMilli(),
+                TimestampType.CREATE_TIME,
+                headers);
+    }
+
+    private Struct row() {
+        Object amount =
+                switch (kind) {
+                    case WRONG_TYPE -> "many";
+                    case BREAKS_CHECK -> MemoryTable.TOO_MUCH;
+                    case NO_PARTITION -> MemoryTable.IN_NO_PARTITION;
+                    default -> 1;
+                };
+        return new Struct(kind == Kind.WRONG_TYPE ? WRONG_ROW : ROW)
+                .put("n", n)
+                .put("amount", amount)
+                .put("parent", parent == 0 ? null : parent);
+    }
+}

@@ -1,0 +1,338 @@
+package io.effectivelyonce.jdbc.simulation;
+
+import java.util.function.Consumer;
+import java.util.Map;
+import java.util.List;
+import java.util.LinkedHashMap;
+import java.util.Set;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.EnumSet;
+import java.util.ArrayList;
+import java.sql.SQLException;
+import java.util.HashMap;
+/**
+ * A database of keys and values that behaves like PostgreSQL at READ COMMITTED: with row locks, deadlocks, time limits, and a log whose end a
+ * failover loses. {@link SessionContract} holds it and the real servers to the same behaviour.
+ */
+final class MemoryDatabase {
+    static final long SECOND = 1_000_000_000;
+    static final ServerError LOST = new ServerError("08006", "");
+    static final ServerError DUPLICATE = new ServerError("23505", "nkey");
+    static final ServerError TIMEOUT = new ServerError("57014", "");
+
+    private static final ServerError DEADLOCK = new ServerError("40P01", "");
+    private static final ServerError LOCK_TIMEOUT = new ServerError("55P03", "");
+    private static final long IDLE_IN_TRANSACTION = 3 * SECOND;
+
+    private final SimulatedScheduler scheduler;
+    private final History history;
+    private final SimulatedScheduler.Jvm server = new SimulatedScheduler.Jvm();
+    private final Consumer<Map<Object, Object>> onCommit;
+    private final Map<Object, Object> rows = new HashMap<>();
+    private final List<Client> clients = new ArrayList<>();
+
+    /** For each commit that a failover may lose, the values that it has replaced. */
+    private final Deque<Map<Object, Object>> undo = new ArrayDeque<>();
+
+    /** Faults that wait for a request that they can hit. */
+    private final Set<Fault.Kind> armed = EnumSet.noneOf(Fault.Kind.class);
+
+    private long downUntil;
+
+    long lockWait = SECOND;
+
+    /** @param onCommit gets the writes of each transaction just before they become visible */
+    MemoryDatabase(SimulatedScheduler scheduler, History history, Consumer<Map<Object, Object>> onCommit) {
+        this.scheduler = scheduler;
+        this.history = history;
+        this.onCommit = onCommit;
+    }
+
+    /** The committed value; null if there is none. */
+    Object get(Object key) {
+        return rows.get(key);
+    }
+
+    Map<Object, Object> rows() {
+        return rows;
+    }
+
+    void arm(Fault.Kind fault) {
+        armed.add(fault);
+    }
+
+    boolean takeFault(Fault.Kind fault) {
+        return armed.remove(fault);
+    }
+
+    boolean isDown() {
+return scheduler.now() < downUntil;
+}
+
+void goDown(long nanos) {
+        downUntil = scheduler.now() + nanos;
+        List.copyOf(clients).forEach(Client::terminate);
+    }
+
+    /** @param pooled whether connections without a transaction stay open */
+    void failOver(int lostCommits, boolean pooled) {
+        List.copyOf(clients).stream().filter(client -> !pooled || client.inTransaction).forEach(Client::terminate);
+        for (int i = 0; i < lostCommits && !undo.isEmpty(); i++) {
+            history.note("database", "loses a commit", undo.peek().keySet());
+            undo.pop().forEach(this::store);
+        }
+    }
+
+    /** The standby has caught up. */
+    void replicate() {
+        undo.clear();
+    }
+
+    /** Closes the connections of a process that has died. */
+    void disconnect(SimulatedScheduler.Jvm jvm) {
+        List.copyOf(clients).stream().filter(client -> client.jvm == jvm).forEach(Client::close);
+    }
+
+    private Object store(Object key, Object value) {
+        return value == null ? rows.remove(key) : rows.put(key, value);
+    }
+
+    Client connect(String name, SimulatedScheduler.Jvm jvm) {
+        Client client = new Client(name, jvm);
+        clients.add(client);
+        return client;
+    }
+
+    /** The work of the server for one message. */
+    interface Request<T> {
+        T run() throws SQLException;
+    }
+
+    /** A connection and its transaction. */
+    final class Client {
+        private final String name;
+        private final SimulatedScheduler.Jvm jvm;
+        private final Map<Object, Object> writes = new LinkedHashMap<>();
+
+        /** Each with whether it is exclusive. */
+        private final Map<Object, Boolean> locks = new HashMap<>();
+
+        private Object wanted;
+        private boolean wantsExclusive;
+        private boolean inTransaction;
+        private boolean aborted;
+        private boolean committing;
+        private boolean cancelled;
+        private boolean closed;
+        private boolean knownClosed;
+        private long activeUntil;
+
+        private Client(String name, SimulatedScheduler.Jvm jvm) {
+            this.name = name;
+            this.jvm = jvm;
+        }
+
+        /** One round trip. Other threads run, and faults come, before and after the server's work. */
+        <T> T send(String what, Object detail, Request<T> request) throws SQLException {
+            travel();
+            try {
+                if (isDown() || takeFault(Fault.Kind.LOST_CONNECTION)) {
+                    close();
+                }
+                requireOpen();
+                inTransaction = true;
+                T answer = request.run();
+                history.note(name, what, detail);
+                travel();
+                requireOpen();
+                return answer;
+            } catch (SQLException e) {
+                history.note(name, "fails with " + e.getSQLState(), what);
+                endTransaction();
+                aborted = true;
+                throw e;
+            }
+        }
+
+        private void travel() {
+            scheduler.checkAlive();
+            history.step();
+            activeUntil = scheduler.now();
+            // mostly a millisecond or two, but sometimes long enough for all others to overtake
+            scheduler.sleep(scheduler.random().nextLong(scheduler.random().nextInt(30) == 0 ? SECOND / 5 : SECOND / 500));
+        }
+
+        private void requireOpen() throws SQLException {
+            knownClosed = closed;
+            if (closed) {
+                throw LOST.exception();
+            }
+        }
+
+        /** Keeps the server busy. */
+        void work(long nanos) throws SQLException {
+            activeUntil = scheduler.now() + nanos;
+            scheduler.await(() -> closed, nanos);
+            requireOpen();
+        }
+
+        Object read(Object key) {
+            return writes.getOrDefault(key, rows.get(key));
+        }
+
+        /** All that this transaction sees, apart from its deletions. */
+        Map<Object, Object> readAll() {
+            Map<Object, Object> all = new HashMap<>(rows);
+            all.putAll(writes);
+            return all;
+        }
+
+        /** Null deletes. */
+        void write(Object key, Object value) throws SQLException {
+            lock(key, true);
+            writes.put(key, value);
+        }
+
+        /** For a key that another lock covers. */
+        void writeUnlocked(Object key, Object value) {
+            writes.put(key, value);
+        }
+
+        void lock(Object key, boolean exclusive) throws SQLException {
+            awaitOthers(key, exclusive);
+            locks.merge(key, exclusive, Boolean::logicalOr);
+        }
+
+        /** Waits until this client could lock the key. */
+        void awaitOthers(Object key, boolean exclusive) throws SQLException {
+            if (aborted) {
+                throw new AssertionError(name + " goes on in a transaction that has failed");
+            }
+            if (takeFault(Fault.Kind.DEADLOCK)) {
+                throw DEADLOCK.exception();
+            }
+            wanted = key;
+            wantsExclusive = exclusive;
+            try {
+                if (clients.stream().anyMatch(this::waitsFor)) {
+                    awaitLock();
+                }
+            } finally {
+                wanted = null;
+            }
+        }
+
+        private void awaitLock() throws SQLException {
+            if (waitsInCircle(this, clients.size())) {
+                throw DEADLOCK.exception();
+            }
+            history.note(name, "waits for a lock", wanted);
+            boolean free = scheduler.await(() -> closed || clients.stream().noneMatch(this::waitsFor), lockWait);
+            requireOpen();
+            if (!free) {
+                List.copyOf(clients).stream()
+                        .filter(other -> waitsFor(other) && scheduler.now() - other.activeUntil > IDLE_IN_TRANSACTION)
+                        .forEach(Client::close);
+                throw LOCK_TIMEOUT.exception();
+            }
+        }
+
+        private boolean waitsFor(Client other) {
+            Boolean exclusive = (other == this || wanted == null) ? null : other.locks.get(wanted);
+            return exclusive != null && (exclusive || wantsExclusive);
+        }
+
+        private boolean waitsInCircle(Client start, int depth) {
+            return depth > 0
+                    && clients.stream()
+                            .anyMatch(other ->
+                                    waitsFor(other) && (other == start || other.waitsInCircle(start, depth - 1)));
+        }
+
+        void commit() throws SQLException {
+            send("commits", "", () -> {
+                if (aborted) {
+                    throw new AssertionError(name + " commits a transaction that has failed");
+                }
+                if (takeFault(Fault.Kind.SLOW_COMMIT)) {
+                    commitSlowly();
+                } else {
+                    apply();
+                }
+                if (takeFault(Fault.Kind.LOST_COMMIT_ANSWER)) {
+                    history.note(name, "loses the answer to a COMMIT", "");
+                    close();
+                }
+                scheduler.await(() -> closed || !committing, 10 * SECOND);
+                return null;
+            });
+        }
+
+        /** The server finishes it even if the client has gone, and at once if it is cancelled. */
+        private void commitSlowly() {
+            committing = true;
+            scheduler.start(server, () -> {
+                scheduler.await(() -> cancelled || !committing, scheduler.random().nextLong(4 * SECOND));
+                if (committing) {
+                    committing = false;
+                    history.note(name, "commits late", "");
+                    apply();
+                }
+            });
+        }
+
+        private void apply() {
+            if (!writes.isEmpty()) {
+                Map<Object, Object> replaced = new LinkedHashMap<>();
+                undo.push(replaced);
+                onCommit.accept(writes);
+                writes.forEach((key, value) -> replaced.put(key, store(key, value)));
+            }
+            endTransaction();
+        }
+
+        /** Returns false if the connection is closed. */
+        boolean rollback() {
+            scheduler.checkAlive();
+            if (inTransaction && !closed) {
+                travel();
+            }
+            endTransaction();
+            aborted = false;
+            knownClosed = closed;
+            return !closed;
+        }
+
+        private void endTransaction() {
+            if (!committing) {
+                writes.clear();
+                locks.clear();
+                inTransaction = false;
+                if (closed) {
+                    clients.remove(this);
+                }
+            }
+        }
+
+        void cancel() {
+            history.note(name, "is cancelled", "");
+            cancelled = true;
+        }
+
+        void close() {
+            closed = true;
+            endTransaction();
+        }
+
+        /** The server ends the session, even during its COMMIT. */
+        private void terminate() {
+            committing = false;
+            close();
+        }
+
+        boolean isKnownClosed() {
+            return knownClosed;
+        }
+    }
+}

@@ -1,0 +1,282 @@
+package io.effectivelyonce.jdbc.simulation;
+
+import io.effectivelyonce.database.DatabaseKind;
+import io.effectivelyonce.jdbc.statement.OptimisticWrites;
+import java.lang.reflect.Proxy;
+import io.effectivelyonce.jdbc.table.TableDefinition;
+import io.effectivelyonce.jdbc.table.TableCatalog;
+import io.effectivelyonce.jdbc.table.TableAccess;
+import io.effectivelyonce.jdbc.table.EncodedChange;
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.List;
+import java.util.Set;
+import io.effectivelyonce.jdbc.table.RowWrite;
+import java.util.Optional;
+import java.util.HashSet;
+import io.effectivelyonce.jdbc.table.RowStore;
+import java.util.function.UnaryOperator;
+import io.effectivelyonce.jdbc.row.RowChange;
+import java.util.OptionalLong;
+import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.jdbc.table.RowState;
+import java.util.TreeMap;
+import java.sql.Connection;
+import java.util.ArrayList;
+import io.effectivelyonce.jdbc.table.WritePlanner;
+import io.effectivelyonce.jdbc.table.ColumnRules;
+import io.effectivelyonce.jdbc.table.DeletedRowsTable;
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.sink.inspect.Effect;
+import io.effectivelyonce.jdbc.simulation.MemoryDatabase.Client;
+import io.effectivelyonce.jdbc.simulation.MemoryTable.Deleted;
+import io.effectivelyonce.jdbc.simulation.MemoryTable.Row;
+import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
+import java.lang.reflect.InvocationHandler;
+/** What the real {@link TableWriter} needs of the {@link MemoryTable}. */
+final class MemoryRows implements RowStore {
+    /** So that the small batches of a life are written optimistically. */
+    private static final int BACKLOG = 2;
+
+    private final Client client;
+    private final MemoryTable table;
+    private final TableConfig config;
+    private final TableCatalog catalog;
+    private final Optional<DeletedRowsTable> deletedRows;
+    private final OptimisticWrites newRows = new OptimisticWrites(BACKLOG);
+    private final OptimisticWrites higherVersions = new OptimisticWrites(BACKLOG);
+
+    MemoryRows(Client client, MemoryTable table, TableConfig config) {
+        this.client = client;
+        this.table = table;
+        this.config = config;
+        this.catalog = only(TableCatalog.class, Map.of("read", name -> definition(), "digests", this::digests, "makingExact", any -> Optional.empty()));
+        this.deletedRows = config.guard().map(DeletedRows::new);
+    }
+
+    TableAccess access() {
+        return new TableAccess(
+DatabaseKind.POSTGRES,
+                only(Connection.class, Map.of("rollback", none -> client.rollback())),
+                config,
+                catalog,
+                only(ColumnRules.class, Map.of(
+                        "holdsVersions", type -> true, "neededType", value -> Optional.empty(), "converts", field -> false)),
+                null, // the sink alters no table here
+                this,
+                deletedRows);
+    }
+
+    /** An object with these methods of a large interface. Each gets its first argument. */
+    private static <T> T only(Class<T> type, Map<String, UnaryOperator<Object>> methods) {
+        InvocationHandler handler = (self, method, arguments) -> methods.containsKey(method.getName())
+                ? methods.get(method.getName()).apply(arguments == null ? null : arguments[0])
+                : InvocationHandler.invokeDefault(self, method, arguments);
+        return type.cast(Proxy.newProxyInstance(MemoryRows.class.getClassLoader(), new Class<?>[] {type}, handler));
+    }
+
+    /** The columns' modifier tells for which version of the table a write was planned. */
+    private Optional<TableDefinition> definition() {
+        ColumnShape column = new ColumnShape("int", MemoryTable.INTEGER, false, false, true, table.version);
+        return Optional.of(new TableDefinition(
+                Event.TOPIC,
+                Map.of("id", column, "n", column, "amount", column, "parent", column, "version", column),
+                List.of(),
+                List.of(Set.of("id")),
+                true,
+                true,
+                List.of(),
+                false,
+                false,
+                false,
+                true,
+                Optional.empty()));
+    }
+
+    private Object digests(Object names) {
+        return Map.of(((Set<?>) names).iterator().next(), Integer.toString(table.version));
+    }
+
+    private static int id(EncodedChange row) {
+        return Integer.parseInt(row.key().get(0));
+    }
+
+    private OptionalLong version(Object key) {
+        return client.read(key) instanceof Integer n ? OptionalLong.of(n) : OptionalLong.empty();
+    }
+
+    /** A missing row can't be locked. */
+    @Override
+    public List<RowState> lock(List<EncodedChange> rows) throws SQLException {
+        return client.send("locks rows", "", () -> {
+            client.lock(MemoryTable.LOCK, false);
+            Map<Integer, OptionalLong> held = new TreeMap<>();
+            rows.forEach(row -> held.put(id(row), version(new Row(id(row)))));
+            for (Map.Entry<Integer, OptionalLong> row : held.entrySet()) {
+                if (row.getValue().isPresent()) {
+                    client.lock(new Row(row.getKey()), true);
+                    row.setValue(version(new Row(row.getKey())));
+                }
+            }
+            List<RowState> states = new ArrayList<>();
+            for (EncodedChange row : rows) {
+                OptionalLong version = held.get(id(row));
+                states.add(new RowState(id(row), version.isPresent(), version, OptionalLong.empty()));
+            }
+            return states;
+        });
+    }
+
+    @Override
+    public void write(List<WritePlanner.Step> steps, boolean locked) throws SQLException, DatabaseException {
+        write("writes rows", steps.stream().map(WritePlanner.Step::row).toList(), false);
+    }
+
+    private void write(String what, List<EncodedChange> rows, boolean mustBeNew) throws SQLException, DatabaseException {
+        if (rows.isEmpty()) {
+            return;
+        }
+        boolean all = client.send(what, rows.stream().map(EncodedChange::textValues).toList(), () -> {
+            table.begin(client, rows.size(), rows.get(0).definition().column("id").modifier());
+            boolean written = true;
+            for (EncodedChange row : rows) {
+                written &= write(row, mustBeNew);
+            }
+            return written;
+        });
+        if (!all) {
+            throw DatabaseException.conflict("a row was changed by another session at the same time");
+        }
+    }
+
+    /** Returns false if the row has a newer version. */
+    private boolean write(EncodedChange row, boolean mustBeNew) throws SQLException {
+        Row key = new Row(id(row));
+        client.lock(key, true);
+        if (row.deletion()) {
+            client.write(key, null);
+            return true;
+        }
+        if (mustBeNew && client.read(key) != null) {
+            throw MemoryDatabase.DUPLICATE.exception();
+        }
+        if (row.version().isPresent() && row.version().getAsLong() <= version(key).orElse(0)) {
+            return false;
+        }
+        List<String> values = row.textValues();
+        table.put(client, key.id(), Integer.parseInt(values.get(0)), Integer.parseInt(values.get(1)), values.get(2));
+        return true;
+    }
+
+    /** As on PostgreSQL: it assumes that all rows are new, or else that all versions are higher. */
+    @Override
+    public boolean writeBacklog(List<EncodedChange> rows) throws SQLException, DatabaseException {
+        if (rows.stream().anyMatch(EncodedChange::deletion)) {
+            return false;
+        }
+        if (newRows.isDue(rows.size()) && rows.stream().map(EncodedChange::key).allMatch(new HashSet<>()::add)) {
+            newRows.run(() -> unlessDeleted("copies rows optimistically", rows, true));
+            return true;
+        }
+        if (config.guard().isPresent() && higherVersions.isDue(rows.size())) {
+            higherVersions.run(() -> unlessDeleted("writes versions optimistically", rows, false));
+            return true;
+        }
+        return false;
+    }
+
+    private void unlessDeleted(String what, List<EncodedChange> rows, boolean mustBeNew)
+            throws SQLException, DatabaseException {
+        if (deletedRows.isPresent()) {
+            deletedRows.get().lock(rows.get(0).definition(), false);
+        }
+        write(what, rows, mustBeNew);
+        if (deletedRows.isPresent() && deletedRows.get().hasNewerDelete(rows)) {
+            throw DatabaseException.conflict("a row was deleted with a higher version");
+        }
+    }
+
+    @Override
+    public boolean exists(TableDefinition definition, RowChange change) {
+        throw new UnsupportedOperationException("only a preview asks");
+    }
+
+    @Override
+    public boolean isNewer(TableDefinition definition, RowChange change) {
+        throw new UnsupportedOperationException("no column is widened");
+    }
+
+    @Override
+    public boolean dependsOnDefinition(int rows) {
+        return rows > 1;
+    }
+
+    @Override
+    public boolean hasNamed(TableDefinition definition, String column) {
+        return true;
+    }
+
+    @Override
+    public String target() {
+        return Event.TOPIC;
+    }
+
+    @Override
+    public Effect preview(String action, RowWrite write) {
+        throw new UnsupportedOperationException("only a preview asks");
+    }
+
+    private final class DeletedRows extends DeletedRowsTable {
+        DeletedRows(TableConfig.Guard guard) {
+            super(MemoryRows.this.catalog, guard);
+        }
+
+        @Override
+        protected String definition() {
+            return "";
+        }
+
+        @Override
+        protected boolean hasLayout() {
+            return true;
+        }
+
+        @Override
+        public void lock(TableDefinition definition, boolean exclusive) throws SQLException {
+            client.send(exclusive ? "locks deleted rows exclusively" : "locks deleted rows", "", () -> {
+                client.lock(name.toString(), exclusive);
+                return null;
+            });
+        }
+
+        @Override
+        public void readVersions(List<EncodedChange> rows, List<RowState> states) throws SQLException {
+            client.send("reads deleted rows", "", () -> {
+                for (int i = 0; i < rows.size(); i++) {
+                    if (client.read(new Deleted(id(rows.get(i)))) instanceof Integer version) {
+                        states.set(i, states.get(i).deletedAt(version));
+                    }
+                }
+                return null;
+            });
+        }
+
+        @Override
+        public boolean hasNewerDelete(List<EncodedChange> inserted) throws SQLException {
+            return client.send("looks for newer deletes", "", () -> inserted.stream()
+                    .anyMatch(row -> version(new Deleted(id(row))).orElse(0) >= row.version().orElseThrow()));
+        }
+
+        @Override
+        public void saveVersions(List<EncodedChange> deleted) throws SQLException {
+            client.send("stores deletes", deleted.stream().map(EncodedChange::version).toList(), () -> {
+                for (EncodedChange row : deleted) {
+                    Deleted key = new Deleted(id(row));
+                    client.lock(key, true);
+                    client.write(key, (int) Math.max(version(key).orElse(0), row.version().orElseThrow()));
+                }
+                return null;
+            });
+        }
+    }
+}

@@ -1,0 +1,43 @@
+package io.effectivelyonce.jdbc.simulation;
+
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Lives that few seeds have. Each runs with many schedules, because a change to the sink moves its steps. */
+@ExtendWith(WithoutLog.class)
+class RareLivesTest {
+    private static void holds(int schedules, String text) {
+        Simulation simulation = new Simulation(SimulatedScheduler.POOL);
+        Scenario scenario = Scenario.parse(text);
+        assertThat(IntStream.range(0, schedules)
+                        .mapToObj(scenario::variant)
+                        .filter(variant -> simulation.run(variant).isPresent())
+                        .findFirst()
+                        .map(Simulation::report))
+                .isEmpty();
+    }
+
+    @Test
+    void aWriterGoesOnIfTheRecordAtWhichItHasStoppedIsRevokedBeforeTheTaskLearnsOfIt() {
+        holds(100, """
+                Schedule[seed=-5134122069963288397]
+                Setup[mode=ROWS, tasks=1, writers=1, batch=2, linger=0, offsets=true, retention=false, tolerant=false, slow=false, begin=0]
+                Event[n=1, partition=0, key=6, kind=VALID, parent=0, age=0]
+                Event[n=3, partition=0, key=0, kind=BREAKS_CHECK, parent=0, age=0]
+                Event[n=4, partition=0, key=4, kind=VALID, parent=0, age=0]
+                Event[n=6, partition=0, key=5, kind=BREAKS_CHECK, parent=0, age=0]
+                Fault[after=2, kind=REBALANCE, choice=6]""");
+    }
+
+    @Test
+    void anIdleSinkPausesBetweenItsAttemptsToReachADatabaseThatIsDown() {
+        holds(5, """
+                Schedule[seed=1]
+                Setup[mode=STATEMENTS, tasks=1, writers=1, batch=2, linger=0, offsets=true, retention=false, tolerant=true, slow=false, begin=0]
+                Event[n=1, partition=0, key=1, kind=VALID, parent=0, age=0]
+                Fault[after=100, kind=OUTAGE, choice=11]""");
+    }
+}

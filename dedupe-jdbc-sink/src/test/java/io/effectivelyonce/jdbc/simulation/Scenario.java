@@ -1,0 +1,160 @@
+package io.effectivelyonce.jdbc.simulation;
+
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.SplittableRandom;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.stream.Collectors;
+import java.util.ArrayList;
+import java.lang.reflect.Constructor;
+/**
+ * All that determines a life. Its text can be read back.
+ *
+ * @param schedule the seed for the order of threads and for the length of each step
+ */
+record Scenario(long schedule, Setup setup, List<Event> events, List<Fault> faults) {
+    static final int PARENT = 100;
+
+    private static final Pattern VALUE = Pattern.compile("=([^,\\]]+)");
+
+    static Scenario random(long seed) {
+        SplittableRandom random = new SplittableRandom(seed);
+        Setup setup = Setup.random(random);
+        List<Event> events = events(random, setup);
+        return new Scenario(random.nextLong(), setup, events, faults(random, setup, events.size()));
+    }
+
+    private static List<Event> events(SplittableRandom random, Setup setup) {
+        int partitions = random.nextInt(1, 4);
+        int keys = random.nextInt(1, 9);
+        List<Event.Kind> odd = someOf(random, 3, Event.Kind.values());
+        odd.removeIf(kind -> !occurs(kind, setup));
+        boolean parents = random.nextInt(4) == 0;
+        List<Event> events = new ArrayList<>();
+        for (int n = 1; n <= setup.begin(); n++) {
+            events.add(Event.valid(n, 0));
+        }
+        for (int left = random.nextInt(2, 25); left > 0; left--) {
+            int n = events.size() + 1;
+            int key = random.nextInt(keys);
+            if (setup.mode() != Setup.Mode.OVERWRITES && events.size() > setup.begin() && random.nextInt(10) == 0) {
+                events.add(events.get(random.nextInt(setup.begin(), events.size())));
+            } else if (parents && setup.mode() != Setup.Mode.STATEMENTS && random.nextInt(15) == 0) {
+                events.add(Event.valid(n, PARENT));
+            } else {
+                boolean isOdd = !odd.isEmpty() && random.nextInt(4) == 0;
+                Event.Kind kind = isOdd ? odd.get(random.nextInt(odd.size())) : Event.Kind.VALID;
+                int parent = parents && !isOdd && random.nextInt(3) == 0 ? PARENT : 0;
+                int age = setup.retention() ? random.nextInt(Setup.RETENTION_DAYS + 2) : 0;
+                events.add(new Event(n, key % partitions, key, kind, parent, age));
+            }
+        }
+        return events;
+    }
+
+    private static boolean occurs(Event.Kind kind, Setup setup) {
+        return switch (kind) {
+            case DELETION -> setup.mode() == Setup.Mode.VERSIONS;
+            case FILTERED -> setup.mode() != Setup.Mode.VERSIONS;
+            case UNREADABLE -> setup.tolerant() && setup.mode() != Setup.Mode.OVERWRITES;
+            case WRONG_TYPE -> setup.tolerant();
+            default -> true;
+        };
+    }
+
+    /** Each life has few kinds of faults, so that rare combinations of them come often. */
+    private static List<Fault> faults(SplittableRandom random, Setup setup, int events) {
+        List<Fault.Kind> kinds = someOf(random, 6, Fault.Kind.values());
+        kinds.add(setup.retention() ? Fault.Kind.CLEANUP : Fault.Kind.CRASH);
+        kinds.add(random.nextBoolean() ? Fault.Kind.FAILOVER : Fault.Kind.REBALANCE);
+        if (!setup.retention()) {
+ kinds.remove(Fault.Kind.CLEANUP);
+ }
+        if (setup.mode() == Setup.Mode.OVERWRITES) {
+            // only claims and versions protect against a task that was replaced
+            kinds.removeAll(List.of(Fault.Kind.FROZEN_WORKER, Fault.Kind.STUCK_TASK));
+        }
+        List<Fault> faults = new ArrayList<>();
+        for (int left = random.nextInt(7); left > 0; left--) {
+            Fault.Kind kind = kinds.get(random.nextInt(kinds.size()));
+            faults.add(new Fault(random.nextInt(random.nextBoolean() ? 8 : 8 + 3 * events), kind, random.nextInt(12)));
+            if (kind == Fault.Kind.REFUSING_TABLE) {
+                // if it does so twice, with a gap just for the next records, it looks like one invalid record
+                kinds.remove(kind);
+            }
+        }
+        return faults;
+    }
+
+    private static <T> List<T> someOf(SplittableRandom random, int oneIn, T[] all) {
+        List<T> some = new ArrayList<>(List.of(all));
+        some.removeIf(each -> random.nextInt(oneIn) > 0);
+        return some;
+    }
+
+    /** The same life with another schedule, and with its faults a little earlier or later. Variant 0 is this one. */
+    Scenario variant(int number) {
+        SplittableRandom random = new SplittableRandom(schedule + number);
+        List<Fault> moved = new ArrayList<>();
+        for (Fault fault : faults) {
+            int after = random.nextBoolean() ? fault.after() : random.nextInt(fault.after() + 6);
+            moved.add(new Fault(after, fault.kind(), fault.choice()));
+        }
+        return number == 0 ? this : new Scenario(random.nextInt(1_000_000), setup, events, moved);
+    }
+
+    @Override
+    public String toString() {
+        return Stream.of(List.of("Schedule[seed=" + schedule + "]", setup), events, faults)
+                .flatMap(List::stream)
+                .map(Object::toString)
+                .collect(Collectors.joining("\n"));
+    }
+
+    /** Reads what {@link #toString} writes, and ignores other lines. */
+    static Scenario parse(String text) {
+        return new Scenario(
+                lines(text, Schedule.class).get(0).seed(),
+                lines(text, Setup.class).get(0),
+                lines(text, Event.class),
+                lines(text, Fault.class));
+    }
+
+    record Schedule(long seed) {}
+
+    private static <T> List<T> lines(String text, Class<T> type) {
+        return text.lines()
+                .filter(line -> line.startsWith(type.getSimpleName() + "["))
+                .map(line -> record(type, line))
+                .toList();
+    }
+
+    /** The record of which the line is the text. */
+    static <T> T record(Class<T> type, String line) {
+        Constructor<?> constructor = type.getDeclaredConstructors()[0];
+        Matcher values = VALUE.matcher(line);
+        List<Object> arguments = new ArrayList<>();
+        while (values.find()) {
+            arguments.add(value(constructor.getParameterTypes()[arguments.size()], values.group(1)));
+        }
+        try {
+            return type.cast(constructor.newInstance(arguments.toArray()));
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalArgumentException(line, e);
+        }
+    }
+
+    private static Object value(Class<?> type, String text) {
+        return switch (type.getName()) {
+            case "int" -> Integer.valueOf(text);
+            case "long" -> Long.valueOf(text);
+            case "boolean" -> Boolean.valueOf(text);
+            default ->
+                Stream.of(type.getEnumConstants())
+                        .filter(constant -> constant.toString().equals(text))
+                        .findFirst()
+                        .orElseThrow();
+        };
+    }
+}

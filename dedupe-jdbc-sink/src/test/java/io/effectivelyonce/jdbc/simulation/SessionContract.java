@@ -1,0 +1,291 @@
+package io.effectivelyonce.jdbc.simulation;
+
+import io.effectivelyonce.core.Scheduler;
+import io.effectivelyonce.jdbc.table.TableWriter;
+import io.effectivelyonce.sink.PartitionAssignment;
+import org.junit.jupiter.params.provider.ValueSource;
+import java.util.stream.Stream;
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.List;
+import java.util.Set;
+import io.effectivelyonce.jdbc.dialect.WriteSession;
+import io.effectivelyonce.jdbc.table.RowOutcome;
+import java.time.LocalDate;
+import java.util.Optional;
+import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
+import io.effectivelyonce.database.SqlStateClassifier;
+import io.effectivelyonce.jdbc.row.RowChange;
+import io.effectivelyonce.jdbc.writer.JdbcEvent;
+import io.effectivelyonce.jdbc.config.BatchOrder;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import io.effectivelyonce.jdbc.offsets.OffsetsTable;
+import java.util.TreeMap;
+import io.effectivelyonce.sink.event.EventId;
+import java.time.ZoneOffset;
+import io.effectivelyonce.jdbc.offsets.JdbcOffsetStore;
+import java.util.concurrent.CopyOnWriteArrayList;
+import io.effectivelyonce.sink.testing.PendingRecords;
+import java.util.ArrayList;
+import java.util.stream.IntStream;
+import io.effectivelyonce.jdbc.statement.StatementRun;
+import java.time.Duration;
+import io.effectivelyonce.sink.RecordConverter;
+import io.effectivelyonce.database.DatabaseException;
+import java.util.SortedMap;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Test;
+import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
+import io.effectivelyonce.database.FailureCause;
+import io.effectivelyonce.jdbc.writer.JdbcRecordConverter;
+import io.effectivelyonce.sink.PartitionProgress;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import io.effectivelyonce.jdbc.simulation.Setup.Mode;
+/** What the writer relies on. It holds for the simulation's database and for each real server, so that they can't drift apart. */
+public abstract class SessionContract {
+    /** The table of {@link MemoryTable}, without its trail. */
+    protected static final String TABLE = """
+            CREATE TABLE orders (id int PRIMARY KEY, n int, amount int CHECK (amount < 1000), parent int, version bigint,
+                                 FOREIGN KEY (parent) REFERENCES orders (id));
+            INSERT INTO orders (id, n) VALUES (1, 0), (2, 0)""";
+
+    private static final TopicPartition PARTITION = new TopicPartition(Event.TOPIC, 0);
+
+    private final List<WriteSession> sessions = new ArrayList<>();
+    private JdbcSinkConfig config;
+
+    /** The options that name the database. */
+    protected abstract Map<String, String> connection();
+
+    protected abstract WriteSession open(JdbcSinkConfig config) throws DatabaseException;
+
+    /** The committed n of a row; 0 if it has none. */
+    protected abstract int n(int id);
+
+    protected abstract Scheduler scheduler();
+
+    /** Returns when a session waits for a lock. */
+    protected abstract void awaitBlocked();
+
+    /** To be called after each test. */
+    protected final void closeSessions() {
+        sessions.forEach(WriteSession::close);
+    }
+
+    private WriteSession session(Mode mode, boolean retention) throws DatabaseException {
+        Map<String, String> props = new Setup(mode, 1, 1, 100, 0, true, retention, true, false, 0).properties();
+        props.remove("session.replication.role");
+        props.putAll(connection());
+        config = JdbcSinkConfig.of(props);
+        sessions.add(open(config));
+        return sessions.get(sessions.size() - 1);
+    }
+
+    private WriteSession session() throws DatabaseException {
+        return session(Mode.STATEMENTS, false);
+    }
+
+    private static SortedMap<EventId, Optional<LocalDate>> ids(int... numbers) {
+        SortedMap<EventId, Optional<LocalDate>> ids = new TreeMap<>();
+        IntStream.of(numbers).forEach(n -> ids.put(new EventId.OfUuid(Event.valid(n, 0).id()), Optional.empty()));
+        return ids;
+    }
+
+    private JdbcOffsetStore<String> newStore() {
+        return new JdbcOffsetStore<>(config.offsets().orElseThrow(), scheduler(), () -> {});
+    }
+
+    private Optional<OffsetUpdates> noOffsets() {
+        return Optional.of(newStore().updatesFor(List.of()));
+    }
+
+    /** Begins a transaction, and returns the events that are new. */
+    private List<Integer> claim(WriteSession session, int... numbers) throws DatabaseException {
+        try {
+            Set<EventId> fresh = session.start().claim(noOffsets(), ids(numbers), false).fresh().orElseThrow();
+            return fresh.stream().map(id -> MemorySession.Claim.of(id).n()).sorted().toList();
+        } catch (SQLException e) {
+            throw SqlStateClassifier.ofClaim(config.connection().database().kind(), "the claim", e);
+        }
+    }
+
+    private List<JdbcEvent> convert(Mode mode, Event... events) {
+        JdbcRecordConverter converter = new JdbcRecordConverter(config);
+        return Stream.of(events)
+                .map(event -> ((RecordConverter.Converted<JdbcEvent>) converter.convert(event.record(0, mode))).event())
+                .toList();
+    }
+
+    private void run(WriteSession session, Event... events) throws DatabaseException {
+        List<StatementRun> runs =
+                convert(Mode.STATEMENTS, events).stream().flatMap(event -> event.runs().stream()).toList();
+        session.statements().run(runs, BatchOrder.EVENT, events.length == 1);
+    }
+
+    @Test
+    void claimsAndStatementsAreCommittedTogetherAndInOrder() throws DatabaseException {
+        WriteSession session = session();
+        assertThat(claim(session, 1, 2, 3)).containsExactly(1, 2, 3);
+        run(session, Event.valid(3, 1), Event.valid(2, 2), Event.valid(1, 1));
+        assertThat(n(1)).isZero();
+
+        session.commitIfCurrent();
+
+        assertThat(List.of(n(1), n(2))).containsExactly(1, 2);
+        assertThat(claim(session(), 2, 3, 4)).containsExactly(4);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRollbackOrAClosedSessionLeavesNothing(boolean closes) throws DatabaseException {
+        WriteSession session = session();
+        claim(session, 1);
+        run(session, Event.valid(1, 1));
+
+        if (closes) {
+            session.close();
+        }
+
+        assertThat(session.rollback()).isEqualTo(!closes);
+        assertThat(session.closed()).isEqualTo(closes);
+        assertThat(claim(session(), 1)).containsExactly(1);
+        assertThat(n(1)).isZero();
+    }
+
+    @Test
+    void anOptimisticClaimFailsIfOneEventIsKnown() throws DatabaseException, SQLException {
+        WriteSession session = session();
+        assertThat(session.start().insertAll(noOffsets(), ids(1, 2), false)).isPresent();
+        session.commit();
+
+        assertThatThrownBy(() -> session.start().insertAll(noOffsets(), ids(2, 3), false))
+                .isInstanceOfSatisfying(
+                        SQLException.class,
+                        e -> assertThat(SqlStateClassifier.causeOf(config.connection().database().kind(), e)).isEqualTo(FailureCause.DUPLICATE_KEY));
+
+        session.rollback();
+        assertThat(session.start().findClaimed(ids(1, 2, 3))).isEqualTo(ids(1, 2).keySet());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aClaimWaitsForTheSameOneOfAnotherSessionAndIsNewOnlyIfThatIsRolledBack(boolean commits) throws DatabaseException {
+        WriteSession first = session();
+        WriteSession second = session();
+        claim(first, 1);
+        List<Object> found = new CopyOnWriteArrayList<>();
+        Scheduler.Started waiting = scheduler().start("second", () -> found.add(claimUntilDecided(second)), found::add);
+        awaitBlocked();
+        assertThat(found).isEmpty();
+
+        if (commits) {
+            first.commit();
+        } else {
+            first.rollback();
+        }
+
+        assertThat(waiting.join(Duration.ofSeconds(30))).isTrue();
+        assertThat(found).containsExactly(commits ? List.of() : List.of(1));
+    }
+
+    private Object claimUntilDecided(WriteSession session) {
+        try {
+            return claim(session, 1);
+        } catch (DatabaseException e) {
+            return e.kind() == DatabaseException.Kind.CONFLICT && session.rollback() ? claimUntilDecided(session) : e;
+        }
+    }
+
+    @Test
+    void aClaimReturnsTheRetentionCutoff() throws DatabaseException, SQLException {
+        WriteSession session = session(Mode.STATEMENTS, true);
+        LocalDate today = LocalDate.ofInstant(scheduler().instant(), ZoneOffset.UTC);
+        SortedMap<EventId, Optional<LocalDate>> ids = ids(1);
+        ids.replaceAll((id, none) -> Optional.of(today));
+
+        LocalDate cutoff = session.start().claim(noOffsets(), ids, true).cutoff().orElseThrow();
+
+        // midnight may have passed since the session was opened
+        assertThat(cutoff.plusDays(Setup.RETENTION_DAYS)).isBetween(today.minusDays(1), today);
+    }
+
+    /** Begins the transaction of a new task that has read from one offset to another. Returns where it has to go back to. */
+    private List<Long> storeOffset(WriteSession session, long begin, long next) throws DatabaseException, SQLException {
+        PendingRecords<String> records = new PendingRecords<>("event");
+        records.assign(PARTITION);
+        PartitionAssignment assignment = records.deliver(Event.valid(1, 1).record(begin, Mode.STATEMENTS)).assignment();
+        JdbcOffsetStore<String> store = newStore();
+        store.progress(Map.of(assignment, new PartitionProgress(begin, next, next, next)), List.of());
+        OffsetUpdates updates = store.updatesFor(List.of());
+        session.start().claim(Optional.of(updates), ids(), false);
+        return updates.verify() ? List.of() : List.copyOf(store.lostCommits().values());
+    }
+
+    @Test
+    void anOffsetIsStoredWithItsTransactionAndNeverLoweredAndTheNextOneSeesIt() throws DatabaseException, SQLException {
+        WriteSession session = session();
+        assertThat(storeOffset(session, 0, 5)).isEmpty();
+        session.commit();
+        assertThat(storeOffset(session, 0, 3)).isEmpty();
+        session.commit();
+        assertThat(storeOffset(session, 5, 7)).isEmpty();
+        session.rollback();
+
+        assertThat(session.progress()).hasValue("5");
+        assertThat(storeOffset(session, 7, 9)).containsExactly(5L);
+    }
+
+    @Test
+    void whereAPartitionBeginsIsWrittenOnce() throws DatabaseException, SQLException {
+        WriteSession session = session();
+        OffsetsTable.Start first = new OffsetsTable.Start(7, 1_700_000_000_000L);
+        claim(session, 1);
+
+        session.starts().store(PARTITION, " (claims begin)", first);
+        session.starts().store(PARTITION, " (claims begin)", new OffsetsTable.Start(9, 1_800_000_000_000L));
+
+        assertThat(session.starts().read(" (claims begin)")).containsExactly(Map.entry(PARTITION, first));
+        assertThat(session.starts().read(" (first record)")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"BREAKS_CHECK, 0, INVALID_DATA", "VALID, 100, MISSING_REFERENCE"})
+    void aRefusedRowFailsItsWholeTransaction(String kind, int parent, FailureCause cause) throws DatabaseException {
+        WriteSession session = session();
+        claim(session, 1, 2);
+
+        assertThatThrownBy(() -> run(session, Event.valid(1, 1), new Event(2, 0, 2, Event.Kind.valueOf(kind), parent, 0)))
+                .isInstanceOfSatisfying(DatabaseException.class, e -> assertThat(e.reason()).isEqualTo(cause));
+
+        assertThat(session.rollback()).isTrue();
+        assertThat(claim(session, 1, 2)).containsExactly(1, 2);
+        session.commit();
+        assertThat(n(1)).isZero();
+    }
+
+    private List<RowOutcome> write(WriteSession session, Event... events) throws DatabaseException {
+        List<RowChange> changes =
+                convert(Mode.VERSIONS, events).stream().map(event -> event.row().orElseThrow()).toList();
+        TableWriter table = session.tables().orElseThrow();
+        table.prepare(changes);
+        session.start().begin(noOffsets(), events.length == 1);
+        List<RowOutcome> outcomes = table.write(changes);
+        session.commit();
+        return outcomes;
+    }
+
+    @Test
+    void onlyANewerVersionIsWrittenAndThatOfADeletedRowIsKept() throws DatabaseException {
+        WriteSession session = session(Mode.VERSIONS, false);
+        assertThat(write(session, Event.valid(2, 11), Event.valid(2, 12))).containsOnly(RowOutcome.WRITTEN);
+
+        assertThat(write(session, Event.valid(1, 11), Event.valid(2, 11), new Event(5, 0, 12, Event.Kind.DELETION, 0, 0)))
+                .containsExactly(RowOutcome.LATE, RowOutcome.TIED, RowOutcome.WRITTEN);
+        assertThat(write(session(Mode.VERSIONS, false), Event.valid(4, 12), Event.valid(3, 11)))
+                .containsExactly(RowOutcome.LATE, RowOutcome.WRITTEN);
+
+        assertThat(List.of(n(11), n(12))).containsExactly(3, 0);
+    }
+}

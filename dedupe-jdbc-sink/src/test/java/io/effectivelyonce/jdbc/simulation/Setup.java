@@ -1,0 +1,112 @@
+package io.effectivelyonce.jdbc.simulation;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
+import java.util.SplittableRandom;
+import java.util.HashMap;
+/**
+ * How the sink of a life is configured and run.
+ *
+ * @param offsets whether offsets are stored in the database; if not, no failover loses commits
+ * @param tolerant whether there is a dead letter queue; if not, an invalid record stops the task until the table takes it
+ * @param slow whether the database is always too slow for a full batch
+ * @param begin the offset of partition 0 below which another sink has applied the events
+ */
+record Setup(
+        Mode mode,
+        int tasks,
+        int writers,
+        int batch,
+        int linger,
+        boolean offsets,
+        boolean retention,
+        boolean tolerant,
+        boolean slow,
+        int begin) {
+    static final Duration PARENT_WAIT = Duration.ofSeconds(1);
+    static final int RETENTION_DAYS = 5;
+
+    /** Parsing takes longer than a life. */
+    private static final Map<Map<String, String>, JdbcSinkConfig> CONFIGS = new ConcurrentHashMap<>();
+
+    enum Mode {
+        /** A statement with claims. */
+        STATEMENTS,
+        /** Upserts with claims. */
+        ROWS,
+        /** Upserts and deletes with versions, as for a followed table. */
+        VERSIONS,
+        /** Upserts that nothing protects: they may be repeated, but the last one must win. */
+        OVERWRITES;
+
+        boolean claims() {
+            return this == STATEMENTS || this == ROWS;
+        }
+    }
+
+    static Setup plain(Mode mode) {
+        return new Setup(mode, 1, 1, 5_000, 0, true, false, true, false, 0);
+    }
+
+    static Setup random(SplittableRandom random) {
+        Mode mode = Mode.values()[Math.max(0, random.nextInt(-1, Mode.values().length))];
+        boolean offsets = random.nextInt(6) > 0;
+        boolean tolerant = random.nextInt(6) > 0;
+        return new Setup(
+                mode,
+                random.nextInt(1, 3),
+                Math.max(1, random.nextInt(4)),
+                1 << random.nextInt(5),
+                random.nextInt(4) == 0 ? 20 : 0,
+                offsets,
+                mode.claims() && tolerant && random.nextInt(3) == 0,
+                tolerant,
+                random.nextInt(25) == 0,
+                mode.claims() && tolerant && offsets && random.nextInt(6) == 0 ? 2 : 0);
+    }
+
+    JdbcSinkConfig config() {
+        return CONFIGS.computeIfAbsent(properties(), JdbcSinkConfig::of);
+    }
+
+    Map<String, String> properties() {
+        Map<String, String> props = new HashMap<>();
+        props.put("name", "simulated");
+        props.put("topics", Event.TOPIC);
+        props.put("connection.url", "jdbc:postgresql:simulated");
+        props.put("writers", Integer.toString(writers));
+        props.put("batch.size", Integer.toString(batch));
+        props.put("linger.ms", Integer.toString(linger));
+        props.put("retry.backoff.max.ms", "500");
+        props.put("foreign.key.wait.ms", Long.toString(PARENT_WAIT.toMillis()));
+        props.put("offsets.mode", offsets ? "table" : "none");
+        if (!mode.claims()) {
+            props.put("dedupe.mode", "none");
+        } else if (tolerant) {
+            props.put("behavior.on.too.old", "reject");
+        }
+        if (tolerant) {
+            props.put("errors.tolerance", "all");
+            props.put("errors.deadletterqueue.topic.name", "dead");
+        }
+        if (retention) {
+            props.put("event.time.from", "header.time");
+            props.put("dedupe.retention.ms", Long.toString(Duration.ofDays(RETENTION_DAYS).toMillis()));
+        }
+        if (mode == Mode.STATEMENTS) {
+            props.put("statements", "one");
+            props.put("statements.one.when.in", "Changed");
+            props.put("behavior.on.unmatched", "ignore");
+            props.put("statements.one.sql", "UPDATE orders SET n = :n, amount = :amount, parent = :parent WHERE id = :key");
+        } else {
+            props.putAll(Map.of("insert.mode", "upsert", "pk.mode", "record_key", "pk.fields", "id"));
+        }
+        if (mode == Mode.VERSIONS) {
+            props.putAll(Map.of("version.from", "header.version", "version.column", "version"));
+            props.putAll(Map.of("delete.enabled", "true", "session.replication.role", "replica"));
+        }
+        return props;
+    }
+}

@@ -1,0 +1,73 @@
+package io.effectivelyonce.jdbc.simulation;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.Set;
+import java.util.concurrent.Executors;
+import java.util.Optional;
+import java.nio.file.Path;
+import java.nio.file.Files;
+import java.util.HashMap;
+/** The program of {@code bin/simulate}. */
+public final class Simulate {
+    private static final String USAGE = """
+            Usage: bin/simulate [--lives N] [--seed FIRST]   runs N lives (10000), and shrinks the first that breaks a guarantee
+                   bin/simulate --show SEED|FILE             prints the history of one life""";
+
+    private Simulate() {}
+
+    public static void main(String[] args) throws Exception {
+        Map<String, String> options = new HashMap<>();
+        for (int i = 0; i + 1 < args.length; i += 2) {
+            options.put(args[i], args[i + 1]);
+        }
+        String show = options.remove("--show");
+        if (args.length % 2 != 0
+                || !Set.of("--lives", "--seed").containsAll(options.keySet())
+                || !options.values().stream().allMatch(value -> value.matches("\\d{1,18}"))
+                || (show != null && !show.matches("\\d{1,18}") && !Files.isRegularFile(Path.of(show)))) {
+            System.err.println(USAGE);
+            System.exit(2);
+        }
+        if (show != null) {
+            System.out.println(Simulation.report(
+                    show.matches("\\d+") ? Scenario.random(Long.parseLong(show)) : Scenario.parse(Files.readString(Path.of(show)))));
+            return;
+        }
+        long first = Long.parseLong(options.getOrDefault("--seed", Long.toString(System.currentTimeMillis())));
+        long lives = Long.parseLong(options.getOrDefault("--lives", "10000"));
+        ExecutorService threads = threads();
+        System.exit(threads.submit(() -> run(new Simulation(threads), first, lives)).get() ? 0 : 1);
+    }
+
+    /** Virtual threads take turns several times as fast. Before Java 24 they would keep their carrier inside a monitor. */
+    private static ExecutorService threads() throws ReflectiveOperationException {
+        return Runtime.version().feature() >= 24
+                ? (ExecutorService) Executors.class.getMethod("newVirtualThreadPerTaskExecutor").invoke(null)
+                : Executors.newCachedThreadPool();
+    }
+
+    private static boolean run(Simulation simulation, long first, long lives) {
+        System.out.printf("Running %,d lives from seed %d.%n", lives, first);
+        long begin = System.nanoTime();
+        long lastShown = begin;
+        for (long done = 0; done < lives; done++) {
+            Scenario scenario = Scenario.random(first + done);
+            Optional<AssertionError> broken = simulation.run(scenario);
+            if (broken.isPresent()) {
+                System.out.printf("Seed %d: %s%nShrinking ...%n%n", first + done, broken.get().getMessage());
+                System.out.println(Simulation.report(simulation.shrink(scenario)));
+                return false;
+            }
+            long now = System.nanoTime();
+            if (now - lastShown > Duration.ofSeconds(10).toNanos()) {
+                lastShown = now;
+                double seconds = (now - begin) / 1e9;
+                System.out.printf("%,d lives, %.0f s left%n", done + 1, seconds / (done + 1) * (lives - done - 1));
+            }
+        }
+        System.out.printf("All guarantees have held in %,d lives, in %.0f s.%n", lives, (System.nanoTime() - begin) / 1e9);
+        return true;
+    }
+}

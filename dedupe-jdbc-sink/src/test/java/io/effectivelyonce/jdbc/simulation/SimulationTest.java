@@ -1,0 +1,80 @@
+package io.effectivelyonce.jdbc.simulation;
+
+import java.util.stream.IntStream;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.extension.ExtendWith;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
+
+@ExtendWith(WithoutLog.class)
+class SimulationTest {
+    private static final long FIRST = Long.getLong("seed", 22) * 1_000_000;
+    private static final int LIVES = Integer.getInteger("lives", 3_000);
+
+    private final Simulation simulation = new Simulation(SimulatedScheduler.POOL);
+
+    @Test
+    void theGuaranteesHoldInEveryLife() {
+        for (long seed = FIRST; seed < FIRST + LIVES; seed++) {
+            Optional<AssertionError> broken = simulation.run(Scenario.random(seed));
+            if (broken.isPresent()) {
+                fail("bin/simulate --lives 1 --seed " + seed + " shrinks this life", broken.get());
+            }
+        }
+        assertThat(simulation.seen())
+                .as("the lives reach every fault and every way to write")
+                .containsKeys(Stream.of(Fault.Kind.values()).map(Enum::name).toArray(String[]::new))
+                .containsKeys(
+                        "claims optimistically",
+                        "copies rows optimistically",
+                        "writes versions optimistically",
+                        "runs combined statements",
+                        "locks deleted rows exclusively",
+                        "looks up old claims",
+                        "looks for parents",
+                        "stores where a partition begins",
+                        "loses a commit",
+                        "loses the answer to a COMMIT",
+                        "commits late",
+                        "waits for a lock",
+                        "rewinds",
+                        "has lost its partitions",
+                        "reports a dead letter");
+    }
+
+    @Test
+    void aSeedRepeatsItsLifeExactlyAndSoDoesItsText() {
+        for (long seed = FIRST; seed < FIRST + Math.min(LIVES, 50); seed++) {
+            Scenario scenario = Scenario.random(seed);
+            assertThat(Simulation.report(Scenario.parse(scenario.toString())))
+                    .isEqualTo(Simulation.report(Scenario.random(seed)));
+        }
+    }
+
+    /** Without claims or versions, nothing keeps a task that was replaced from writing an old value over a new one. */
+    @Test
+    void aLifeThatBreaksAGuaranteeIsFoundAndShrunk() {
+        Scenario unprotected = new Scenario(
+                1,
+                new Setup(Setup.Mode.OVERWRITES, 1, 2, 1, 0, false, false, true, false, 0),
+                IntStream.rangeClosed(1, 10).mapToObj(n -> Event.valid(n, n % 2)).toList(),
+                List.of(
+                        new Fault(3, Fault.Kind.DEADLOCK, 0),
+                        new Fault(3, Fault.Kind.FROZEN_WORKER, 11),
+                        new Fault(3, Fault.Kind.MIGRATION, 0)));
+        Scenario failing = IntStream.range(0, 500)
+                .mapToObj(unprotected::variant)
+                .filter(scenario -> simulation.run(scenario).isPresent())
+                .findFirst()
+                .orElseThrow();
+
+        Scenario shrunk = simulation.shrink(failing);
+
+        assertThat(shrunk.faults()).extracting(Fault::kind).containsExactly(Fault.Kind.FROZEN_WORKER);
+        assertThat(shrunk.events()).hasSizeLessThanOrEqualTo(3);
+        assertThat(Simulation.report(shrunk)).contains("Broken: an event is lost or never written");
+    }
+}
