@@ -1,12 +1,12 @@
 package io.effectivelyonce.postgres;
 
-import java.net.SocketTimeoutException;
 import io.effectivelyonce.database.BoundValue;
 import io.effectivelyonce.database.ConnectionOptionNames;
 import io.effectivelyonce.database.DatabaseError;
 import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.SqlStateClass;
 import io.effectivelyonce.database.TableName;
+import java.net.SocketTimeoutException;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +41,7 @@ record PostgresError(ServerFailure failure, boolean unanswered) implements Datab
             Map.entry("23P01", "exclusion violation"),
             Map.entry("25006", "server is read-only"),
             Map.entry("25P04", "transaction timed out"),
-Map.entry("28P01", "password refused"),
+            Map.entry("28P01", "password refused"),
             Map.entry("28000", "authorization refused"),
             Map.entry("3D000", "no such database"),
             Map.entry("3F000", "no such schema"),
@@ -72,7 +72,8 @@ Map.entry("28P01", "password refused"),
         ServerFailure failure = ServerFailure.of(thrown);
         return new PostgresError(
                 failure,
-                failure.state().equals("08006") && ServerFailure.deepest(thrown).getCause() instanceof SocketTimeoutException);
+                failure.state().equals("08006")
+                        && ServerFailure.deepest(thrown).getCause() instanceof SocketTimeoutException);
     }
 
     @Override
@@ -82,9 +83,9 @@ Map.entry("28P01", "password refused"),
 
     @Override
     public String title() {
-if (unanswered) {
-return "SQLSTATE 08006 (no answer within socketTimeout)";
-}
+        if (unanswered) {
+            return "SQLSTATE 08006 (no answer within socketTimeout)";
+        }
         return code().isEmpty()
                 ? "SQLSTATE unknown"
                 : "SQLSTATE " + code() + " (" + NAMES.getOrDefault(code(), SqlStateClass.nameOf(code())) + ")";
@@ -151,6 +152,10 @@ return "SQLSTATE 08006 (no answer within socketTimeout)";
 
     @Override
     public Optional<String> hint(ConnectionOptionNames options) {
-        return unanswered ? Optional.of("the transaction is too slow, or the server is out of reach; smaller ones follow. If one record needs longer, raise " + options.driverPrefix() + "socketTimeout") : new PostgresHints(options).of(code());
+        return unanswered
+                ? Optional.of(
+                        "the transaction is too slow, or the server is out of reach; smaller ones follow. If one record needs longer, raise "
+                                + options.driverPrefix() + "socketTimeout")
+                : new PostgresHints(options).of(code());
     }
 }

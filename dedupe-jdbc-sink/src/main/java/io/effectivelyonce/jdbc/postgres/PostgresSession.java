@@ -1,8 +1,6 @@
 package io.effectivelyonce.jdbc.postgres;
 
 import io.effectivelyonce.core.TaskThread;
-import org.postgresql.core.QueryExecutor;
-import org.postgresql.core.BaseConnection;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.RefreshableConnectionConfig;
@@ -30,6 +28,8 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.postgresql.core.BaseConnection;
+import org.postgresql.core.QueryExecutor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,9 +56,8 @@ final class PostgresSession extends JdbcSession {
     private final BeginStatement beginStatement;
     private final Optional<CopyRules> copyRules;
 
-/** Unlike the connection, it can still cancel after the socket has been closed. */
-private final QueryExecutor executor;
-
+    /** Unlike the connection, it can still cancel after the socket has been closed. */
+    private final QueryExecutor executor;
 
     PostgresSession(
             JdbcSinkConfig config,
@@ -70,7 +69,7 @@ private final QueryExecutor executor;
             throws SQLException, DatabaseException {
         super(connection, offsets);
         this.sharedConsumer = sharedConsumer;
-this.executor = connection.unwrap(BaseConnection.class).getQueryExecutor();
+        this.executor = connection.unwrap(BaseConnection.class).getQueryExecutor();
         this.statements = PreparedStatements.describe(connection, config.statements());
         this.commitIfCurrent = statements.commitIfCurrent();
         this.tableConfig = config.table();

@@ -1,7 +1,7 @@
 package io.effectivelyonce.jdbc.writer;
 
-import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.core.Scheduler;
+import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PendingRecord;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -73,7 +73,7 @@ final class BatchQueue {
     /** Drops the records of revoked partitions. */
     synchronized void dropRevoked() {
         waiting.removeIf(record -> !record.assignment().isActive());
-notifyAll();
+        notifyAll();
     }
 
     synchronized void close() {

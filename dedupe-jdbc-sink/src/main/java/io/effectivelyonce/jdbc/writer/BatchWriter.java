@@ -1,7 +1,5 @@
 package io.effectivelyonce.jdbc.writer;
 
-import io.effectivelyonce.sink.limit.InFlightLimit;
-import io.effectivelyonce.jdbc.writer.TransactionResult.Unavailable;
 import io.effectivelyonce.core.Outage;
 import io.effectivelyonce.core.metrics.WaitCause;
 import io.effectivelyonce.database.DatabaseException;
@@ -15,10 +13,12 @@ import io.effectivelyonce.jdbc.writer.TransactionResult.Committed;
 import io.effectivelyonce.jdbc.writer.TransactionResult.Failure;
 import io.effectivelyonce.jdbc.writer.TransactionResult.RecordFailed;
 import io.effectivelyonce.jdbc.writer.TransactionResult.Refusal;
+import io.effectivelyonce.jdbc.writer.TransactionResult.Unavailable;
 import io.effectivelyonce.sink.Coordinates;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.WriteResult;
+import io.effectivelyonce.sink.limit.InFlightLimit;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -168,7 +168,7 @@ final class BatchWriter {
             return;
         }
         int allowed = Math.max(1, task.limit().current() / task.config().writers());
-int size = sharingTransaction(session, part.subList(0, Math.min(allowed, part.size())));
+        int size = sharingTransaction(session, part.subList(0, Math.min(allowed, part.size())));
         List<PendingRecord<JdbcEvent>> records = part.subList(0, size);
         putBack(part.subList(size, part.size()));
 
@@ -269,7 +269,8 @@ int size = sharingTransaction(session, part.subList(0, Math.min(allowed, part.si
                 .withResponseUpTo(task.config().errorLength());
         task.results().put(List.of(new WriteResult.Rejected<>(record, error)));
         if (task.tolerance().stopsAt(error)) {
-            // Later records would overtake this one. The task fails at it, unless it loses the partition first and goes on.
+            // Later records would overtake this one. The task fails at it, unless it loses the partition first and goes
+            // on.
             queue.pauseWhileActive(record.assignment());
         }
     }

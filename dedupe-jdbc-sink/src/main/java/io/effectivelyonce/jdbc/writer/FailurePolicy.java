@@ -1,6 +1,5 @@
 package io.effectivelyonce.jdbc.writer;
 
-import io.effectivelyonce.sink.limit.InFlightLimit;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.DatabaseException.Kind;
 import io.effectivelyonce.database.FailureCause;
@@ -12,6 +11,7 @@ import io.effectivelyonce.jdbc.writer.TransactionResult.Repeat;
 import io.effectivelyonce.jdbc.writer.TransactionResult.Unavailable;
 import io.effectivelyonce.jdbc.writer.TransactionResult.WaitsForRow;
 import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.limit.InFlightLimit;
 
 /**
  * What happens after any failure. A table of codes for each database gives the {@link FailureCause}, {@link #classify} says whose fault it

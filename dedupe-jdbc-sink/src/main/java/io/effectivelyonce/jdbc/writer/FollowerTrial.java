@@ -33,6 +33,9 @@ final class FollowerTrial {
             Function<PendingRecord<JdbcEvent>, TransactionResult> rehearse) {
         List<PendingRecord<JdbcEvent>> next = following
                 .filter(record -> record.assignment().isActive() && isSimilar(failed.event(), record.event()))
+                // a copy of the failed event would fail too, and seem to blame the table
+                .filter(record -> record.event().id().isEmpty()
+                        || !record.event().id().equals(failed.event().id()))
                 .limit(MAX_RECORDS)
                 .toList();
         int written = 0;

@@ -1,6 +1,5 @@
 package io.effectivelyonce.jdbc.writer;
 
-import io.effectivelyonce.sink.limit.InFlightLimit;
 import io.effectivelyonce.core.Scheduler;
 import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.core.metrics.WaitCause;
@@ -17,6 +16,7 @@ import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.QueuedSinkWriter;
 import io.effectivelyonce.sink.WriteResult;
+import io.effectivelyonce.sink.limit.InFlightLimit;
 import io.effectivelyonce.sink.replay.TooOldRecords;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -73,7 +73,11 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
                 () -> cleaner.flatMap(ClaimsCleanerThread::cutoff),
                 () -> cleaner.flatMap(ClaimsCleanerThread::oldestDay));
         InFlightLimit limit = new InFlightLimit(config.batchSize() * config.writers(), shown, scheduler::nanoTime);
-startThreads(new WriterContext(config, scheduler, tolerance, results, offsets, limit, metrics), sources, task, shown);
+        startThreads(
+                new WriterContext(config, scheduler, tolerance, results, offsets, limit, metrics),
+                sources,
+                task,
+                shown);
     }
 
     private void startThreads(WriterContext context, Supplier<SessionSource> sources, String task, TaskMetrics shown) {

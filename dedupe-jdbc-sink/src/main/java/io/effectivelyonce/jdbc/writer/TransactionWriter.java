@@ -57,12 +57,12 @@ final class TransactionWriter {
             WriteSession session, List<PendingRecord<JdbcEvent>> records, Optional<OffsetUpdates> offsets) {
         monitor.begun(records);
         boolean committing = false;
-boolean committed = false;
+        boolean committed = false;
         try {
             Committed applied = apply(session, records, offsets);
             requireVisibleLoss(applied, offsets);
             committing = true;
-commit(session, records, applied);
+            commit(session, records, applied);
             committed = true;
             newEvents.committed(applied.results(), offsets);
             return applied;

@@ -1,11 +1,11 @@
 package io.effectivelyonce.jdbc.writer;
 
-import io.effectivelyonce.sink.limit.InFlightLimit;
 import io.effectivelyonce.core.Scheduler;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.offsets.JdbcOffsetStore;
 import io.effectivelyonce.sink.ErrorTolerance;
 import io.effectivelyonce.sink.ResultQueue;
+import io.effectivelyonce.sink.limit.InFlightLimit;
 import java.util.Optional;
 
 /**
@@ -21,4 +21,4 @@ record WriterContext(
         ResultQueue<JdbcEvent> results,
         Optional<JdbcOffsetStore<JdbcEvent>> offsets,
         InFlightLimit limit,
-WriterMetrics metrics) {}
+        WriterMetrics metrics) {}

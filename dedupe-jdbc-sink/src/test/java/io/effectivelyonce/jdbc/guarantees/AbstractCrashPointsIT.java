@@ -1,19 +1,17 @@
 package io.effectivelyonce.jdbc.guarantees;
 
-import org.junit.jupiter.api.Test;
-import java.nio.charset.StandardCharsets;
-import java.io.ByteArrayOutputStream;
-import io.effectivelyonce.localstack.proxy.TcpProxy;
-import java.util.regex.Pattern;
-import io.effectivelyonce.jdbc.statement.OptimisticWrites;
 import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
+import io.effectivelyonce.jdbc.statement.OptimisticWrites;
 import io.effectivelyonce.localstack.proxy.CrashPointProxy;
+import io.effectivelyonce.localstack.proxy.TcpProxy;
 import io.effectivelyonce.sink.testing.DeadLetter;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +24,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -34,6 +33,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -115,7 +115,6 @@ abstract class AbstractCrashPointsIT extends SuitePart {
             return List.of();
         }
 
-
         JdbcSinkProperties setup(ServerUnderTest server);
 
         SinkRecord event(int run, int n);
@@ -141,9 +140,9 @@ abstract class AbstractCrashPointsIT extends SuitePart {
                     .set("statements", statements)
                     .set("statements.payment.sql", "INSERT INTO payments VALUES (:run, :amount)");
             if (!order.isEmpty()) {
-setup.set("batch.order", order);
-}
-setup.without("statements.balance.sql").without("statements.balance.when.in");
+                setup.set("batch.order", order);
+            }
+            setup.without("statements.balance.sql").without("statements.balance.when.in");
             if (statements.contains("balance")) {
                 setup.set("statements.balance.when.in", "Paid")
                         .set(
@@ -267,7 +266,8 @@ setup.without("statements.balance.sql").without("statements.balance.when.in");
 
         @Override
         public SinkRecord event(int run, int n) {
-            return SinkRecords.event(n, id(run, n), "Paid", Map.of("run", run, "id", run * 10_000 + n, "amount", n % 100));
+            return SinkRecords.event(
+                    n, id(run, n), "Paid", Map.of("run", run, "id", run * 10_000 + n, "amount", n % 100));
         }
 
         @Override
@@ -413,7 +413,8 @@ setup.without("statements.balance.sql").without("statements.balance.when.in");
             deliverUntilTheEnd(run, task, wire);
             int points = wire.points();
             String text = sent.toString(StandardCharsets.ISO_8859_1);
-            assertThat(run.kind().sends()).allMatch(pattern -> Pattern.compile(pattern).matcher(text).find());
+            assertThat(run.kind().sends())
+                    .allMatch(pattern -> Pattern.compile(pattern).matcher(text).find());
             goOn(run, 0, successor);
             return points;
         }

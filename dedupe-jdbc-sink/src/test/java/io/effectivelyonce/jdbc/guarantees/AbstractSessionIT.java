@@ -1,20 +1,21 @@
 package io.effectivelyonce.jdbc.guarantees;
 
 import io.effectivelyonce.core.Scheduler;
-import io.effectivelyonce.database.RefreshableConnectionConfig;
-import java.util.Map;
-import io.effectivelyonce.jdbc.simulation.SessionContract;
 import io.effectivelyonce.database.DatabaseException;
-import io.effectivelyonce.jdbc.dialect.WriteSession;
-import java.util.function.Function;
-import io.effectivelyonce.jdbc.postgres.PostgresDialect;
-import io.effectivelyonce.jdbc.dialect.Dialect;
-import org.junit.jupiter.api.AfterEach;
+import io.effectivelyonce.database.RefreshableConnectionConfig;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
+import io.effectivelyonce.jdbc.dialect.Dialect;
 import io.effectivelyonce.jdbc.dialect.JdbcSessionSource;
-import org.junit.jupiter.api.BeforeEach;
+import io.effectivelyonce.jdbc.dialect.WriteSession;
 import io.effectivelyonce.jdbc.mysql.MySqlDialect;
+import io.effectivelyonce.jdbc.postgres.PostgresDialect;
+import io.effectivelyonce.jdbc.simulation.SessionContract;
 import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Function;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+
 /** A real server behaves as the simulation's database does. */
 abstract class AbstractSessionIT extends SessionContract {
     private final ServerUnderTest server;
@@ -43,12 +44,15 @@ abstract class AbstractSessionIT extends SessionContract {
     @Override
     protected WriteSession open(JdbcSinkConfig config) throws DatabaseException {
         Function<JdbcSinkConfig, Dialect> dialect = server.pick(PostgresDialect::new, MySqlDialect::new);
-        return new JdbcSessionSource(dialect.apply(config), new RefreshableConnectionConfig(config.connection())).open(false);
+        return new JdbcSessionSource(dialect.apply(config), new RefreshableConnectionConfig(config.connection()))
+                .open(false);
     }
 
     @Override
     protected int n(int id) {
-        return Integer.parseInt(server.db().rows("SELECT coalesce(max(n), 0) FROM orders WHERE id = " + id).get(0));
+        return Integer.parseInt(server.db()
+                .rows("SELECT coalesce(max(n), 0) FROM orders WHERE id = " + id)
+                .get(0));
     }
 
     @Override

@@ -1,8 +1,8 @@
 package io.effectivelyonce.jdbc.guarantees;
 
-import org.junit.jupiter.api.Test;
 import io.effectivelyonce.localstack.PostgresExtension;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 class PostgresGuaranteesIT extends AbstractGuaranteesIT {

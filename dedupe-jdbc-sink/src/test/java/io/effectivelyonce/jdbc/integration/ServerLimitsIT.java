@@ -1,6 +1,5 @@
 package io.effectivelyonce.jdbc.integration;
 
-import io.effectivelyonce.sink.testing.LogCapture;
 import static io.effectivelyonce.sink.testing.SinkRecords.event;
 import static io.effectivelyonce.sink.testing.SinkRecords.id;
 import static io.effectivelyonce.sink.testing.Waiting.await;
@@ -10,6 +9,7 @@ import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -109,7 +109,8 @@ class ServerLimitsIT {
                 END $$;
                 CREATE TRIGGER dawdle BEFORE INSERT ON notes FOR EACH ROW EXECUTE FUNCTION dawdle()""");
         postgres.run("ALTER DATABASE " + postgres.name() + " SET statement_timeout = '700ms'");
-        try (SinkTaskHarness task = notes("INSERT INTO notes VALUES (:event.id, :body)").start()) {
+        try (SinkTaskHarness task =
+                notes("INSERT INTO notes VALUES (:event.id, :body)").start()) {
             task.write(notes(0, 200));
             assertThat(task.count("retries-total", "57014")).isBetween(1L, 8L);
             assertThat(task.metric("in-flight-limit").intValue()).isLessThan(100);

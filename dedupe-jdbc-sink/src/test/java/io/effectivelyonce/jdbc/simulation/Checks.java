@@ -1,19 +1,20 @@
 package io.effectivelyonce.jdbc.simulation;
 
-import java.util.Arrays;
-import java.util.Map;
-import java.util.List;
-import org.apache.kafka.connect.errors.ConnectException;
-import java.util.Set;
-import java.util.BitSet;
-import java.util.TreeSet;
-import java.util.TreeMap;
-import java.time.LocalDate;
-import java.util.Optional;
-import java.util.HashMap;
 import io.effectivelyonce.jdbc.simulation.MemoryTable.Deleted;
 import io.effectivelyonce.jdbc.simulation.MemoryTable.Row;
 import io.effectivelyonce.jdbc.simulation.MemoryTable.Trail;
+import java.time.LocalDate;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.apache.kafka.connect.errors.ConnectException;
+
 /** The guarantees. They are checked at each commit, dead letter and failure of a task, and what remains when the life ends. */
 final class Checks {
     private final Life life;
@@ -34,8 +35,11 @@ final class Checks {
         this.life = life;
         this.setup = scenario.setup();
         scenario.events().stream().filter(Event::hasEffect).forEach(event -> events.put(event.n(), event));
-// if these are the first, the table seems to refuse all rows
-mayFail = events.values().stream().filter(event -> event.kind() == Event.Kind.NO_PARTITION).count() > 1;
+        // if these are the first, the table seems to refuse all rows
+        mayFail = events.values().stream()
+                        .filter(event -> event.kind() == Event.Kind.NO_PARTITION)
+                        .count()
+                > 1;
     }
 
     private static void require(boolean holds, String guarantee, Object... details) {
@@ -111,17 +115,14 @@ mayFail = events.values().stream().filter(event -> event.kind() == Event.Kind.NO
             }
         });
         applied.forEach(everApplied::set);
-        require(
-                !setup.mode().claims() || claimed.equals(applied),
-                "claims and effects differ",
-                claimed,
-                applied);
+        require(!setup.mode().claims() || claimed.equals(applied), "claims and effects differ", claimed, applied);
     }
 
     /** @param before the events that its row has had */
     private void checkWrite(Event event, List<Integer> before) {
         if (setup.mode() == Setup.Mode.VERSIONS) {
-            int floor = Math.max(before.isEmpty() ? 0 : before.get(before.size() - 1), number(new Deleted(event.key())));
+            int floor =
+                    Math.max(before.isEmpty() ? 0 : before.get(before.size() - 1), number(new Deleted(event.key())));
             require(event.n() > floor, "a version goes back", event, floor);
         } else if (setup.mode().claims()) {
             require(!before.contains(event.n()), "an event is applied twice", event);
@@ -141,7 +142,8 @@ mayFail = events.values().stream().filter(event -> event.kind() == Event.Kind.NO
     void offsetCommitted(Partition partition) {
         for (int offset = partition.begin; offset < partition.committed; offset++) {
             Event event = partition.events.get(offset);
-            boolean stale = setup.mode() == Setup.Mode.VERSIONS && highestVersion.getOrDefault(event.key(), 0) >= event.n();
+            boolean stale =
+                    setup.mode() == Setup.Mode.VERSIONS && highestVersion.getOrDefault(event.key(), 0) >= event.n();
             require(
                     !event.hasEffect() || everApplied.get(event.n()) || inQueue.get(event.n()) || stale,
                     "an offset passes a record without an outcome",
@@ -159,7 +161,8 @@ mayFail = events.values().stream().filter(event -> event.kind() == Event.Kind.NO
         return life.partitions.stream()
                 .filter(partition -> partition.committed < partition.end)
                 .findFirst()
-                .map(partition -> "an offset is never committed: " + partition.name + " stays at " + partition.committed);
+                .map(partition ->
+                        "an offset is never committed: " + partition.name + " stays at " + partition.committed);
     }
 
     private boolean isInDatabase(Event event) {

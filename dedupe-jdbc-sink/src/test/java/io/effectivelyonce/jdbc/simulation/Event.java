@@ -1,14 +1,15 @@
 package io.effectivelyonce.jdbc.simulation;
 
 import java.time.Duration;
+import java.time.Instant;
+import java.util.UUID;
+import org.apache.kafka.common.record.TimestampType;
+import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
-import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.header.ConnectHeaders;
-import java.time.Instant;
-import org.apache.kafka.connect.data.Schema;
-import org.apache.kafka.common.record.TimestampType;
-import java.util.UUID;
+import org.apache.kafka.connect.sink.SinkRecord;
+
 /**
  * An event in the topic. One that occurs twice was sent twice by its producer.
  *
@@ -91,13 +92,12 @@ record Event(int n, int partition, int key, Kind kind, int parent, int age) {
     }
 
     private Struct row() {
-        Object amount =
-                switch (kind) {
-                    case WRONG_TYPE -> "many";
-                    case BREAKS_CHECK -> MemoryTable.TOO_MUCH;
-                    case NO_PARTITION -> MemoryTable.IN_NO_PARTITION;
-                    default -> 1;
-                };
+        Object amount = switch (kind) {
+            case WRONG_TYPE -> "many";
+            case BREAKS_CHECK -> MemoryTable.TOO_MUCH;
+            case NO_PARTITION -> MemoryTable.IN_NO_PARTITION;
+            default -> 1;
+        };
         return new Struct(kind == Kind.WRONG_TYPE ? WRONG_ROW : ROW)
                 .put("n", n)
                 .put("amount", amount)

@@ -1,9 +1,10 @@
 package io.effectivelyonce.jdbc.simulation;
 
-import java.util.Map;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.ArrayList;
+import java.util.Map;
+
 /** The steps of a life. Their text is kept only on request, because most lives are never looked at. */
 final class History {
     private final SimulatedScheduler scheduler;
@@ -32,7 +33,8 @@ final class History {
     void note(String who, String what, Object detail) {
         seen.merge(what, 1L, Long::sum);
         if (keepsText) {
-            lines.add(String.format(Locale.ROOT, "%9.3f  %-12s %s %s", scheduler.now() / 1e9, who, what, detail).stripTrailing());
+            lines.add(String.format(Locale.ROOT, "%9.3f  %-12s %s %s", scheduler.now() / 1e9, who, what, detail)
+                    .stripTrailing());
         }
     }
 

@@ -1,17 +1,19 @@
 package io.effectivelyonce.jdbc.simulation;
 
-import java.util.Map;
-import java.util.List;
-import java.time.LocalDate;
-import java.util.Optional;
-import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
-import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
-import java.util.ArrayList;
-import java.time.ZoneOffset;
-import java.util.Arrays;
-import java.sql.SQLException;
-import java.util.HashMap;
 import static io.effectivelyonce.jdbc.simulation.MemoryDatabase.SECOND;
+
+import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
+import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
+import java.sql.SQLException;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
 /** One run of the real sink through a {@link Scenario}: the faults come one after the other, then they stop, and the sink must finish. */
 final class Life {
     static final LocalDate TODAY = LocalDate.ofInstant(SimulatedScheduler.BEGIN, ZoneOffset.UTC);
@@ -20,8 +22,8 @@ final class Life {
     /** How long the sink has after the last fault. */
     private static final int SECONDS_TO_FINISH = 300;
 
-/** Two checks of idle offsets fall into it. */
-private static final long LONG_OUTAGE = 65 * SECOND;
+    /** Two checks of idle offsets fall into it. */
+    private static final long LONG_OUTAGE = 65 * SECOND;
 
     final SimulatedScheduler scheduler;
     final History history;
@@ -61,7 +63,9 @@ private static final long LONG_OUTAGE = 65 * SECOND;
         }
         partitions.forEach(partition -> partition.task = partition.name.partition() % tasks.length);
         Partition first = partitions.get(0);
-        first.begin = (int) first.events.stream().filter(event -> event.n() <= setup.begin()).count();
+        first.begin = (int) first.events.stream()
+                .filter(event -> event.n() <= setup.begin())
+                .count();
         first.committed = first.begin;
     }
 
@@ -74,7 +78,8 @@ private static final long LONG_OUTAGE = 65 * SECOND;
     private void committing(Map<Object, Object> writes) {
         checks.committing(writes);
         if (partitions.stream().anyMatch(each -> writes.containsKey(each.name) && database.get(each.name) == null)) {
-            // without its first row, a partition whose commits were lost looks like one that the consumer has yet to begin
+            // without its first row, a partition whose commits were lost looks like one that the consumer has yet to
+            // begin
             database.replicate();
         }
     }
@@ -123,7 +128,8 @@ private static final long LONG_OUTAGE = 65 * SECOND;
             if (second > seconds && unfinished.isPresent()) {
                 throw new AssertionError(unfinished.get());
             }
-            boolean replacedRuns = workers.stream().anyMatch(worker -> worker.stopping && !worker.ended && !worker.jvm.dead);
+            boolean replacedRuns =
+                    workers.stream().anyMatch(worker -> worker.stopping && !worker.ended && !worker.jvm.dead);
             if (second > seconds && replacedRuns) {
                 throw new AssertionError("a task doesn't stop");
             }
@@ -275,13 +281,14 @@ private static final long LONG_OUTAGE = 65 * SECOND;
         // never forward, not even past commits that were lost
         int offset = (int) Math.min(partition.committed, row == null ? partition.committed : row.next()) * quarters / 4;
         boolean set = !scenario.setup().offsets()
-                || (row != null && asOperator(client -> {
-                    client.send("sets an offset", offset, () -> {
-                        client.write(partition.name, new OffsetUpdates.Row(offset, 0));
-                        return null;
-                    });
-                    client.commit();
-                }));
+                || (row != null
+                        && asOperator(client -> {
+                            client.send("sets an offset", offset, () -> {
+                                client.write(partition.name, new OffsetUpdates.Row(offset, 0));
+                                return null;
+                            });
+                            client.commit();
+                        }));
         partition.committed = set ? offset : partition.committed;
         for (int task = 0; task < tasks.length; task++) {
             replace(task, 0);

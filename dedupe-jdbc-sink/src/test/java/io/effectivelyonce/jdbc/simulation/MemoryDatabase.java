@@ -1,16 +1,17 @@
 package io.effectivelyonce.jdbc.simulation;
 
-import java.util.function.Consumer;
-import java.util.Map;
-import java.util.List;
-import java.util.LinkedHashMap;
-import java.util.Set;
+import java.sql.SQLException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.EnumSet;
-import java.util.ArrayList;
-import java.sql.SQLException;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
 /**
  * A database of keys and values that behaves like PostgreSQL at READ COMMITTED: with row locks, deadlocks, time limits, and a log whose end a
  * failover loses. {@link SessionContract} holds it and the real servers to the same behaviour.
@@ -67,17 +68,19 @@ final class MemoryDatabase {
     }
 
     boolean isDown() {
-return scheduler.now() < downUntil;
-}
+        return scheduler.now() < downUntil;
+    }
 
-void goDown(long nanos) {
+    void goDown(long nanos) {
         downUntil = scheduler.now() + nanos;
         List.copyOf(clients).forEach(Client::terminate);
     }
 
     /** @param pooled whether connections without a transaction stay open */
     void failOver(int lostCommits, boolean pooled) {
-        List.copyOf(clients).stream().filter(client -> !pooled || client.inTransaction).forEach(Client::terminate);
+        List.copyOf(clients).stream()
+                .filter(client -> !pooled || client.inTransaction)
+                .forEach(Client::terminate);
         for (int i = 0; i < lostCommits && !undo.isEmpty(); i++) {
             history.note("database", "loses a commit", undo.peek().keySet());
             undo.pop().forEach(this::store);
@@ -160,7 +163,8 @@ void goDown(long nanos) {
             history.step();
             activeUntil = scheduler.now();
             // mostly a millisecond or two, but sometimes long enough for all others to overtake
-            scheduler.sleep(scheduler.random().nextLong(scheduler.random().nextInt(30) == 0 ? SECOND / 5 : SECOND / 500));
+            scheduler.sleep(
+                    scheduler.random().nextLong(scheduler.random().nextInt(30) == 0 ? SECOND / 5 : SECOND / 500));
         }
 
         private void requireOpen() throws SQLException {
@@ -273,7 +277,8 @@ void goDown(long nanos) {
         private void commitSlowly() {
             committing = true;
             scheduler.start(server, () -> {
-                scheduler.await(() -> cancelled || !committing, scheduler.random().nextLong(4 * SECOND));
+                scheduler.await(
+                        () -> cancelled || !committing, scheduler.random().nextLong(4 * SECOND));
                 if (committing) {
                     committing = false;
                     history.note(name, "commits late", "");

@@ -1,38 +1,39 @@
 package io.effectivelyonce.jdbc.simulation;
 
-import io.effectivelyonce.database.DatabaseKind;
-import io.effectivelyonce.jdbc.statement.OptimisticWrites;
-import java.lang.reflect.Proxy;
-import io.effectivelyonce.jdbc.table.TableDefinition;
-import io.effectivelyonce.jdbc.table.TableCatalog;
-import io.effectivelyonce.jdbc.table.TableAccess;
-import io.effectivelyonce.jdbc.table.EncodedChange;
-import java.sql.SQLException;
-import java.util.Map;
-import java.util.List;
-import java.util.Set;
-import io.effectivelyonce.jdbc.table.RowWrite;
-import java.util.Optional;
-import java.util.HashSet;
-import io.effectivelyonce.jdbc.table.RowStore;
-import java.util.function.UnaryOperator;
-import io.effectivelyonce.jdbc.row.RowChange;
-import java.util.OptionalLong;
-import io.effectivelyonce.jdbc.config.TableConfig;
-import io.effectivelyonce.jdbc.table.RowState;
-import java.util.TreeMap;
-import java.sql.Connection;
-import java.util.ArrayList;
-import io.effectivelyonce.jdbc.table.WritePlanner;
-import io.effectivelyonce.jdbc.table.ColumnRules;
-import io.effectivelyonce.jdbc.table.DeletedRowsTable;
 import io.effectivelyonce.database.DatabaseException;
-import io.effectivelyonce.sink.inspect.Effect;
+import io.effectivelyonce.database.DatabaseKind;
+import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.simulation.MemoryDatabase.Client;
 import io.effectivelyonce.jdbc.simulation.MemoryTable.Deleted;
 import io.effectivelyonce.jdbc.simulation.MemoryTable.Row;
+import io.effectivelyonce.jdbc.statement.OptimisticWrites;
+import io.effectivelyonce.jdbc.table.ColumnRules;
+import io.effectivelyonce.jdbc.table.DeletedRowsTable;
+import io.effectivelyonce.jdbc.table.EncodedChange;
+import io.effectivelyonce.jdbc.table.RowState;
+import io.effectivelyonce.jdbc.table.RowStore;
+import io.effectivelyonce.jdbc.table.RowWrite;
+import io.effectivelyonce.jdbc.table.TableAccess;
+import io.effectivelyonce.jdbc.table.TableCatalog;
+import io.effectivelyonce.jdbc.table.TableDefinition;
 import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
+import io.effectivelyonce.jdbc.table.WritePlanner;
+import io.effectivelyonce.sink.inspect.Effect;
 import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+
 /** What the real {@link TableWriter} needs of the {@link MemoryTable}. */
 final class MemoryRows implements RowStore {
     /** So that the small batches of a life are written optimistically. */
@@ -50,18 +51,27 @@ final class MemoryRows implements RowStore {
         this.client = client;
         this.table = table;
         this.config = config;
-        this.catalog = only(TableCatalog.class, Map.of("read", name -> definition(), "digests", this::digests, "makingExact", any -> Optional.empty()));
+        this.catalog = only(
+                TableCatalog.class,
+                Map.of("read", name -> definition(), "digests", this::digests, "makingExact", any -> Optional.empty()));
         this.deletedRows = config.guard().map(DeletedRows::new);
     }
 
     TableAccess access() {
         return new TableAccess(
-DatabaseKind.POSTGRES,
+                DatabaseKind.POSTGRES,
                 only(Connection.class, Map.of("rollback", none -> client.rollback())),
                 config,
                 catalog,
-                only(ColumnRules.class, Map.of(
-                        "holdsVersions", type -> true, "neededType", value -> Optional.empty(), "converts", field -> false)),
+                only(
+                        ColumnRules.class,
+                        Map.of(
+                                "holdsVersions",
+                                type -> true,
+                                "neededType",
+                                value -> Optional.empty(),
+                                "converts",
+                                field -> false)),
                 null, // the sink alters no table here
                 this,
                 deletedRows);
@@ -132,18 +142,23 @@ DatabaseKind.POSTGRES,
         write("writes rows", steps.stream().map(WritePlanner.Step::row).toList(), false);
     }
 
-    private void write(String what, List<EncodedChange> rows, boolean mustBeNew) throws SQLException, DatabaseException {
+    private void write(String what, List<EncodedChange> rows, boolean mustBeNew)
+            throws SQLException, DatabaseException {
         if (rows.isEmpty()) {
             return;
         }
-        boolean all = client.send(what, rows.stream().map(EncodedChange::textValues).toList(), () -> {
-            table.begin(client, rows.size(), rows.get(0).definition().column("id").modifier());
-            boolean written = true;
-            for (EncodedChange row : rows) {
-                written &= write(row, mustBeNew);
-            }
-            return written;
-        });
+        boolean all =
+                client.send(what, rows.stream().map(EncodedChange::textValues).toList(), () -> {
+                    table.begin(
+                            client,
+                            rows.size(),
+                            rows.get(0).definition().column("id").modifier());
+                    boolean written = true;
+                    for (EncodedChange row : rows) {
+                        written &= write(row, mustBeNew);
+                    }
+                    return written;
+                });
         if (!all) {
             throw DatabaseException.conflict("a row was changed by another session at the same time");
         }
@@ -160,7 +175,8 @@ DatabaseKind.POSTGRES,
         if (mustBeNew && client.read(key) != null) {
             throw MemoryDatabase.DUPLICATE.exception();
         }
-        if (row.version().isPresent() && row.version().getAsLong() <= version(key).orElse(0)) {
+        if (row.version().isPresent()
+                && row.version().getAsLong() <= version(key).orElse(0)) {
             return false;
         }
         List<String> values = row.textValues();
@@ -263,20 +279,28 @@ DatabaseKind.POSTGRES,
 
         @Override
         public boolean hasNewerDelete(List<EncodedChange> inserted) throws SQLException {
-            return client.send("looks for newer deletes", "", () -> inserted.stream()
-                    .anyMatch(row -> version(new Deleted(id(row))).orElse(0) >= row.version().orElseThrow()));
+            return client.send(
+                    "looks for newer deletes",
+                    "",
+                    () -> inserted.stream()
+                            .anyMatch(row -> version(new Deleted(id(row))).orElse(0)
+                                    >= row.version().orElseThrow()));
         }
 
         @Override
         public void saveVersions(List<EncodedChange> deleted) throws SQLException {
-            client.send("stores deletes", deleted.stream().map(EncodedChange::version).toList(), () -> {
-                for (EncodedChange row : deleted) {
-                    Deleted key = new Deleted(id(row));
-                    client.lock(key, true);
-                    client.write(key, (int) Math.max(version(key).orElse(0), row.version().orElseThrow()));
-                }
-                return null;
-            });
+            client.send(
+                    "stores deletes",
+                    deleted.stream().map(EncodedChange::version).toList(),
+                    () -> {
+                        for (EncodedChange row : deleted) {
+                            Deleted key = new Deleted(id(row));
+                            client.lock(key, true);
+                            client.write(key, (int) Math.max(
+                                    version(key).orElse(0), row.version().orElseThrow()));
+                        }
+                        return null;
+                    });
         }
     }
 }

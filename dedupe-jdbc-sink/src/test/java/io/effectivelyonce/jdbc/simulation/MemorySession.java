@@ -1,37 +1,38 @@
 package io.effectivelyonce.jdbc.simulation;
 
-import io.effectivelyonce.jdbc.table.TableWriter;
-import io.effectivelyonce.jdbc.statement.Statements;
-import io.effectivelyonce.database.DatabaseKind;
-import io.effectivelyonce.jdbc.offsets.PartitionStarts;
-import java.util.Objects;
-import java.util.stream.Stream;
-import java.sql.SQLException;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.List;
-import java.util.Set;
-import io.effectivelyonce.jdbc.dialect.WriteSession;
-import io.effectivelyonce.jdbc.claims.TransactionStart;
-import java.time.LocalDate;
-import java.util.Optional;
-import io.effectivelyonce.jdbc.table.WaitReason;
-import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
-import java.util.HashSet;
-import io.effectivelyonce.database.SqlStateClassifier;
-import java.time.InstantSource;
-import io.effectivelyonce.jdbc.row.RowChange;
-import io.effectivelyonce.jdbc.statement.StatementExplanation;
-import java.util.OptionalLong;
-import io.effectivelyonce.jdbc.config.BatchOrder;
-import io.effectivelyonce.jdbc.offsets.OffsetsTable;
-import io.effectivelyonce.sink.event.EventId;
-import java.util.stream.Collectors;
-import io.effectivelyonce.jdbc.statement.StatementRun;
 import io.effectivelyonce.database.DatabaseException;
-import org.apache.kafka.common.TopicPartition;
+import io.effectivelyonce.database.DatabaseKind;
+import io.effectivelyonce.database.SqlStateClassifier;
+import io.effectivelyonce.jdbc.claims.TransactionStart;
+import io.effectivelyonce.jdbc.config.BatchOrder;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
+import io.effectivelyonce.jdbc.dialect.WriteSession;
+import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
+import io.effectivelyonce.jdbc.offsets.OffsetsTable;
+import io.effectivelyonce.jdbc.offsets.PartitionStarts;
+import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.simulation.MemoryDatabase.Client;
+import io.effectivelyonce.jdbc.statement.StatementExplanation;
+import io.effectivelyonce.jdbc.statement.StatementRun;
+import io.effectivelyonce.jdbc.statement.Statements;
+import io.effectivelyonce.jdbc.table.TableWriter;
+import io.effectivelyonce.jdbc.table.WaitReason;
+import io.effectivelyonce.sink.event.EventId;
+import java.sql.SQLException;
+import java.time.InstantSource;
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
+
 /** A session on the {@link MemoryDatabase}. It sends the messages that a session on PostgreSQL sends. */
 final class MemorySession implements WriteSession {
     static final String CUTOFF = "the retention cutoff";
@@ -135,17 +136,22 @@ final class MemorySession implements WriteSession {
     @Override
     public Optional<String> progress() {
         return config.offsets()
-                .flatMap(any -> lookUp("reads the progress", () -> Long.toString(client.readAll().entrySet().stream()
-                        .filter(row -> row.getKey() instanceof TopicPartition)
-                        .mapToLong(row -> ((OffsetUpdates.Row) row.getValue()).next())
-                        .sum())));
+                .flatMap(any -> lookUp(
+                        "reads the progress",
+                        () -> Long.toString(client.readAll().entrySet().stream()
+                                .filter(row -> row.getKey() instanceof TopicPartition)
+                                .mapToLong(row -> ((OffsetUpdates.Row) row.getValue()).next())
+                                .sum())));
     }
 
     @Override
     public Map<RowChange, WaitReason> blocked(List<RowChange> changes) {
-        return lookUp("looks for parents", () -> changes.stream()
-                        .filter(change -> !change.deletion() && isBlocked(change))
-                        .collect(Collectors.toMap(change -> change, change -> new WaitReason("no parent", false))))
+        return lookUp(
+                        "looks for parents",
+                        () -> changes.stream()
+                                .filter(change -> !change.deletion() && isBlocked(change))
+                                .collect(Collectors.toMap(
+                                        change -> change, change -> new WaitReason("no parent", false))))
                 .orElse(Map.of());
     }
 
@@ -247,9 +253,12 @@ final class MemorySession implements WriteSession {
 
         @Override
         public Set<EventId> findClaimed(Map<EventId, Optional<LocalDate>> ids) throws SQLException {
-            return client.send("looks up old claims", "", () -> ids.keySet().stream()
-                    .filter(id -> client.read(Claim.of(id)) != null)
-                    .collect(Collectors.toSet()));
+            return client.send(
+                    "looks up old claims",
+                    "",
+                    () -> ids.keySet().stream()
+                            .filter(id -> client.read(Claim.of(id)) != null)
+                            .collect(Collectors.toSet()));
         }
 
         @Override

@@ -1,14 +1,15 @@
 package io.effectivelyonce.jdbc.simulation;
 
-import io.effectivelyonce.jdbc.dialect.SessionSource;
 import io.effectivelyonce.database.DatabaseException;
-import java.util.ArrayDeque;
-import io.effectivelyonce.jdbc.dialect.WriteSession;
 import io.effectivelyonce.database.DatabaseKind;
-import java.util.Deque;
-import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.database.SqlStateClassifier;
+import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
+import io.effectivelyonce.jdbc.dialect.SessionSource;
+import io.effectivelyonce.jdbc.dialect.WriteSession;
 import java.sql.SQLException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+
 /** Opens the sessions of one writer on the {@link MemoryDatabase}. */
 final class MemorySessionSource implements SessionSource {
     /** A writer that fails to connect this often within a second hasn't paused. */

@@ -1,16 +1,17 @@
 package io.effectivelyonce.jdbc.simulation;
 
 import io.effectivelyonce.core.Scheduler;
-import java.util.Map;
-import io.effectivelyonce.jdbc.dialect.WriteSession;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
-import java.util.HashMap;
-import org.junit.jupiter.api.Assertions;
+import io.effectivelyonce.jdbc.dialect.WriteSession;
 import java.lang.reflect.Method;
+import java.util.HashMap;
+import java.util.Map;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
 class MemorySessionTest extends SessionContract {
     private final SimulatedScheduler scheduler = new SimulatedScheduler(1);
     private final History history = new History(scheduler, true, new HashMap<>());
@@ -59,6 +60,7 @@ class MemorySessionTest extends SessionContract {
     @Override
     protected void awaitBlocked() {
         Assertions.assertTrue(scheduler.await(
-                () -> history.lines().stream().anyMatch(line -> line.contains("waits for a lock")), MemoryDatabase.SECOND));
+                () -> history.lines().stream().anyMatch(line -> line.contains("waits for a lock")),
+                MemoryDatabase.SECOND));
     }
 }

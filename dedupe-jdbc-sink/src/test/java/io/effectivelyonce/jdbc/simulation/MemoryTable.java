@@ -1,15 +1,16 @@
 package io.effectivelyonce.jdbc.simulation;
 
-import java.util.function.Consumer;
-import java.util.List;
-import java.util.function.IntConsumer;
-import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.jdbc.encoding.ColumnType;
+import io.effectivelyonce.jdbc.simulation.MemoryDatabase.Client;
+import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.selector.SelectedValue;
-import java.util.Objects;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import io.effectivelyonce.jdbc.simulation.MemoryDatabase.Client;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+
 /**
  * The table {@code orders (id primary key, n, amount check (amount < 1000), parent references orders, version)}, with a trigger that appends
  * the n of each write to the row's trail.

@@ -1,9 +1,10 @@
 package io.effectivelyonce.jdbc.simulation;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
-import java.util.List;
-import java.util.ArrayList;
+
 /** A partition of the topic, and what the consumer group knows of it. */
 final class Partition {
     final TopicPartition name;

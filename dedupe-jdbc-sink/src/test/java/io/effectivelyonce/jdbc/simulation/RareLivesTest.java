@@ -1,9 +1,9 @@
 package io.effectivelyonce.jdbc.simulation;
 
-import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Lives that few seeds have. Each runs with many schedules, because a change to the sink moves its steps. */
@@ -30,6 +30,15 @@ class RareLivesTest {
                 Event[n=4, partition=0, key=4, kind=VALID, parent=0, age=0]
                 Event[n=6, partition=0, key=5, kind=BREAKS_CHECK, parent=0, age=0]
                 Fault[after=2, kind=REBALANCE, choice=6]""");
+    }
+
+    @Test
+    void anEventThatNoPartitionTakesFailsNoTaskBecauseItWasSentTwice() {
+        holds(5, """
+                Schedule[seed=1]
+                Setup[mode=STATEMENTS, tasks=1, writers=1, batch=2, linger=20, offsets=true, retention=false, tolerant=true, slow=false, begin=0]
+                Event[n=1, partition=0, key=1, kind=NO_PARTITION, parent=0, age=0]
+                Event[n=1, partition=0, key=1, kind=NO_PARTITION, parent=0, age=0]""");
     }
 
     @Test

@@ -1,13 +1,14 @@
 package io.effectivelyonce.jdbc.simulation;
 
-import java.util.List;
-import java.util.regex.Matcher;
-import java.util.SplittableRandom;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
-import java.util.ArrayList;
 import java.lang.reflect.Constructor;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /**
  * All that determines a life. Its text can be read back.
  *
@@ -69,8 +70,8 @@ record Scenario(long schedule, Setup setup, List<Event> events, List<Fault> faul
         kinds.add(setup.retention() ? Fault.Kind.CLEANUP : Fault.Kind.CRASH);
         kinds.add(random.nextBoolean() ? Fault.Kind.FAILOVER : Fault.Kind.REBALANCE);
         if (!setup.retention()) {
- kinds.remove(Fault.Kind.CLEANUP);
- }
+            kinds.remove(Fault.Kind.CLEANUP);
+        }
         if (setup.mode() == Setup.Mode.OVERWRITES) {
             // only claims and versions protect against a task that was replaced
             kinds.removeAll(List.of(Fault.Kind.FROZEN_WORKER, Fault.Kind.STUCK_TASK));

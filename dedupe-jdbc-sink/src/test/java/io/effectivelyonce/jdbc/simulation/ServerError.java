@@ -3,6 +3,7 @@ package io.effectivelyonce.jdbc.simulation;
 import java.sql.SQLException;
 import org.postgresql.util.PSQLException;
 import org.postgresql.util.ServerErrorMessage;
+
 /**
  * An error as PostgreSQL sends it, so that the real table of codes judges it.
  *

@@ -1,48 +1,50 @@
 package io.effectivelyonce.jdbc.simulation;
 
-import io.effectivelyonce.core.Scheduler;
-import io.effectivelyonce.jdbc.table.TableWriter;
-import io.effectivelyonce.sink.PartitionAssignment;
-import org.junit.jupiter.params.provider.ValueSource;
-import java.util.stream.Stream;
-import java.sql.SQLException;
-import java.util.Map;
-import java.util.List;
-import java.util.Set;
-import io.effectivelyonce.jdbc.dialect.WriteSession;
-import io.effectivelyonce.jdbc.table.RowOutcome;
-import java.time.LocalDate;
-import java.util.Optional;
-import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
-import io.effectivelyonce.database.SqlStateClassifier;
-import io.effectivelyonce.jdbc.row.RowChange;
-import io.effectivelyonce.jdbc.writer.JdbcEvent;
-import io.effectivelyonce.jdbc.config.BatchOrder;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import io.effectivelyonce.jdbc.offsets.OffsetsTable;
-import java.util.TreeMap;
-import io.effectivelyonce.sink.event.EventId;
-import java.time.ZoneOffset;
-import io.effectivelyonce.jdbc.offsets.JdbcOffsetStore;
-import java.util.concurrent.CopyOnWriteArrayList;
-import io.effectivelyonce.sink.testing.PendingRecords;
-import java.util.ArrayList;
-import java.util.stream.IntStream;
-import io.effectivelyonce.jdbc.statement.StatementRun;
-import java.time.Duration;
-import io.effectivelyonce.sink.RecordConverter;
-import io.effectivelyonce.database.DatabaseException;
-import java.util.SortedMap;
-import org.apache.kafka.common.TopicPartition;
-import org.junit.jupiter.api.Test;
-import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
-import io.effectivelyonce.database.FailureCause;
-import io.effectivelyonce.jdbc.writer.JdbcRecordConverter;
-import io.effectivelyonce.sink.PartitionProgress;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.effectivelyonce.core.Scheduler;
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.FailureCause;
+import io.effectivelyonce.database.SqlStateClassifier;
+import io.effectivelyonce.jdbc.config.BatchOrder;
+import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
+import io.effectivelyonce.jdbc.dialect.WriteSession;
+import io.effectivelyonce.jdbc.offsets.JdbcOffsetStore;
+import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
+import io.effectivelyonce.jdbc.offsets.OffsetsTable;
+import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.simulation.Setup.Mode;
+import io.effectivelyonce.jdbc.statement.StatementRun;
+import io.effectivelyonce.jdbc.table.RowOutcome;
+import io.effectivelyonce.jdbc.table.TableWriter;
+import io.effectivelyonce.jdbc.writer.JdbcEvent;
+import io.effectivelyonce.jdbc.writer.JdbcRecordConverter;
+import io.effectivelyonce.sink.PartitionAssignment;
+import io.effectivelyonce.sink.PartitionProgress;
+import io.effectivelyonce.sink.RecordConverter;
+import io.effectivelyonce.sink.event.EventId;
+import io.effectivelyonce.sink.testing.PendingRecords;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
 /** What the writer relies on. It holds for the simulation's database and for each real server, so that they can't drift apart. */
 public abstract class SessionContract {
     /** The table of {@link MemoryTable}, without its trail. */
@@ -89,7 +91,8 @@ public abstract class SessionContract {
 
     private static SortedMap<EventId, Optional<LocalDate>> ids(int... numbers) {
         SortedMap<EventId, Optional<LocalDate>> ids = new TreeMap<>();
-        IntStream.of(numbers).forEach(n -> ids.put(new EventId.OfUuid(Event.valid(n, 0).id()), Optional.empty()));
+        IntStream.of(numbers)
+                .forEach(n -> ids.put(new EventId.OfUuid(Event.valid(n, 0).id()), Optional.empty()));
         return ids;
     }
 
@@ -104,8 +107,14 @@ public abstract class SessionContract {
     /** Begins a transaction, and returns the events that are new. */
     private List<Integer> claim(WriteSession session, int... numbers) throws DatabaseException {
         try {
-            Set<EventId> fresh = session.start().claim(noOffsets(), ids(numbers), false).fresh().orElseThrow();
-            return fresh.stream().map(id -> MemorySession.Claim.of(id).n()).sorted().toList();
+            Set<EventId> fresh = session.start()
+                    .claim(noOffsets(), ids(numbers), false)
+                    .fresh()
+                    .orElseThrow();
+            return fresh.stream()
+                    .map(id -> MemorySession.Claim.of(id).n())
+                    .sorted()
+                    .toList();
         } catch (SQLException e) {
             throw SqlStateClassifier.ofClaim(config.connection().database().kind(), "the claim", e);
         }
@@ -119,8 +128,9 @@ public abstract class SessionContract {
     }
 
     private void run(WriteSession session, Event... events) throws DatabaseException {
-        List<StatementRun> runs =
-                convert(Mode.STATEMENTS, events).stream().flatMap(event -> event.runs().stream()).toList();
+        List<StatementRun> runs = convert(Mode.STATEMENTS, events).stream()
+                .flatMap(event -> event.runs().stream())
+                .toList();
         session.statements().run(runs, BatchOrder.EVENT, events.length == 1);
     }
 
@@ -163,15 +173,19 @@ public abstract class SessionContract {
         assertThatThrownBy(() -> session.start().insertAll(noOffsets(), ids(2, 3), false))
                 .isInstanceOfSatisfying(
                         SQLException.class,
-                        e -> assertThat(SqlStateClassifier.causeOf(config.connection().database().kind(), e)).isEqualTo(FailureCause.DUPLICATE_KEY));
+                        e -> assertThat(SqlStateClassifier.causeOf(
+                                        config.connection().database().kind(), e))
+                                .isEqualTo(FailureCause.DUPLICATE_KEY));
 
         session.rollback();
-        assertThat(session.start().findClaimed(ids(1, 2, 3))).isEqualTo(ids(1, 2).keySet());
+        assertThat(session.start().findClaimed(ids(1, 2, 3)))
+                .isEqualTo(ids(1, 2).keySet());
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aClaimWaitsForTheSameOneOfAnotherSessionAndIsNewOnlyIfThatIsRolledBack(boolean commits) throws DatabaseException {
+    void aClaimWaitsForTheSameOneOfAnotherSessionAndIsNewOnlyIfThatIsRolledBack(boolean commits)
+            throws DatabaseException {
         WriteSession first = session();
         WriteSession second = session();
         claim(first, 1);
@@ -205,7 +219,8 @@ public abstract class SessionContract {
         SortedMap<EventId, Optional<LocalDate>> ids = ids(1);
         ids.replaceAll((id, none) -> Optional.of(today));
 
-        LocalDate cutoff = session.start().claim(noOffsets(), ids, true).cutoff().orElseThrow();
+        LocalDate cutoff =
+                session.start().claim(noOffsets(), ids, true).cutoff().orElseThrow();
 
         // midnight may have passed since the session was opened
         assertThat(cutoff.plusDays(Setup.RETENTION_DAYS)).isBetween(today.minusDays(1), today);
@@ -215,7 +230,8 @@ public abstract class SessionContract {
     private List<Long> storeOffset(WriteSession session, long begin, long next) throws DatabaseException, SQLException {
         PendingRecords<String> records = new PendingRecords<>("event");
         records.assign(PARTITION);
-        PartitionAssignment assignment = records.deliver(Event.valid(1, 1).record(begin, Mode.STATEMENTS)).assignment();
+        PartitionAssignment assignment = records.deliver(Event.valid(1, 1).record(begin, Mode.STATEMENTS))
+                .assignment();
         JdbcOffsetStore<String> store = newStore();
         store.progress(Map.of(assignment, new PartitionProgress(begin, next, next, next)), List.of());
         OffsetUpdates updates = store.updatesFor(List.of());
@@ -256,8 +272,10 @@ public abstract class SessionContract {
         WriteSession session = session();
         claim(session, 1, 2);
 
-        assertThatThrownBy(() -> run(session, Event.valid(1, 1), new Event(2, 0, 2, Event.Kind.valueOf(kind), parent, 0)))
-                .isInstanceOfSatisfying(DatabaseException.class, e -> assertThat(e.reason()).isEqualTo(cause));
+        assertThatThrownBy(
+                        () -> run(session, Event.valid(1, 1), new Event(2, 0, 2, Event.Kind.valueOf(kind), parent, 0)))
+                .isInstanceOfSatisfying(
+                        DatabaseException.class, e -> assertThat(e.reason()).isEqualTo(cause));
 
         assertThat(session.rollback()).isTrue();
         assertThat(claim(session, 1, 2)).containsExactly(1, 2);
@@ -266,8 +284,9 @@ public abstract class SessionContract {
     }
 
     private List<RowOutcome> write(WriteSession session, Event... events) throws DatabaseException {
-        List<RowChange> changes =
-                convert(Mode.VERSIONS, events).stream().map(event -> event.row().orElseThrow()).toList();
+        List<RowChange> changes = convert(Mode.VERSIONS, events).stream()
+                .map(event -> event.row().orElseThrow())
+                .toList();
         TableWriter table = session.tables().orElseThrow();
         table.prepare(changes);
         session.start().begin(noOffsets(), events.length == 1);
@@ -281,7 +300,11 @@ public abstract class SessionContract {
         WriteSession session = session(Mode.VERSIONS, false);
         assertThat(write(session, Event.valid(2, 11), Event.valid(2, 12))).containsOnly(RowOutcome.WRITTEN);
 
-        assertThat(write(session, Event.valid(1, 11), Event.valid(2, 11), new Event(5, 0, 12, Event.Kind.DELETION, 0, 0)))
+        assertThat(write(
+                        session,
+                        Event.valid(1, 11),
+                        Event.valid(2, 11),
+                        new Event(5, 0, 12, Event.Kind.DELETION, 0, 0)))
                 .containsExactly(RowOutcome.LATE, RowOutcome.TIED, RowOutcome.WRITTEN);
         assertThat(write(session(Mode.VERSIONS, false), Event.valid(4, 12), Event.valid(3, 11)))
                 .containsExactly(RowOutcome.LATE, RowOutcome.WRITTEN);

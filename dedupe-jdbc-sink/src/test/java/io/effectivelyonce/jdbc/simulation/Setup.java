@@ -1,11 +1,12 @@
 package io.effectivelyonce.jdbc.simulation;
 
-import java.time.Duration;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
-import java.util.SplittableRandom;
+import java.time.Duration;
 import java.util.HashMap;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
+
 /**
  * How the sink of a life is configured and run.
  *
@@ -93,13 +94,17 @@ record Setup(
         }
         if (retention) {
             props.put("event.time.from", "header.time");
-            props.put("dedupe.retention.ms", Long.toString(Duration.ofDays(RETENTION_DAYS).toMillis()));
+            props.put(
+                    "dedupe.retention.ms",
+                    Long.toString(Duration.ofDays(RETENTION_DAYS).toMillis()));
         }
         if (mode == Mode.STATEMENTS) {
             props.put("statements", "one");
             props.put("statements.one.when.in", "Changed");
             props.put("behavior.on.unmatched", "ignore");
-            props.put("statements.one.sql", "UPDATE orders SET n = :n, amount = :amount, parent = :parent WHERE id = :key");
+            props.put(
+                    "statements.one.sql",
+                    "UPDATE orders SET n = :n, amount = :amount, parent = :parent WHERE id = :key");
         } else {
             props.putAll(Map.of("insert.mode", "upsert", "pk.mode", "record_key", "pk.fields", "id"));
         }

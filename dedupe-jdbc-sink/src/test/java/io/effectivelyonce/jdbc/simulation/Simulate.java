@@ -1,14 +1,15 @@
 package io.effectivelyonce.jdbc.simulation;
 
-import java.time.Duration;
-import java.util.Map;
-import java.util.concurrent.ExecutorService;
-import java.util.Set;
-import java.util.concurrent.Executors;
-import java.util.Optional;
-import java.nio.file.Path;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
 /** The program of {@code bin/simulate}. */
 public final class Simulate {
     private static final String USAGE = """
@@ -32,19 +33,24 @@ public final class Simulate {
         }
         if (show != null) {
             System.out.println(Simulation.report(
-                    show.matches("\\d+") ? Scenario.random(Long.parseLong(show)) : Scenario.parse(Files.readString(Path.of(show)))));
+                    show.matches("\\d+")
+                            ? Scenario.random(Long.parseLong(show))
+                            : Scenario.parse(Files.readString(Path.of(show)))));
             return;
         }
         long first = Long.parseLong(options.getOrDefault("--seed", Long.toString(System.currentTimeMillis())));
         long lives = Long.parseLong(options.getOrDefault("--lives", "10000"));
         ExecutorService threads = threads();
-        System.exit(threads.submit(() -> run(new Simulation(threads), first, lives)).get() ? 0 : 1);
+        System.exit(
+                threads.submit(() -> run(new Simulation(threads), first, lives)).get() ? 0 : 1);
     }
 
     /** Virtual threads take turns several times as fast. Before Java 24 they would keep their carrier inside a monitor. */
     private static ExecutorService threads() throws ReflectiveOperationException {
         return Runtime.version().feature() >= 24
-                ? (ExecutorService) Executors.class.getMethod("newVirtualThreadPerTaskExecutor").invoke(null)
+                ? (ExecutorService) Executors.class
+                        .getMethod("newVirtualThreadPerTaskExecutor")
+                        .invoke(null)
                 : Executors.newCachedThreadPool();
     }
 
@@ -56,7 +62,9 @@ public final class Simulate {
             Scenario scenario = Scenario.random(first + done);
             Optional<AssertionError> broken = simulation.run(scenario);
             if (broken.isPresent()) {
-                System.out.printf("Seed %d: %s%nShrinking ...%n%n", first + done, broken.get().getMessage());
+                System.out.printf(
+                        "Seed %d: %s%nShrinking ...%n%n",
+                        first + done, broken.get().getMessage());
                 System.out.println(Simulation.report(simulation.shrink(scenario)));
                 return false;
             }
@@ -67,7 +75,8 @@ public final class Simulate {
                 System.out.printf("%,d lives, %.0f s left%n", done + 1, seconds / (done + 1) * (lives - done - 1));
             }
         }
-        System.out.printf("All guarantees have held in %,d lives, in %.0f s.%n", lives, (System.nanoTime() - begin) / 1e9);
+        System.out.printf(
+                "All guarantees have held in %,d lives, in %.0f s.%n", lives, (System.nanoTime() - begin) / 1e9);
         return true;
     }
 }

@@ -21,7 +21,7 @@ import org.apache.kafka.connect.errors.ConnectException;
  */
 public final class SimulatedScheduler implements Scheduler {
     /** In the past, because the sink refuses events from the future by the real clock. */
-static final Instant BEGIN = Instant.parse("2025-01-20T12:00:00Z");
+    static final Instant BEGIN = Instant.parse("2025-01-20T12:00:00Z");
 
     /** Reading the clock takes this long, so that a loop which watches it ends. */
     private static final long TICK = 100;

@@ -1,14 +1,15 @@
 package io.effectivelyonce.jdbc.simulation;
 
-import java.util.stream.IntStream;
-import java.util.Map;
-import java.util.List;
-import java.util.concurrent.Executor;
-import java.util.TreeMap;
-import java.util.Optional;
 import java.util.ArrayList;
-import java.util.stream.Collectors;
 import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
 /** Runs lives, and shrinks one that breaks a guarantee. Not thread-safe. */
 final class Simulation {
     /** A smaller life has other steps, so that its faults have to be tried at several places. */
@@ -105,7 +106,9 @@ final class Simulation {
         return scenario + "\n\n"
                 + life.history.lines().stream().limit(200).collect(Collectors.joining("\n")) + "\n\n"
                 + broken.map(error -> "Broken: " + error.getMessage()
-                                + (error.getCause() == null ? "" : " at " + List.of(error.getCause().getStackTrace())))
+                                + (error.getCause() == null
+                                        ? ""
+                                        : " at " + List.of(error.getCause().getStackTrace())))
                         .orElse("All guarantees have held.");
     }
 }

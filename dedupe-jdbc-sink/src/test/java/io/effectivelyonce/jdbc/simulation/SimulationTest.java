@@ -1,13 +1,14 @@
 package io.effectivelyonce.jdbc.simulation;
 
-import java.util.stream.IntStream;
-import java.util.List;
-import org.junit.jupiter.api.Test;
-import java.util.Optional;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.extension.ExtendWith;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(WithoutLog.class)
 class SimulationTest {
@@ -60,7 +61,9 @@ class SimulationTest {
         Scenario unprotected = new Scenario(
                 1,
                 new Setup(Setup.Mode.OVERWRITES, 1, 2, 1, 0, false, false, true, false, 0),
-                IntStream.rangeClosed(1, 10).mapToObj(n -> Event.valid(n, n % 2)).toList(),
+                IntStream.rangeClosed(1, 10)
+                        .mapToObj(n -> Event.valid(n, n % 2))
+                        .toList(),
                 List.of(
                         new Fault(3, Fault.Kind.DEADLOCK, 0),
                         new Fault(3, Fault.Kind.FROZEN_WORKER, 11),

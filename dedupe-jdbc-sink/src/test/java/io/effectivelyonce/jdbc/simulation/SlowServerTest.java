@@ -1,13 +1,14 @@
 package io.effectivelyonce.jdbc.simulation;
 
-import java.util.List;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.stream.IntStream;
-import org.junit.jupiter.params.ParameterizedTest;
 import static io.effectivelyonce.jdbc.simulation.MemoryDatabase.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A backlog meets a server that needs a fixed time for each row, and that ends what takes longer than its limit. */
 @ExtendWith(WithoutLog.class)

@@ -1,10 +1,11 @@
 package io.effectivelyonce.jdbc.simulation;
 
-import java.io.PrintStream;
 import java.io.OutputStream;
+import java.io.PrintStream;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
+
 /** Drops the log during a test, because each life warns of its faults. */
 public final class WithoutLog implements BeforeEachCallback, AfterEachCallback {
     private PrintStream log;

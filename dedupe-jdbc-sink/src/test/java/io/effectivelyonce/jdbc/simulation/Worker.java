@@ -1,32 +1,33 @@
 package io.effectivelyonce.jdbc.simulation;
 
-import org.apache.kafka.common.metrics.PluginMetrics;
-import java.util.LinkedHashMap;
-import io.effectivelyonce.sink.StartedSinkTask;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.List;
-import java.util.Set;
-import org.apache.kafka.connect.sink.SinkRecord;
-import java.util.Optional;
-import io.effectivelyonce.sink.ErrorTolerance;
-import java.util.Collection;
-import io.effectivelyonce.sink.OutcomeMetrics;
-import java.util.concurrent.CompletableFuture;
-import io.effectivelyonce.jdbc.writer.JdbcEvent;
-import org.apache.kafka.connect.errors.ConnectException;
-import org.apache.kafka.connect.sink.SinkTaskContext;
 import io.effectivelyonce.core.metrics.TaskMetrics;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
-import io.effectivelyonce.jdbc.writer.JdbcSinkWriter;
-import java.util.stream.Collectors;
-import java.util.ArrayList;
-import io.effectivelyonce.sink.RecordConverter;
-import org.apache.kafka.common.TopicPartition;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
+import io.effectivelyonce.jdbc.writer.JdbcEvent;
 import io.effectivelyonce.jdbc.writer.JdbcRecordConverter;
+import io.effectivelyonce.jdbc.writer.JdbcSinkWriter;
+import io.effectivelyonce.sink.ErrorTolerance;
+import io.effectivelyonce.sink.OutcomeMetrics;
+import io.effectivelyonce.sink.RecordConverter;
+import io.effectivelyonce.sink.StartedSinkTask;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.metrics.PluginMetrics;
+import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.ErrantRecordReporter;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.apache.kafka.connect.sink.SinkTaskContext;
+
 /** A worker with one task, which it runs in the steps of Connect's {@code WorkerSinkTask}. */
 final class Worker implements SinkTaskContext {
     private static final long COMMIT_INTERVAL = 2 * MemoryDatabase.SECOND;
@@ -242,7 +243,8 @@ final class Worker implements SinkTaskContext {
         if (revoked.isEmpty()) {
             return;
         }
-        List<TopicPartition> names = revoked.stream().map(position -> position.partition.name).toList();
+        List<TopicPartition> names =
+                revoked.stream().map(position -> position.partition.name).toList();
         life.history.note(name, "gives up", names);
         Map<TopicPartition, OffsetAndMetadata> safe = preCommit(revoked);
         task.close(names);
