@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests that the unchanged samples of the releases are still valid. {@link RequestsIT} runs those of the HTTP sink. */
+/** Tests that the unchanged samples of the releases are still valid. {@link MariaDbTablesIT} has those for MySQL. */
 @ExtendWith(SharedServers.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SampleConfigurationsIT {
@@ -26,7 +26,11 @@ class SampleConfigurationsIT {
     }
 
     static Stream<ReleasedFile> samples() throws IOException {
-        return Stream.concat(ReleasedFile.in("connect-configs"), ReleasedFile.in("20a29de4/connect-configs"))
+        return Stream.of(
+                        ReleasedFile.in("connect-configs"),
+                        ReleasedFile.in("20a29de4/connect-configs"),
+                        ReleasedFile.in("cc7c8925/connect-configs"))
+                .flatMap(files -> files)
                 .filter(file -> file.toString().endsWith(".json"));
     }
 
@@ -37,6 +41,8 @@ class SampleConfigurationsIT {
             servers.database(PostgresVersion.V18, name)
                     .run(ReleasedFile.of("connect-configs/" + name + ".sql").text());
         }
+        servers.database(PostgresVersion.V18, "shop")
+                .run(ReleasedFile.of("cc7c8925/connect-configs/polling-outbox.sql").text());
     }
 
     @ParameterizedTest
@@ -45,7 +51,10 @@ class SampleConfigurationsIT {
         Map<String, String> config = sample.config();
         config.put("name", sample.json().path("name").asText());
 
+        try (RecordingReceiver receiver = new RecordingReceiver(request -> 200)) {
+            receiver.standInForTheServiceOf(config);
         assertThat(servers.worker(WorkerVersion.V3_7).rest().validate(config.get("connector.class"), config))
                 .isEmpty();
+        }
     }
 }

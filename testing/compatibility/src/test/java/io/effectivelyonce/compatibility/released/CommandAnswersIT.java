@@ -1,0 +1,232 @@
+package io.effectivelyonce.compatibility.released;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.effectivelyonce.compatibility.EventFlow;
+import io.effectivelyonce.compatibility.Servers;
+import io.effectivelyonce.compatibility.SharedServers;
+import io.effectivelyonce.localstack.LocalStack;
+import io.effectivelyonce.localstack.elasticsearch.ElasticsearchVersion;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests that scripts get the exit codes and the JSON of the release from each subcommand, for sinks on a worker. */
+@ExtendWith(SharedServers.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class CommandAnswersIT {
+    @RegisterExtension
+    static final PackagedCommand command = new PackagedCommand();
+
+    private final Servers servers;
+    private final List<OperatedSink> sinks = new ArrayList<>();
+    private RecordingReceiver receiver;
+    private OperatedSink invoices;
+    private OperatedSink naive;
+    private OperatedSink strict;
+    private OperatedSink mails;
+    private OperatedSink products;
+
+    CommandAnswersIT(Servers servers) {
+        this.servers = servers;
+    }
+
+    /** Starts all sinks at once, so that the tests wait for their first commit together. */
+    @BeforeAll
+    void startSinks() throws Exception {
+        receiver = new RecordingReceiver(request -> request.body().contains("500") ? 500 : 200);
+        try (EventFlow flow = new EventFlow(servers)) {
+            invoices = OperatedSink.payments(servers, "asked-invoices").withTable().withQueue();
+            invoices.pay(flow, 1, 1, 701, 702, 703);
+
+            naive = OperatedSink.payments(servers, "asked-naive").withTable().pay(flow, 1);
+            naive.config.put("dedupe.mode", "none");
+
+            strict = OperatedSink.payments(servers, "asked-strict").withTable().pay(flow, 1, 700);
+
+            mails = new OperatedSink(servers, Plugin.HTTP, "asked-mails").connect("delivery.connection.");
+            mails.config.putAll(Map.of(
+                    "http.api.url", receiver.url(), "delivery.table", "deliveries", "behavior.on.unknown", "fail"));
+            mails.pay(flow, 500);
+
+            products = products(flow, "asked-products", servers.elasticsearch());
+        }
+        sinks.addAll(List.of(invoices, naive, strict, mails, products));
+        sinks.forEach(OperatedSink::start);
+    }
+
+    @AfterAll
+    void deleteSinks() {
+        sinks.forEach(sink -> sink.worker().rest().delete(sink.name));
+        receiver.close();
+    }
+
+    @Test
+    void traceDeadLettersAndReapply() throws Exception {
+        invoices.awaitCommitted(5);
+        try (Questions ask = new Questions(invoices)) {
+            ask.about("trace NAME --key k1 --values");
+            ask.about("trace NAME --id " + OperatedSink.id(701) + " --since 1h");
+            ask.about("trace NAME --key nobody");
+            ask.about("trace NAME");
+            ask.about("preview NAME --record NAME:0:0");
+            ask.about("preview NAME --header id=" + OperatedSink.id(2) + " --key k2 --value-file", "{}");
+            ask.about("dead-letters list NAME");
+            ask.about("dead-letters list NAME --reason 23514 --values");
+            ask.about("dead-letters redrive NAME --key k701");
+            ask.about("dead-letters redrive NAME --key k701 --execute");
+            ask.about("dead-letters redrive NAME --record NAME:0:2 --execute --value-file", "{\"amount\":71}");
+            ask.about("dead-letters dismiss NAME --key k702");
+            ask.about("dead-letters dismiss NAME --key k702 --execute");
+            invoices.database().run("alter table payments drop constraint small");
+            ask.about("dead-letters redrive NAME --all --execute");
+            ask.about("dead-letters list NAME --all");
+            ask.about("trace NAME --key k701 --key k702 --key k703");
+            ask.about("reapply NAME --key k703");
+            ask.about("reapply NAME --key k703 --execute");
+            ask.with("reapply NAME --key k703 --repeat NAME:0:4 --execute --applied-before", Instant.now());
+            ask.about("replay NAME --from 1h");
+            ask.about("replay NAME --from beginning --execute");
+        }
+        assertThat(invoices.database().rows("select * from payments order by 1"))
+                .containsExactly("1", "71", "703", "703");
+    }
+
+    @Test
+    void statusAndAnUnsafeReplay() throws Exception {
+        naive.awaitCommitted(1);
+        Map<String, String> environment = Map.of(
+                "EFFECTIVELY_ONCE_CONNECT", naive.worker().url(),
+                "EFFECTIVELY_ONCE_WORKER_CONFIG", command.workerConfig(servers).toString());
+        try (Questions ask = new Questions(naive)) {
+            ask.answers.compare("status NAME", command.launch("status --json " + naive.name, environment));
+            ask.about("status NAME-missing");
+            ask.about("trace NAME --record NAME:0:0");
+            ask.about("replay NAME --from beginning --execute");
+            ask.about("replay NAME --from beginning --force");
+            naive.worker().rest().stop(naive.name);
+            ask.about("status NAME --verbose");
+        }
+    }
+
+    @Test
+    void skip() throws Exception {
+        strict.awaitFailure();
+        try (Questions ask = new Questions(strict)) {
+            // whether the task committed the first record before it failed is open, and so is the lag
+            ask.answers.compare("status NAME", withoutLag(ask.run("status NAME")));
+            ask.about("trace NAME --key k700");
+            ask.about("skip NAME");
+            ask.about("skip NAME --execute");
+            ask.about("skip NAME --record NAME:0:1 --execute");
+            strict.awaitCommitted(2);
+            ask.about("trace NAME --record NAME:0:1");
+        }
+    }
+
+    @Test
+    void requestsInDoubt() throws Exception {
+        mails.awaitFailure();
+        try (Questions ask = new Questions(mails)) {
+            ask.answers.compare("preview NAME", replace(ask.run("preview NAME"), receiver.url(), "URL"));
+            ask.about("unknown list NAME --values");
+            ask.about("trace NAME --key k500");
+            ask.about("unknown decide NAME not-done --id " + OperatedSink.id(500));
+            ask.about("unknown decide NAME sent --id " + OperatedSink.id(500) + " --execute");
+            ask.about("unknown list NAME");
+        }
+    }
+
+    @Test
+    void moveIndex() throws Exception {
+        products.awaitCommitted(2);
+        try (Questions ask = new Questions(products)) {
+            ask.about("preview NAME");
+            ask.about("trace NAME --key lamp");
+            ask.about("move-index NAME --from NAME --to NAME-2");
+        }
+    }
+
+    /** The shared search server lacks the module for reindexing. */
+    @Test
+    @Tag("slow")
+    void moveIndexOnElasticsearch7(@TempDir Path folder) throws Exception {
+        try (LocalStack stack = LocalStack.in(folder)
+                        .elasticsearch(node -> node.line(ElasticsearchVersion.ELASTICSEARCH_7))
+                        .start();
+                EventFlow flow = new EventFlow(servers);
+                Questions ask = new Questions(products(flow, "asked-moved", stack.elasticsearch().url()))) {
+            sinks.add(ask.sink);
+            ask.sink.start();
+            ask.sink.awaitCommitted(2);
+            ask.about("move-index NAME --from NAME --to NAME-2 --execute --changes", "{}");
+            ask.about("move-index NAME --from NAME --to NAME-2 --remove-old --execute");
+        }
+    }
+
+    private OperatedSink products(EventFlow flow, String name, String url) throws Exception {
+        OperatedSink sink = new OperatedSink(servers, Plugin.ELASTICSEARCH, name);
+        sink.config.putAll(Map.of(
+                "connection.url", url,
+                "index.name.format", name,
+                "document.id.from", "key",
+                "version.from", "header.version"));
+        flow.sendProduct(name, "lamp", 5);
+        flow.sendProduct(name, "lamp", 7);
+        return sink;
+    }
+
+    private static PackagedCommand.Answer withoutLag(PackagedCommand.Answer answer) {
+        return replace(answer, "\"lag\":2", "\"lag\":1");
+    }
+
+    private static PackagedCommand.Answer replace(PackagedCommand.Answer answer, String text, String by) {
+        return new PackagedCommand.Answer(answer.exitCode(), answer.out().replace(text, by), answer.err());
+    }
+
+    /** Questions about one sink, whose name replaces NAME. */
+    private final class Questions implements AutoCloseable {
+        private final OperatedSink sink;
+        private final ReleasedAnswers answers;
+
+        Questions(OperatedSink sink) {
+            this.sink = sink;
+            this.answers = new ReleasedAnswers(sink.name);
+        }
+
+        void about(String line) throws Exception {
+            with(line, "");
+        }
+
+        /** The line ends with a flag for a file that has this text. */
+        void about(String line, String text) throws Exception {
+            with(line, command.file(text));
+        }
+
+        /** The line ends with a flag whose value differs in each run. */
+        void with(String line, Object value) throws Exception {
+            answers.compare(line, run(line + " " + value));
+        }
+
+        PackagedCommand.Answer run(String line) throws Exception {
+            return command.run(line.replace("NAME", sink.name) + " --json --connect "
+                    + sink.worker().url() + " --worker-config " + command.workerConfig(servers));
+        }
+
+        @Override
+        public void close() throws IOException {
+            answers.close();
+        }
+    }
+}
