@@ -13,7 +13,7 @@ import java.util.jar.Manifest;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
-/** The jars of a plugin in a separate folder, with an older version number than in the bundle, until {@link #exchange}. */
+/** The jars of a plugin in a separate folder, with an older version number than in the bundle. */
 final class OlderPlugin {
     static final String VERSION = "0.0.9";
 
@@ -21,40 +21,22 @@ final class OlderPlugin {
 
     static Path in(Path parent, Path bundle, String plugin) throws IOException {
         Path folder = Files.createDirectories(parent.resolve("effectivelyonce-" + plugin + "-" + VERSION));
-        unpack(bundle, plugin, folder, (own, jar, to) -> {
-            if (own) {
-                rename(jar, to);
-            } else {
-                jar.transferTo(to);
-            }
-        });
-        return folder;
-    }
-
-    /** Replaces the contents of the folder by the unchanged jars of the bundle. */
-    static void exchange(Path folder, Path bundle, String plugin) throws IOException {
-        unpack(bundle, plugin, Folder.emptied(folder), (own, jar, to) -> jar.transferTo(to));
-    }
-
-    private interface Copying {
-        /**
-         * @param own whether it is the plugin's own jar
-         */
-        void copy(boolean own, InputStream jar, OutputStream to) throws IOException;
-    }
-
-    private static void unpack(Path bundle, String plugin, Path folder, Copying copying) throws IOException {
         String jars = "effectivelyonce-" + plugin + "-";
         try (ZipInputStream archive = new ZipInputStream(Files.newInputStream(bundle))) {
             for (ZipEntry entry = archive.getNextEntry(); entry != null; entry = archive.getNextEntry()) {
                 if (entry.getName().startsWith(jars) && entry.getName().endsWith(".jar")) {
                     String name = entry.getName().substring(entry.getName().lastIndexOf('/') + 1);
                     try (OutputStream jar = Files.newOutputStream(folder.resolve(name))) {
-                        copying.copy(name.startsWith(plugin), archive, jar);
+                        if (name.startsWith(plugin)) {
+                            rename(archive, jar);
+                        } else {
+                            archive.transferTo(jar);
+                        }
                     }
                 }
             }
         }
+        return folder;
     }
 
     private static void rename(InputStream from, OutputStream to) throws IOException {

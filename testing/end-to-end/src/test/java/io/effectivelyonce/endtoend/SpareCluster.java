@@ -5,31 +5,33 @@ import io.effectivelyonce.localstack.connect.ConnectWorker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A separate cluster of two workers, for tests that start and stop them. Each has its own folder with an older version of the JDBC sink,
- * which can be replaced while the worker is down.
+ * A separate cluster of two workers, for tests that start and stop them. Each has its own archive of plugins, which can be replaced while
+ * the worker is down.
  */
 record SpareCluster(List<Member> members) {
-    static final String PLUGIN = "dedupe-jdbc-sink";
-
     private static final int WORKERS = 2;
 
     /**
      * One of the workers.
      *
-     * @param plugin the folder of its jars
+     * @param plugins the archive that it unpacks at each start
      */
-    record Member(ConnectWorker worker, Path plugin) {}
+    record Member(ConnectWorker worker, Path plugins) {
+        void install(Path archive) throws IOException {
+            Files.copy(archive, plugins, StandardCopyOption.REPLACE_EXISTING);
+        }
+    }
 
-    /** Creates a folder with the older version for each worker. {@code folder} must be empty. */
+    /** Gives each worker a copy of today's archive. {@code folder} must be empty. */
     static Setup setUp(Checkout checkout, Path folder) throws IOException {
         List<Path> plugins = new ArrayList<>();
         for (int i = 1; i <= WORKERS; i++) {
-            Path its = Files.createDirectories(folder.resolve("worker-" + i));
-            plugins.add(OlderPlugin.in(its, checkout.bundle(), PLUGIN));
+            plugins.add(Files.copy(checkout.bundle(), folder.resolve("worker-" + i + ".zip")));
         }
         return new Setup(checkout, plugins);
     }
