@@ -89,6 +89,7 @@
     <worker-slf4j.version>1.7.36</worker-slf4j.version>
     <!-- the converter and registry client of the Avro tests -->
     <apicurio.version>2.6.13.Final</apicurio.version>
+    <apicurio-registry.version>2.3.1.Final</apicurio-registry.version>
     <!-- Oracle's driver, which is not shipped: tests supply it as a user would -->
     <mysql-driver.version>9.7.0</mysql-driver.version>
     <!-- the peer of bin/bench jdbc -->

@@ -3,7 +3,6 @@ package io.effectivelyonce.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.effectivelyonce.endtoend.environment.Connector;
@@ -16,26 +15,22 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Runs the pipeline with events in Avro and the settings of docs/guides/avro.md. */
+/** Runs the pipeline with events in Avro and the settings of docs/guides/avro.md. {@link ApicurioRegistryIT} uses the real registry. */
 @ExtendWith(SharedPipeline.class)
 class AvroIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final String SCHEMA_ID = "apicurio.value.globalId";
     private static final String DEAD_LETTERS = "dead-letters.avro";
-    private static final Pattern BLOCK = Pattern.compile("## On the (\\w+)\\n.*?```json\\n(.*?)```", Pattern.DOTALL);
 
     private final ObjectMapper json = new ObjectMapper();
     private final Checkout checkout = Checkout.find();
@@ -144,7 +139,7 @@ class AvroIT {
                 "snapshot.mode", "initial",
                 "transforms.outbox.table.include.list", "public.avro_outbox",
                 "transforms.outbox.route.topic.replacement", "avro.event.${routedByValue}"));
-        return inAvro(config, "source");
+        return AvroPage.onTheSource(config, registry.url());
     }
 
     private Map<String, String> orders(String topic) throws IOException {
@@ -159,31 +154,13 @@ class AvroIT {
                 "statements.invoice.sql", "insert into avro_invoices values (:orderId, :cents)",
                 "statements.reserve.for.each", "value.lines",
                 "statements.reserve.sql", "insert into avro_reserved values (:item.sku, :item.quantity)"));
-        return inAvro(config, "sinks");
+        return AvroPage.onASink(config, registry.url());
     }
 
     private Map<String, String> products() throws IOException {
         Map<String, String> config = checkout.config(Connector.SINK_PRODUCTS);
         config.putAll(Map.of("topics", "avro.event.product", "index.name.format", "avro-products"));
-        return inAvro(config, "sinks");
-    }
-
-    /** Adds the page's settings for this side, the source or the sinks, to a configuration. */
-    private Map<String, String> inAvro(Map<String, String> config, String end) throws IOException {
-        Matcher blocks = BLOCK.matcher(Files.readString(checkout.root().resolve("docs/guides/avro.md")));
-        boolean found = false;
-        while (blocks.find()) {
-            if (blocks.group(1).equals(end)) {
-                config.putAll(json.readValue(blocks.group(2), new TypeReference<Map<String, String>>() {}));
-                found = true;
-            }
-        }
-        assertThat(found)
-                .as("docs/guides/avro.md has a JSON block below 'On the %s'", end)
-                .isTrue();
-        assertThat(config).containsKey("value.converter.apicurio.registry.url");
-        config.put("value.converter.apicurio.registry.url", registry.url());
-        return config;
+        return AvroPage.onASink(config, registry.url());
     }
 
     private void register(String name, Map<String, String> config) {
