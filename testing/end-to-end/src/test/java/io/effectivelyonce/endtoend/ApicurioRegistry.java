@@ -56,7 +56,8 @@ final class ApicurioRegistry extends AbstractServer {
                         .build(),
                 HttpResponse.BodyHandlers.ofString());
         if (response.statusCode() / 100 != 2) {
-            throw new IOException(method + " " + path + " has status " + response.statusCode() + ": " + response.body());
+            throw new IOException(
+                    method + " " + path + " has status " + response.statusCode() + ": " + response.body());
         }
         return response.body();
     }

@@ -42,7 +42,8 @@ class ApicurioRegistryIT {
 
     @BeforeAll
     void startRegistry() throws IOException {
-        registry = new ApicurioRegistry(checkout, Folder.emptied(checkout.target().resolve("tests/apicurio")));
+        registry =
+                new ApicurioRegistry(checkout, Folder.emptied(checkout.target().resolve("tests/apicurio")));
         registry.start();
     }
 
@@ -64,7 +65,9 @@ class ApicurioRegistryIT {
         Database database = outboxAndInvoices("growing");
 
         announce(database, "{\"cents\": 1, \"lines\": [{\"sku\": \"lamp\"}]}");
-        announce(database, "{\"cents\": 2, \"lines\": [{\"sku\": \"lamp\", \"colour\": \"red\"}], \"coupon\": \"spring\"}");
+        announce(
+                database,
+                "{\"cents\": 2, \"lines\": [{\"sku\": \"lamp\", \"colour\": \"red\"}], \"coupon\": \"spring\"}");
         announce(database, "{\"cents\": 3}");
         announce(database, "{\"cents\": 4000000000, \"coupon\": \"large\"}");
         // the registry knows this schema already, and doesn't check it again
@@ -84,9 +87,13 @@ class ApicurioRegistryIT {
         announce(database, "{\"cents\": 1}");
         announce(database, "{\"cents\": 5000000000}");
         await().atMost(LIMIT)
-                .untilAsserted(() -> assertThat(pipeline.rest().status(source).at("/tasks/0/trace").asText())
+                .untilAsserted(() -> assertThat(pipeline.rest()
+                                .status(source)
+                                .at("/tasks/0/trace")
+                                .asText())
                         .contains("RuleViolationException"));
-        assertThat(database.rows("select seq from outbox where published_at is null")).hasSize(2);
+        assertThat(database.rows("select seq from outbox where published_at is null"))
+                .hasSize(2);
 
         registry.require("NONE");
         pipeline.rest().restartFailed(source);
@@ -105,7 +112,8 @@ class ApicurioRegistryIT {
         topic.awaitReadBy(sink);
 
         database.run("alter table invoices drop constraint positive");
-        assertThat(command("dead-letters", "redrive", sink, "--all", "--execute")).contains("applied");
+        assertThat(command("dead-letters", "redrive", sink, "--all", "--execute"))
+                .contains("applied");
         awaitInvoices(database, "0 free", "1 null");
 
         assertThat(command("replay", sink, "--from", "beginning", "--execute")).contains("verdict: safe");
@@ -118,20 +126,32 @@ class ApicurioRegistryIT {
         String table = PREFIX + "orders";
         pipeline.shop()
                 .run(
-                        "create table " + table + " (id int primary key, total numeric(10, 2), due date, state text default 'new')",
-                        "insert into " + table + " values (1, 12.50, '2026-03-04', 'paid'), (2, 1, null, 'paid'), (3, 3, null, null)");
-        Map<String, String> source = AvroPage.with("Following tables", checkout.config("source-tables"), registry.url());
+                        "create table " + table
+                                + " (id int primary key, total numeric(10, 2), due date, state text default 'new')",
+                        "insert into " + table
+                                + " values (1, 12.50, '2026-03-04', 'paid'), (2, 1, null, 'paid'), (3, 3, null, null)");
+        Map<String, String> source =
+                AvroPage.with("Following tables", checkout.config("source-tables"), registry.url());
         source.putAll(Map.of(
-                "topic.prefix", "registered",
-                "slot.name", table,
-                "publication.name", table,
-                "table.include.list", "public." + table));
+                "topic.prefix",
+                "registered",
+                "slot.name",
+                table,
+                "publication.name",
+                table,
+                "table.include.list",
+                "public." + table));
         Map<String, String> sink = AvroPage.with("Following tables", checkout.config("sink-tables"), registry.url());
         sink.putAll(Map.of("topics", "registered.public." + table, "table.name.format", table));
         pipeline.rest().put(table + "-source", source);
         pipeline.rest().put(table + "-sink", sink);
         // the converter makes the null of the third row the column's default
-        awaitRows(pipeline.business(), "select id, total, due, state from " + table, "1 12.50 2026-03-04 paid", "2 1.00 null paid", "3 3.00 null new");
+        awaitRows(
+                pipeline.business(),
+                "select id, total, due, state from " + table,
+                "1 12.50 2026-03-04 paid",
+                "2 1.00 null paid",
+                "3 3.00 null new");
 
         pipeline.shop()
                 .run(
@@ -159,12 +179,18 @@ class ApicurioRegistryIT {
         Map<String, String> sink = AvroPage.onASink(checkout.config("sink-business"), registry.url());
         sink.keySet().removeIf(option -> option.startsWith("statements") || option.endsWith(".table.create"));
         sink.putAll(Map.of(
-                "topics", database.name(),
-                "connection.url", database.jdbcUrl(),
-                "errors.deadletterqueue.topic.name", "dead-letters." + database.name(),
-                "statements", "invoice",
-                "statements.invoice.sql", "insert into invoices values (:cents, :coupon)",
-                "statements.invoice.may.be.missing", "coupon"));
+                "topics",
+                database.name(),
+                "connection.url",
+                database.jdbcUrl(),
+                "errors.deadletterqueue.topic.name",
+                "dead-letters." + database.name(),
+                "statements",
+                "invoice",
+                "statements.invoice.sql",
+                "insert into invoices values (:cents, :coupon)",
+                "statements.invoice.may.be.missing",
+                "coupon"));
         pipeline.rest().put(database.name() + "-sink", sink);
         return database;
     }
@@ -181,7 +207,8 @@ class ApicurioRegistryIT {
     private static void awaitRows(Database database, String query, String... rows) {
         await().atMost(LIMIT)
                 .ignoreExceptions()
-                .untilAsserted(() -> assertThat(database.rows(query + " order by 1")).containsExactly(rows));
+                .untilAsserted(
+                        () -> assertThat(database.rows(query + " order by 1")).containsExactly(rows));
     }
 
     /** Runs the packaged command where the worker runs, and returns what it has printed. */
@@ -189,7 +216,10 @@ class ApicurioRegistryIT {
         ConnectWorker worker = pipeline.stack().connect();
         PostgresServer postgres = pipeline.stack().postgres();
         List<String> command = new ArrayList<>(List.of(
-                "sh", checkout.root().resolve("cli/target/unpacked/unpacked/bin/effectively-once").toString()));
+                "sh",
+                checkout.root()
+                        .resolve("cli/target/unpacked/unpacked/bin/effectively-once")
+                        .toString()));
         command.addAll(List.of(arguments));
         Path log = Files.createTempFile(registry.folder(), "command-", ".log");
         ServerProcess.run(
@@ -197,7 +227,8 @@ class ApicurioRegistryIT {
                 Map.of(
                         "JAVA_HOME", System.getProperty("java.home"),
                         "EFFECTIVELY_ONCE_CONNECT", worker.url(),
-                        "EFFECTIVELY_ONCE_WORKER_CONFIG", worker.folder().resolve("worker.properties").toString(),
+                        "EFFECTIVELY_ONCE_WORKER_CONFIG",
+                                worker.folder().resolve("worker.properties").toString(),
                         "POSTGRES_USER", postgres.user(),
                         "POSTGRES_PASSWORD", postgres.password()),
                 registry.folder(),

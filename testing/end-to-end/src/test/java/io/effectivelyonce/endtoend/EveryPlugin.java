@@ -91,7 +91,9 @@ final class EveryPlugin implements AutoCloseable {
         mails.put("delivery.table", "deliveries");
 
         return List.of(
-                sink("dedupe-jdbc-sink", rows), sink("es-versioned-sink", documents), sink("idempotent-http-sink", mails));
+                sink("dedupe-jdbc-sink", rows),
+                sink("es-versioned-sink", documents),
+                sink("idempotent-http-sink", mails));
     }
 
     private Deployment sink(String plugin, Map<String, String> config) {
@@ -127,7 +129,9 @@ final class EveryPlugin implements AutoCloseable {
 
     /** Waits until the sinks have read everything, and checks that each event is in Kafka once and has had its one effect. */
     void assertOneEffectOfEachEvent() throws Exception {
-        await().atMost(LIMIT).until(() -> database.rows("select id from outbox where published_at is null").isEmpty());
+        await().atMost(LIMIT)
+                .until(() -> database.rows("select id from outbox where published_at is null")
+                        .isEmpty());
         List<String> ids = ids();
         RawTopic topic = new RawTopic(pipeline.stack().kafka().bootstrapServers(), name);
         sinks().forEach(sink -> topic.awaitReadBy(sink.name()));
@@ -137,7 +141,9 @@ final class EveryPlugin implements AutoCloseable {
                 .containsExactlyInAnyOrderElementsOf(ids);
         assertThat(invoices()).isEqualTo(database.rows("select version from outbox order by 1"));
         assertThat(documents())
-                .containsExactlyInAnyOrderElementsOf(IntStream.range(ids.size() - AGGREGATES, ids.size()).boxed().toList());
+                .containsExactlyInAnyOrderElementsOf(IntStream.range(ids.size() - AGGREGATES, ids.size())
+                        .boxed()
+                        .toList());
         // a request that a stop cuts off may come again, under its key
         assertThat(requests).hasSameElementsAs(ids);
     }
@@ -158,7 +164,10 @@ final class EveryPlugin implements AutoCloseable {
     private List<Integer> documents() throws IOException {
         List<Integer> numbers = new ArrayList<>();
         for (int i = 0; i < AGGREGATES; i++) {
-            numbers.add(pipeline.search().request("GET", "/" + name + "/_doc/order-" + i).at("/_source/number").asInt(-1));
+            numbers.add(pipeline.search()
+                    .request("GET", "/" + name + "/_doc/order-" + i)
+                    .at("/_source/number")
+                    .asInt(-1));
         }
         return numbers;
     }

@@ -27,7 +27,10 @@ import java.util.zip.ZipOutputStream;
  * neither Maven nor a download.
  */
 enum Release {
-    FIRST("3afc7f6b6fa5c3e229eb1a04706fe4754be6cb58", "0.1.0-SNAPSHOT", "sink-spine outbox-smt dedupe-jdbc-sink es-versioned-sink"),
+    FIRST(
+            "3afc7f6b6fa5c3e229eb1a04706fe4754be6cb58",
+            "0.1.0-SNAPSHOT",
+            "sink-spine outbox-smt dedupe-jdbc-sink es-versioned-sink"),
     SECOND(
             "20a29de4b27a9dadcd9064aad4d351eca5a85702",
             "0.1.0-SNAPSHOT",
@@ -107,7 +110,8 @@ enum Release {
         } catch (IOException | ServerFailedException e) {
             Prerequisites.require(
                     false,
-                    "The upgrade needs git and the commit " + commit + ", which a source archive and a shallow clone lack."
+                    "The upgrade needs git and the commit " + commit
+                            + ", which a source archive and a shallow clone lack."
                             + " Clone the repository, or run git fetch --unshallow (" + e.getMessage() + ")");
         }
         List<String> files = new ArrayList<>();
@@ -127,7 +131,8 @@ enum Release {
 
     private static void append(ZipFile zip, ZipEntry entry, Path file) throws IOException {
         Files.createDirectories(file.getParent());
-        Files.write(file, zip.getInputStream(entry).readAllBytes(), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        Files.write(
+                file, zip.getInputStream(entry).readAllBytes(), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
 
     private void compile(Checkout checkout, Path folder, Path libraries) throws IOException {

@@ -113,7 +113,8 @@ class UpgradeIT {
         });
     }
 
-    private void handOver(EveryPlugin plugins, SpareCluster.Member from, String before, SpareCluster.Member to, String after)
+    private void handOver(
+            EveryPlugin plugins, SpareCluster.Member from, String before, SpareCluster.Member to, String after)
             throws Exception {
         CountDownLatch enough = new CountDownLatch(1);
         Future<?> events = application.submit(() -> {
@@ -141,7 +142,10 @@ class UpgradeIT {
     /** A reset removes the committed offsets, so the sinks can reach the end again only by reading everything. */
     private void replay(EveryPlugin plugins) throws Exception {
         int requests = plugins.requests();
-        List<String> sinks = plugins.sinks().stream().filter(upgraded::contains).map(Deployment::name).toList();
+        List<String> sinks = plugins.sinks().stream()
+                .filter(upgraded::contains)
+                .map(Deployment::name)
+                .toList();
         sinks.forEach(rest()::stop);
         sinks.forEach(rest()::resetOffsets);
         sinks.forEach(rest()::resume);

@@ -47,7 +47,8 @@ class CommandAnswersIT {
     void startSinks() throws Exception {
         receiver = new RecordingReceiver(request -> request.body().contains("500") ? 500 : 200);
         try (EventFlow flow = new EventFlow(servers)) {
-            invoices = OperatedSink.payments(servers, "asked-invoices").withTable().withQueue();
+            invoices =
+                    OperatedSink.payments(servers, "asked-invoices").withTable().withQueue();
             invoices.pay(flow, 1, 1, 701, 702, 703);
 
             naive = OperatedSink.payments(servers, "asked-naive").withTable().pay(flow, 1);
@@ -166,7 +167,8 @@ class CommandAnswersIT {
                         .elasticsearch(node -> node.line(ElasticsearchVersion.ELASTICSEARCH_7))
                         .start();
                 EventFlow flow = new EventFlow(servers);
-                Questions ask = new Questions(products(flow, "asked-moved", stack.elasticsearch().url()))) {
+                Questions ask = new Questions(
+                        products(flow, "asked-moved", stack.elasticsearch().url()))) {
             sinks.add(ask.sink);
             ask.sink.start();
             ask.sink.awaitCommitted(2);
@@ -178,10 +180,14 @@ class CommandAnswersIT {
     private OperatedSink products(EventFlow flow, String name, String url) throws Exception {
         OperatedSink sink = new OperatedSink(servers, Plugin.ELASTICSEARCH, name);
         sink.config.putAll(Map.of(
-                "connection.url", url,
-                "index.name.format", name,
-                "document.id.from", "key",
-                "version.from", "header.version"));
+                "connection.url",
+                url,
+                "index.name.format",
+                name,
+                "document.id.from",
+                "key",
+                "version.from",
+                "header.version"));
         flow.sendProduct(name, "lamp", 5);
         flow.sendProduct(name, "lamp", 7);
         return sink;

@@ -42,7 +42,8 @@ class SampleConfigurationsIT {
                     .run(ReleasedFile.of("connect-configs/" + name + ".sql").text());
         }
         servers.database(PostgresVersion.V18, "shop")
-                .run(ReleasedFile.of("cc7c8925/connect-configs/polling-outbox.sql").text());
+                .run(ReleasedFile.of("cc7c8925/connect-configs/polling-outbox.sql")
+                        .text());
     }
 
     @ParameterizedTest
@@ -53,8 +54,8 @@ class SampleConfigurationsIT {
 
         try (RecordingReceiver receiver = new RecordingReceiver(request -> 200)) {
             receiver.standInForTheServiceOf(config);
-        assertThat(servers.worker(WorkerVersion.V3_7).rest().validate(config.get("connector.class"), config))
-                .isEmpty();
+            assertThat(servers.worker(WorkerVersion.V3_7).rest().validate(config.get("connector.class"), config))
+                    .isEmpty();
         }
     }
 }
