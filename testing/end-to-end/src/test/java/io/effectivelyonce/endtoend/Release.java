@@ -47,12 +47,12 @@ enum Release {
 
     private final String commit;
     private final String version;
-    private final List<String> modules;
+    private final String modules;
 
     Release(String commit, String version, String modules) {
         this.commit = commit;
         this.version = version;
-        this.modules = List.of(modules.split(" ", -1));
+        this.modules = modules;
     }
 
     /** The version that a worker shows. */
@@ -66,7 +66,11 @@ enum Release {
     }
 
     boolean has(String plugin) {
-        return modules.contains(plugin);
+        return modules().contains(plugin);
+    }
+
+    private List<String> modules() {
+        return List.of(modules.split(" ", -1));
     }
 
     /** An archive with all plugins in one folder. Skips the test in a checkout without the commit, or fails it in CI. */
@@ -104,7 +108,7 @@ enum Release {
     private void export(Checkout checkout, Path folder) throws IOException {
         Path sources = folder.resolve("sources.zip");
         List<String> git = new ArrayList<>(List.of("git", "archive", "--format=zip", "--output=" + sources, commit));
-        modules.forEach(module -> git.add(module + "/src/main"));
+        modules().forEach(module -> git.add(module + "/src/main"));
         try {
             ServerProcess.run(git, checkout.root(), folder.resolve("git.log"), LIMIT);
         } catch (IOException | ServerFailedException e) {
