@@ -130,8 +130,12 @@ abstract class AbstractCommandIT {
     }
 
     void send(String key, String value) throws Exception {
+        send(key, name + "-" + key, value);
+    }
+
+    void send(String key, String id, String value) throws Exception {
         ProducerRecord<String, String> record = new ProducerRecord<>(name, key, value);
-        record.headers().add("id", (name + "-" + key).getBytes(UTF_8));
+        record.headers().add("id", id.getBytes(UTF_8));
         stack.producer.send(record).get();
     }
 
@@ -172,6 +176,20 @@ abstract class AbstractCommandIT {
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(300))
                 .untilAsserted(() -> stack.run("status " + name).prints(texts));
+    }
+
+    /** Waits until the sink has committed this offset. */
+    void awaitOffset(long offset) {
+        await().atMost(LIMIT)
+                .pollDelay(Duration.ZERO)
+                .until(() ->
+                        connect().offsets(name).findValuesAsText("kafka_offset").contains(Long.toString(offset)));
+    }
+
+    void awaitFailure() {
+        await().atMost(LIMIT)
+                .pollDelay(Duration.ZERO)
+                .until(() -> connect().status(name).findValuesAsText("state").contains("FAILED"));
     }
 
     List<String> trace(String choice) {

@@ -16,6 +16,17 @@ class CommandPackagesTest {
     }
 
     @Test
+    void onlyTheRulesDrawConclusionsFromWhatATargetShows() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackages("..cli.evidence", "..cli.sink")
+                .should()
+                .dependOnClassesThat()
+                .haveSimpleName("Finding")
+                .check(COMMAND);
+    }
+
+    @Test
     void theCommandUsesNoInternalsOfTheWorker() {
         noClasses()
                 .should()

@@ -10,9 +10,9 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
 class DatabaseCommandsIT extends AbstractCommandIT {
     @Test
+    @Tag("slow")
     void deadLettersAreRedrivenCorrectedOrDismissedAndAReplayRepeatsNone() throws Exception {
         jdbcSink();
         useQueue();
@@ -50,6 +50,7 @@ class DatabaseCommandsIT extends AbstractCommandIT {
     }
 
     @Test
+    @Tag("slow")
     void traceShowsOneEffectForRecordsWithOneId() throws Exception {
         jdbcSink();
         set("event.id.from=key,topic");
@@ -62,6 +63,7 @@ class DatabaseCommandsIT extends AbstractCommandIT {
     }
 
     @Test
+    @Tag("slow")
     void skipPassesOnlyTheRecordThatStoppedTheTask() throws Exception {
         jdbcSink();
         pay(1);
@@ -107,6 +109,7 @@ class DatabaseCommandsIT extends AbstractCommandIT {
     }
 
     @Test
+    @Tag("slow")
     void aSinkThatHasNotCommittedSinceAReplayIsMoving() throws Exception {
         jdbcSink();
         stack.producer
@@ -130,6 +133,7 @@ class DatabaseCommandsIT extends AbstractCommandIT {
     }
 
     @Test
+    @Tag("slow")
     void aReplayIsRefusedIfItWouldRepeatWhatWasAppliedAfterItsCheck() throws Exception {
         jdbcSink();
         set("dedupe.mode=none", "when.from=key", "when.in=k2");
@@ -159,6 +163,7 @@ class DatabaseCommandsIT extends AbstractCommandIT {
     }
 
     @Test
+    @Tag("slow")
     void previewShowsHowAStatementIsSentBehindATransformFromThePluginPath() throws Exception {
         jdbcSink();
         set(

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A command that is killed after each of its steps, and run again, has the result of one whole run. */
-@Tag("slow")
 class KilledCommandsIT extends AbstractCommandIT {
     private static final String CLAIMS_AND_ROWS =
             "select count(*) || ' claims ' || array(select amount from NAME order by 1)::text"
@@ -46,6 +45,7 @@ class KilledCommandsIT extends AbstractCommandIT {
     }
 
     @Test
+    @Tag("slow")
     void skipLosesNoEarlierRecordAndReplayReadsAgain() throws Exception {
         jdbcSink();
         set("connection.url=" + killer.databaseUrl(() -> query(CLAIMS_AND_ROWS)));
@@ -73,6 +73,7 @@ class KilledCommandsIT extends AbstractCommandIT {
     }
 
     @Test
+    @Tag("slow")
     void reapplyRepeatsOnceAndGivesARejectedEventItsClaimBack() throws Exception {
         jdbcSink();
         set("connection.url=" + killer.databaseUrl(() -> query(CLAIMS_AND_ROWS)));
@@ -106,7 +107,7 @@ class KilledCommandsIT extends AbstractCommandIT {
                     .containsExactly("0 claims {}", "1 claims {}");
             assertThat(finish("dead-letters redrive NAME --all --execute")).containsExactly("2 claims {702}");
             assertThat(trace("--key k701 --key k702")).containsExactly("dismissed", "applied");
-            assertThat(finish(confirmed("reapply NAME --key k701")))
+            assertThat(finish(confirmed("reapply NAME --record NAME:0:0")))
                     .containsExactly("1 claims {702}", "2 claims {701,702}");
 
             assertThat(trace("--key k701")).containsExactly("applied");
@@ -115,6 +116,7 @@ class KilledCommandsIT extends AbstractCommandIT {
     }
 
     @Test
+    @Tag("slow")
     void decideRestartsTheTaskAndTheRequestIsSentOnceMore() throws Exception {
         try (Service service = new Service(Service.NO_ANSWER)) {
             httpSink(service);
@@ -139,6 +141,7 @@ class KilledCommandsIT extends AbstractCommandIT {
     }
 
     @Test
+    @Tag("slow")
     void moveIndexKeepsAllPagesWithTheirVersionsAndDeletions() throws Exception {
         searchSink();
         set("connection.url=" + killer.searchUrl(), "version.from=header.version", "delete.mode=soft");

@@ -67,7 +67,10 @@ final class SecuredStack implements AutoCloseable {
         Consumer<WorkerSettings> settings = workerSettings();
         servers = LocalStack.in(Files.createTempDirectory(ROOT.resolve("cli/target"), "stack"))
                 .postgres()
-                .kafka(broker -> broker.sasl(keys, USER, PASSWORD))
+                .kafka(broker -> broker.sasl(keys, USER, PASSWORD)
+                        .set("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
+                        .set("allow.everyone.if.no.acl.found", true)
+                        .set("super.users", "User:ANONYMOUS"))
                 // the newer servers of the tests lack the module for _reindex
                 .elasticsearch(node -> node.line(ElasticsearchVersion.ELASTICSEARCH_7))
                 .connect(settings)

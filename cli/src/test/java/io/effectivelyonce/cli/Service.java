@@ -20,9 +20,10 @@ final class Service implements AutoCloseable {
     Service(int firstStatus) throws IOException {
         status = firstStatus;
         server.createContext("/", exchange -> {
+            int answer = status;
             received.add(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
-            if (status != NO_ANSWER) {
-                exchange.sendResponseHeaders(status, -1);
+            if (answer != NO_ANSWER) {
+                exchange.sendResponseHeaders(answer, -1);
             }
             exchange.close();
         });

@@ -16,6 +16,7 @@ import io.effectivelyonce.sink.inspect.EventTable;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.Finding;
 import io.effectivelyonce.sink.inspect.InspectorProvider;
+import io.effectivelyonce.sink.inspect.Reach;
 import io.effectivelyonce.sink.inspect.SinkInspector;
 import io.effectivelyonce.sink.task.DetachedTask;
 import java.time.LocalDate;
@@ -24,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.kafka.connect.sink.SinkConnector;
 
 /** The JDBC sink's answers for the command-line tool. */
@@ -44,16 +46,19 @@ public final class JdbcInspector extends SinkInspector<JdbcEvent> {
 
     private final JdbcSinkConfig config;
     private final OnDemandConnection database;
+    private final StatementReach statements;
     private final Optional<StoredClaims> claims;
 
     private JdbcInspector(Map<String, String> props, JdbcSinkConfig config) {
         super(props, new JdbcRecordConverter(config), Optional.of(config.eventId()));
         this.config = config;
+        this.statements = new StatementReach(config.statements());
         this.database = new OnDemandConnection(config.connection());
         JdbcSinkConfig claiming = JdbcSinkConfig.of(withoutOffsets(props));
         Dialect dialect = Dialects.of(claiming);
-        this.claims =
-                dialect.claimsTable().map(table -> new StoredClaims(claiming, database, table, dialect::claimsOnly));
+        this.claims = dialect.claimsTable()
+                .map(table -> new StoredClaims(
+                        claiming, database, table, Dialects.of(config).offsetsTable(), dialect::claimsOnly));
     }
 
     /** The stored offsets belong to the running tasks. */
@@ -76,6 +81,7 @@ public final class JdbcInspector extends SinkInspector<JdbcEvent> {
         LocalDate cutoff = claims.get().cutoff();
         Optional<PartitionStarts> starts = Dialects.of(config)
                 .offsetsTable()
+                .filter(offsets -> database.run("looking for the offsets table", offsets::exists))
                 .map(offsets -> database.run(
                         "reading where the claims begin", connection -> PartitionStarts.stored(connection, offsets)));
         return events.stream().map(read -> unclaimed(read, cutoff, starts)).toList();
@@ -101,6 +107,18 @@ public final class JdbcInspector extends SinkInspector<JdbcEvent> {
                         .isPresent()
                 ? new Evidence(Finding.OVERWRITES, "dedupe.mode is none, and rows have no versions")
                 : new Evidence(Finding.UNPROTECTED, "dedupe.mode is none");
+    }
+
+    @Override
+    protected Reach reachOf(Read<JdbcEvent> read) {
+        return read.event()
+                .row()
+                .map(row -> Reach.of(
+                        Set.of(row.rowId()),
+                        config.table()
+                                .filter(table -> table.keyed() && table.guard().isEmpty())
+                                .isPresent()))
+                .orElseGet(() -> statements.of(read.record(), read.event().runs()));
     }
 
     @Override

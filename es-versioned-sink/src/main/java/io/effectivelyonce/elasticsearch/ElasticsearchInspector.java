@@ -13,6 +13,7 @@ import io.effectivelyonce.elasticsearch.index.IndexRegistry;
 import io.effectivelyonce.sink.inspect.Effect;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.InspectorProvider;
+import io.effectivelyonce.sink.inspect.Reach;
 import io.effectivelyonce.sink.inspect.SearchCluster;
 import io.effectivelyonce.sink.inspect.SinkInspector;
 import io.effectivelyonce.sink.task.DetachedTask;
@@ -20,6 +21,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkConnector;
 
@@ -88,6 +91,13 @@ public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
     protected List<Evidence> examine(List<Read<BulkOperation>> events) {
         return new StoredVersions(this::ask, config.indexRules())
                 .compare(events.stream().map(Read::event).toList());
+    }
+
+    /** The version protects a document, but the server soon forgets that of a deleted one. */
+    @Override
+    protected Reach reachOf(Read<BulkOperation> read) {
+        Set<Object> document = Set.of(read.event().key());
+        return new Reach(document, document, OptionalLong.of(read.event().version()));
     }
 
     @Override

@@ -49,7 +49,7 @@ final class StoredVersions {
         String index = operation.key().index();
         if (document.get("_version") instanceof Number stored) {
             int order = Long.compare(stored.longValue(), operation.version());
-            Finding other = order > 0 ? Finding.SUPERSEDED : Finding.NOT_APPLIED;
+            Finding other = order > 0 ? Finding.SUPERSEDED : Finding.ABSENT;
             return new Evidence(
                     order == 0 ? Finding.APPLIED : other,
                     "version " + operation.version() + "; " + index + " has version " + stored);
@@ -66,10 +66,10 @@ final class StoredVersions {
             }
         }
         if (operation.removes()) {
-            return new Evidence(Finding.REPEATABLE, "it deletes a document that " + index + " doesn't have");
+            return new Evidence(Finding.DELETED, "it deletes a document that " + index + " doesn't have");
         }
         return rules.deletes()
-                ? new Evidence(Finding.OVERWRITES, index + " lacks the document, which a later event may have deleted")
-                : new Evidence(Finding.NOT_APPLIED, index + " lacks the document");
+                ? new Evidence(Finding.ABSENT_OR_DELETED, index + " lacks the document")
+                : new Evidence(Finding.ABSENT, index + " lacks the document");
     }
 }

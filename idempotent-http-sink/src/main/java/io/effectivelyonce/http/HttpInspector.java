@@ -15,13 +15,17 @@ import io.effectivelyonce.sink.inspect.EventTable;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.Finding;
 import io.effectivelyonce.sink.inspect.InspectorProvider;
+import io.effectivelyonce.sink.inspect.Reach;
 import io.effectivelyonce.sink.inspect.RequestsInDoubt;
 import io.effectivelyonce.sink.inspect.SinkInspector;
 import io.effectivelyonce.sink.task.DetachedTask;
+import java.net.URI;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.kafka.common.config.types.Password;
 import org.apache.kafka.connect.sink.SinkConnector;
 
@@ -70,17 +74,23 @@ public final class HttpInspector extends SinkInspector<DeliveryRequest> {
 
     @Override
     protected List<Evidence> examine(List<Read<DeliveryRequest>> events) {
-        return events.stream().map(this::withoutRow).toList();
+        Optional<StoredRequests.Coverage> table = stored.map(StoredRequests::coverage);
+        return events.stream().map(read -> withoutRow(read, table)).toList();
     }
 
-    private Evidence withoutRow(Read<DeliveryRequest> read) {
+    private Evidence withoutRow(Read<DeliveryRequest> read, Optional<StoredRequests.Coverage> table) {
         Claim claim = Claim.of("", read.event(), read.record());
-        Optional<ClaimAnswer.TooOld> tooOld = stored.isPresent() ? stored.get().tooOld(claim) : noTable.tooOld(claim);
+        Optional<ClaimAnswer.TooOld> tooOld = table.isPresent() ? table.get().tooOld(claim) : noTable.tooOld(claim);
         if (tooOld.isPresent()) {
             return Evidence.tooOld(tooOld.get().behavior(), tooOld.get().finding());
         }
-        if (stored.isPresent()) {
-            return new Evidence(Finding.NOT_APPLIED, "it has no row in the delivery table");
+        if (table.isPresent()) {
+            return table.get().covers(claim)
+                    ? new Evidence(Finding.NOT_APPLIED, "it has no row in the delivery table")
+                    : new Evidence(
+                            Finding.UNCOVERED,
+                            "it has no row in the delivery table, and is older than the table's rows",
+                            table.get().began());
         }
         if (read.event().isIdempotent()) {
             return new Evidence(
@@ -88,10 +98,26 @@ public final class HttpInspector extends SinkInspector<DeliveryRequest> {
                     "there is no delivery.table, and the method is "
                             + read.event().method());
         }
-        return config.reliesOnKeys()
-                ? new Evidence(
-                        Finding.REPEATABLE, "there is no delivery.table; the service keeps the key for key.window.ms")
-                : new Evidence(Finding.UNPROTECTED, "there is neither a delivery.table nor an idempotency key");
+        if (!config.reliesOnKeys()) {
+            return new Evidence(Finding.UNPROTECTED, "there is neither a delivery.table nor an idempotency key");
+        }
+        Instant forgotten = claim.recordTime()
+                .map(time -> time.plus(config.idempotency().window()))
+                .orElse(Instant.EPOCH);
+        return new Evidence(
+                Finding.REPEATABLE,
+                "there is no delivery.table; the service keeps the key for key.window.ms",
+                Optional.empty(),
+                Optional.of(forgotten));
+    }
+
+    /** A POST adds something; the other methods replace what is at their address. */
+    @Override
+    protected Reach reachOf(Read<DeliveryRequest> read) {
+        URI address = read.event().uri();
+        return Reach.of(
+                read.record().key() == null ? Set.of(address) : Set.of(address, Reach.keyOf(read.record())),
+                !read.event().method().equals("POST"));
     }
 
     @Override

@@ -1,12 +1,18 @@
 package io.effectivelyonce.cli.command;
 
-import io.effectivelyonce.cli.deadletters.DeadLetterQueue;
-import io.effectivelyonce.cli.deadletters.Resolutions;
+import io.effectivelyonce.cli.evidence.Assessment;
+import io.effectivelyonce.cli.evidence.Plan;
+import io.effectivelyonce.cli.evidence.SinkEvidence;
+import io.effectivelyonce.cli.evidence.State;
 import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.sink.EventSearch;
 import io.effectivelyonce.cli.sink.Sink;
+import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -33,22 +39,54 @@ final class DeadLetterChoice {
         }
     }
 
-    /** Whether a queue had records that can't be attributed. */
+    /** Whether there may be open dead letters that could not be found. */
     boolean wasIncomplete() {
         return incomplete;
     }
 
-    List<DeadLetterQueue.Open> of(Sink sink, Resolutions resolutions, Report report) {
-        DeadLetterQueue queue = new DeadLetterQueue(
-                sink, search.since(), original -> search.isEmpty() || search.chooses(original, List.of(sink.events())));
-        if (queue.withoutHeaders() > 0) {
+    /** Reads the evidence, with the chosen dead letters. */
+    SinkEvidence read(Sink sink, Report report) {
+        AtomicLong earlier = new AtomicLong();
+        SinkEvidence evidence = new SinkEvidence(sink, original -> {
+            boolean chosen = search.isEmpty() || search.chooses(original, List.of(sink.events()));
+            boolean isEarlier = search.since().isAfter(Instant.EPOCH)
+                    && original.timestamp() < search.since().toEpochMilli();
+            earlier.addAndGet(chosen && isEarlier ? 1 : 0);
+            return chosen && !isEarlier;
+        });
+        if (earlier.get() > 0) {
+            report.note(earlier + " dead letters of " + sink.name() + " are left out by --since. It goes by the time of"
+                    + " the event, so they may have been rejected later, and may be open.");
+        }
+        if (evidence.queue().withoutHeaders() > 0) {
             incomplete = true;
-            report.note(queue.withoutHeaders() + " records in the queue of " + sink.name()
+            report.note(evidence.queue().withoutHeaders() + " records in the queue of " + sink.name()
                     + " are left out, because they don't say where they come from."
                     + " Set errors.deadletterqueue.context.headers.enable=true, and replay.");
         }
-        return queue.open(resolutions).stream()
-                .filter(open -> open.letter().reason().contains(reason))
+        return evidence;
+    }
+
+    /** The chosen dead letters, open or not. */
+    List<Assessment> of(SinkEvidence evidence) {
+        return evidence.deadLetters().stream()
+                .filter(each -> each.facts().rejection().orElseThrow().reason().contains(reason))
                 .toList();
+    }
+
+    /** The same for a command that changes them, which must know what was decided before. */
+    List<Assessment> toChange(SinkEvidence evidence) {
+        evidence.hidden().ifPresent(why -> {
+            throw CommandException.refused("nothing was changed: " + why);
+        });
+        return of(evidence);
+    }
+
+    /** Says that nothing was done. That is success only if nothing was named, or an earlier run has done it all. */
+    int noneIsOpen(List<Assessment> chosen, Predicate<State> wanted, Report report) {
+        Plan.printStates(chosen, report);
+        report.note("No such dead letter is open.");
+        return ExitCodes.okIf((search.isEmpty() && reason.isEmpty())
+                || (!chosen.isEmpty() && chosen.stream().map(Assessment::state).allMatch(wanted)));
     }
 }

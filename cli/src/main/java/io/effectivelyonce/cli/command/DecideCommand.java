@@ -1,15 +1,21 @@
 package io.effectivelyonce.cli.command;
 
+import io.effectivelyonce.cli.evidence.Assessor;
+import io.effectivelyonce.cli.evidence.Facts;
+import io.effectivelyonce.cli.evidence.State;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
+import io.effectivelyonce.cli.repair.Repairs;
+import io.effectivelyonce.cli.repair.SinkSteps;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.Sink;
-import io.effectivelyonce.sink.inspect.Evidence;
-import io.effectivelyonce.sink.inspect.Finding;
 import io.effectivelyonce.sink.inspect.RequestsInDoubt;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -20,7 +26,7 @@ import picocli.CommandLine.Parameters;
         description =
                 "Records what the service says about requests in doubt. After the last one, restarts the failed tasks.",
         footer =
-                "  effectively-once unknown decide sink-emails sent --id 0197a3f0-7c1e-7d2a-9b44-3f5a6b7c8d9e --execute")
+                "  effectively-once unknown decide sink-emails sent \\%n    --id 0197a3f0-7c1e-7d2a-9b44-3f5a6b7c8d9e --execute")
 final class DecideCommand extends AbstractCommand {
     @Parameters(index = "0", paramLabel = "CONNECTOR", description = NAME_OR_FILE)
     String connector;
@@ -35,6 +41,9 @@ final class DecideCommand extends AbstractCommand {
     Set<String> ids;
 
     @Mixin
+    Authorship authorship = new Authorship();
+
+    @Mixin
     Execution execution = new Execution();
 
     @Override
@@ -44,6 +53,7 @@ final class DecideCommand extends AbstractCommand {
             throw CommandException.usage("the decision must be sent or not-done");
         }
         Sink sink = cluster.sink(connector);
+        ids = ids.stream().map(sink.inspector()::storedId).collect(Collectors.toCollection(LinkedHashSet::new));
         RequestsInDoubt requests = ListUnknownCommand.requests(sink);
         List<RequestsInDoubt.Request> all = requests.list();
         List<RequestsInDoubt.Request> chosen =
@@ -66,6 +76,7 @@ final class DecideCommand extends AbstractCommand {
                         "a task has tried event " + request.eventId() + " again meanwhile; see 'unknown list'");
             }
         }
+        keep(sink, chosen, done, report);
         if (restarts) {
             cluster.connect().restartFailed(sink.name());
         }
@@ -77,14 +88,24 @@ final class DecideCommand extends AbstractCommand {
         return ExitCodes.OK;
     }
 
+    /** The table has the result; this adds who and why. It needs Kafka, which this command can do without. */
+    private void keep(Sink sink, List<RequestsInDoubt.Request> chosen, boolean done, Report report) {
+        try (SinkSteps steps = new SinkSteps(sink, report)) {
+            Repairs repairs = authorship.repairs(steps, Map.of());
+            repairs.store(chosen.stream()
+                    .map(request -> repairs.answered(request.eventId(), done))
+                    .toList());
+        }
+    }
+
     /** An earlier run may have recorded the decision, and a request that was not done may have been sent since. */
     private static void requireDecided(Sink sink, String id, boolean done, Report report) {
-        Evidence stored = sink.events()
-                .stored(id)
+        Facts facts = Assessor.ofTable(sink, id)
                 .orElseThrow(() ->
                         new CommandException(sink.name() + " has no request of event " + id + "; see 'unknown list'"));
-        String state = "Event " + id + " is not in doubt: it is " + stored.reason() + ".";
-        if (stored.finding() == Finding.IN_DOUBT || (done && stored.finding() != Finding.APPLIED)) {
+        String state =
+                "Event " + id + " is not in doubt: it is " + facts.target().reason() + ".";
+        if (facts.state() == State.UNKNOWN || (done && facts.state() != State.APPLIED)) {
             throw CommandException.refused(state);
         }
         report.note(state);

@@ -1,17 +1,21 @@
 package io.effectivelyonce.cli.command;
 
-import io.effectivelyonce.cli.deadletters.DeadLetterQueue;
-import io.effectivelyonce.cli.deadletters.Resolution;
-import io.effectivelyonce.cli.deadletters.Resolutions;
+import io.effectivelyonce.cli.evidence.Assessment;
+import io.effectivelyonce.cli.evidence.SinkEvidence;
+import io.effectivelyonce.cli.evidence.State;
+import io.effectivelyonce.cli.kafka.OffsetRange;
+import io.effectivelyonce.cli.kafka.Place;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
+import io.effectivelyonce.cli.output.Row;
+import io.effectivelyonce.cli.repair.Repairs;
+import io.effectivelyonce.cli.repair.SinkSteps;
 import io.effectivelyonce.cli.sink.Cluster;
-import io.effectivelyonce.cli.sink.Event;
 import io.effectivelyonce.cli.sink.Sink;
-import io.effectivelyonce.sink.RecordException;
-import io.effectivelyonce.sink.inspect.EventTable;
 import java.util.List;
-import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -19,7 +23,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "dismiss",
         description = "Closes dead letters without their effect, so that no replay applies them.",
-        footer = "  effectively-once dead-letters dismiss sink-business --record orders:2:41 --execute")
+        footer = "  effectively-once dead-letters dismiss sink-business --record orders:2:41 \\%n    --execute")
 final class DismissCommand extends AbstractCommand {
     @Parameters(paramLabel = "CONNECTOR", description = NAME_OR_FILE)
     String connector;
@@ -28,53 +32,67 @@ final class DismissCommand extends AbstractCommand {
     DeadLetterChoice choice = new DeadLetterChoice();
 
     @Mixin
+    Authorship authorship = new Authorship();
+
+    @Mixin
     Execution execution = new Execution();
 
     @Override
     int run(Cluster cluster, Report report) {
         choice.require();
         Sink sink = cluster.sink(connector);
-        try (Resolutions resolutions = new Resolutions(sink)) {
-            List<Event> events = choice.of(sink, resolutions, report).stream()
-                    .map(DeadLetterQueue.Open::event)
-                    .toList();
-            report.table(
-                    "events",
-                    events.stream()
-                            .map(event -> event.row()
-                                    .cell(
-                                            "replay",
-                                            table(sink, event).isPresent()
-                                                    ? "passes it"
-                                                    : "tries it again: there is no table or no id to record"))
-                            .toList());
-            if (events.isEmpty()) {
-                report.note("No such dead letter is open.");
-            } else if (execution.follows("close these without their effect", report)) {
-                for (int i = 0; i < events.size(); i++) {
-                    dismiss(sink, events.get(i), resolutions, report);
-                    report.progress("Dismissing", i + 1, events.size());
+        SinkEvidence evidence = choice.read(sink, report);
+        List<Assessment> chosen = Stream.concat(choice.toChange(evidence).stream(), withoutLetter(sink, evidence))
+                .toList();
+        List<Assessment> due = chosen.stream()
+                .filter(each -> each.isOpen()
+                        || each.isMissing()
+                        || (each.state() == State.DISMISSED
+                                && each.facts().interruptedDismissal().isPresent()))
+                .toList();
+        report.summary("events", due.stream().map(DismissCommand::row).toList(), row -> false);
+        if (due.isEmpty()) {
+            return choice.noneIsOpen(chosen, State.DISMISSED::equals, report);
+        }
+        if (execution.follows("close these " + due.size() + " without their effect", report)) {
+            try (SinkSteps steps = new SinkSteps(sink, report)) {
+                steps.requireDecisions();
+                Repairs repairs = authorship.repairs(steps, evidence.queue().ends());
+                for (int i = 0; i < due.size(); i++) {
+                    Place place = due.get(i).place();
+                    repairs.dismiss(due.get(i))
+                            .ifPresent(why ->
+                                    report.note(place + " can't be recorded, so a replay tries it again: " + why));
+                    report.progress("Dismissing", i + 1, due.size());
                 }
-                report.field("dismissed", events.size());
             }
-            return ExitCodes.OK;
+            report.field("dismissed", due.size());
         }
+        return ExitCodes.OK;
     }
 
-    private static Optional<EventTable> table(Sink sink, Event event) {
-        return event.id().flatMap(id -> sink.inspector().table());
+    /** A record that is named can also be closed if it was skipped, or its dead letter is gone. */
+    private Stream<Assessment> withoutLetter(Sink sink, SinkEvidence evidence) {
+        Set<Place> queued = evidence.queue().letters().stream()
+                .map(letter -> Place.of(letter.original()))
+                .collect(Collectors.toSet());
+        List<OffsetRange> named = choice.search.places().stream()
+                .filter(place -> !queued.contains(place))
+                .flatMap(place -> sink.reader().ranges(sink.topics()).stream()
+                        .filter(range -> range.partition().equals(place.partition()))
+                        .map(range -> range.notBefore(place.offset()).before(place.offset() + 1)))
+                .toList();
+        return named.stream()
+                .flatMap(range -> evidence.assessor().assess(sink.reader().firstOfEach(List.of(range))).stream());
     }
 
-    private static void dismiss(Sink sink, Event event, Resolutions resolutions, Report report) {
-        resolutions.write(event.raw(), Resolution.DISMISSING);
-        try {
-            table(sink, event)
-                    .ifPresent(table -> table.dismiss(
-                            event.id().orElseThrow(),
-                            sink.events().readablePart(event.raw()).orElseThrow()));
-        } catch (RecordException e) {
-            report.note(event.place() + " can't be recorded, so a replay tries it again: " + e.getMessage());
-        }
-        resolutions.write(event.raw(), Resolution.DISMISSED);
+    private static Row row(Assessment record) {
+        return record.event()
+                .row()
+                .cell(
+                        "replay",
+                        record.facts().consumer().isPresent()
+                                ? "passes it"
+                                : "tries it again: there is no table or no id to record");
     }
 }

@@ -10,10 +10,13 @@ import io.effectivelyonce.core.PluginVersion;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.List;
+import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 
 /** The command {@code effectively-once}. */
@@ -29,7 +32,7 @@ import picocli.CommandLine.TypeConversionException;
         },
         footerHeading = "%nExamples:%n",
         footer = {
-            "  effectively-once status --connect http://localhost:8083 --worker-config worker.properties",
+            "  effectively-once status --connect http://localhost:8083 \\%n    --worker-config worker.properties",
             "  effectively-once trace --help"
         })
 public final class EffectivelyOnce {
@@ -42,7 +45,9 @@ public final class EffectivelyOnce {
             ReplayCommand.class,
             SkipCommand.class,
             ReapplyCommand.class,
-            MoveIndexCommand.class);
+            ListDecisionsCommand.class,
+            MoveIndexCommand.class,
+            Completion.class);
 
     @Command(
             name = "dead-letters",
@@ -59,6 +64,21 @@ public final class EffectivelyOnce {
             footer = "  effectively-once unknown list",
             subcommands = {ListUnknownCommand.class, DecideCommand.class})
     static final class Unknown {}
+
+    @Command(
+            name = "completion",
+            description = "Prints the script that completes commands and options in bash and zsh.",
+            footerHeading = "%nExamples:%n",
+            footer = "  source <(effectively-once completion)")
+    static final class Completion implements Runnable {
+        @Spec
+        CommandSpec spec;
+
+        @Override
+        public void run() {
+            spec.commandLine().getOut().println(AutoComplete.bash("effectively-once", commandLine()));
+        }
+    }
 
     @Option(
             names = {"-h", "--help"},
@@ -82,8 +102,8 @@ public final class EffectivelyOnce {
         CommandLine line = commandLine(arguments)
                 .setOut(out)
                 .setErr(err)
-                .setUsageHelpWidth(110)
-                .setUsageHelpLongOptionsMaxWidth(30)
+                .setUsageHelpWidth(80)
+                .setUsageHelpLongOptionsMaxWidth(24)
                 .setExpandAtFiles(false) // a key may begin with @
                 .registerConverter(Instant.class, new TimeConverter())
                 .registerConverter(

@@ -1,13 +1,14 @@
 package io.effectivelyonce.cli.command;
 
 import io.effectivelyonce.cli.deadletters.DeadLetter;
-import io.effectivelyonce.cli.deadletters.DeadLetterQueue;
-import io.effectivelyonce.cli.deadletters.Resolutions;
+import io.effectivelyonce.cli.evidence.Assessment;
+import io.effectivelyonce.cli.evidence.SinkEvidence;
 import io.effectivelyonce.cli.kafka.Place;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.output.Row;
 import io.effectivelyonce.cli.sink.Cluster;
+import io.effectivelyonce.cli.sink.Event;
 import io.effectivelyonce.cli.sink.Sink;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -29,6 +30,8 @@ import picocli.CommandLine.Parameters;
             "  effectively-once dead-letters list sink-business --reason 23514 --values"
         })
 final class ListDeadLettersCommand extends AbstractCommand {
+    private record Open(DeadLetter letter, Assessment record) {}
+
     @Parameters(paramLabel = "CONNECTOR", description = ALL_BY_DEFAULT)
     List<String> connectors = new ArrayList<>();
 
@@ -40,17 +43,27 @@ final class ListDeadLettersCommand extends AbstractCommand {
 
     @Override
     int run(Cluster cluster, Report report) {
-        List<DeadLetterQueue.Open> open = new ArrayList<>();
+        List<Open> open = new ArrayList<>();
+        boolean known = true;
         for (Sink sink : cluster.sinks(connectors)) {
-            try (Resolutions resolutions = new Resolutions(sink)) {
-                open.addAll(choice.of(sink, resolutions, report));
+            SinkEvidence evidence = choice.read(sink, report);
+            List<Assessment> chosen = choice.of(evidence);
+            if (evidence.hidden().isPresent() && !chosen.isEmpty()) {
+                known = false;
+                report.note("cannot-know which dead letters of " + sink.name() + " are open, so all are counted: "
+                        + evidence.hidden().get() + ".");
             }
+            chosen.stream()
+                    .filter(Assessment::isOpen)
+                    .map(each ->
+                            new Open(evidence.queue().of(each.event().raw()).orElseThrow(), each))
+                    .forEach(open::add);
         }
         report.field("open", open.size());
         report.table(
                 "reasons",
                 open.stream()
-                        .map(DeadLetterQueue.Open::letter)
+                        .map(Open::letter)
                         .collect(Collectors.groupingBy(
                                 letter -> List.of(letter.connector(), letter.reason()),
                                 LinkedHashMap::new,
@@ -63,7 +76,7 @@ final class ListDeadLettersCommand extends AbstractCommand {
         if (choice.isGiven() || values) {
             report.table("events", open.stream().map(this::row).toList());
         }
-        return ExitCodes.okIf(open.isEmpty() && !choice.wasIncomplete());
+        return ExitCodes.okIf(open.isEmpty() && known && !choice.wasIncomplete());
     }
 
     private static Row summary(List<DeadLetter> group) {
@@ -77,11 +90,12 @@ final class ListDeadLettersCommand extends AbstractCommand {
                 .below("why", oldest.reason());
     }
 
-    private Row row(DeadLetterQueue.Open open) {
-        Row row = open.event()
-                .row()
+    private Row row(Open open) {
+        Event event = open.record().event();
+        Row row = event.row()
                 .cell("connector", open.letter().connector())
+                .cell("outcome", open.record().state())
                 .below("why", values ? open.letter().message() : open.letter().reason());
-        return values ? open.event().addValuesTo(row) : row;
+        return values ? event.addValuesTo(row) : row;
     }
 }

@@ -1,11 +1,11 @@
 package io.effectivelyonce.cli.command;
 
+import io.effectivelyonce.cli.evidence.Assessment;
 import io.effectivelyonce.cli.kafka.Place;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.output.Row;
-import io.effectivelyonce.cli.sink.Event;
-import io.effectivelyonce.sink.Outcome;
+import io.effectivelyonce.cli.repair.Repairs;
 import io.effectivelyonce.sink.task.DetachedTask;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,13 +23,13 @@ final class Outcomes implements AutoCloseable {
         report.beginProgress();
     }
 
-    /** Returns whether nothing is left to do for the event. */
-    boolean add(Event event, DetachedTask.Result result) {
-        rows.add(event.row().cell("outcome", result.outcome()).below("why", Place.removedFrom(result.reason())));
+    void add(Assessment record, DetachedTask.Result result) {
+        rows.add(record.event()
+                .row()
+                .cell("outcome", result.outcome())
+                .below("why", Place.removedFrom(result.reason())));
         report.progress("Writing", rows.size(), total);
-        boolean isDone = result.outcome() != Outcome.REJECTED && result.outcome() != Outcome.FILTERED;
-        done += isDone ? 1 : 0;
-        return isDone;
+        done += Repairs.succeeded(result) ? 1 : 0;
     }
 
     int exitCode() {
@@ -38,6 +38,7 @@ final class Outcomes implements AutoCloseable {
 
     @Override
     public void close() {
-        report.table("outcomes", rows);
+        report.summary("outcomes", rows, row -> row.has("why"));
+        report.note(done + " of " + total + " have their effect.");
     }
 }

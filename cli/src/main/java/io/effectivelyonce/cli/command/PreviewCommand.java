@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
         description = "Shows the SQL, document or request that a record becomes. Writes and sends nothing.",
         footer = {
             "  effectively-once preview sink-business --record outbox.event.order:2:41",
-            "  effectively-once preview payments.json --value-file paid.json --header eventType=OrderPaid"
+            "  effectively-once preview payments.json --value-file paid.json \\%n    --header eventType=OrderPaid"
         })
 final class PreviewCommand extends AbstractCommand {
     /** Enough offsets to get past the markers of transactions. */
@@ -133,6 +133,7 @@ final class PreviewCommand extends AbstractCommand {
                         key.map(text -> text.getBytes(UTF_8)).orElse(null),
                         ConfigFiles.bytes(file),
                         List.of());
+        sink.events().requireFormatOfTopic(file, record.value());
         headers.forEach((name, text) -> record.headers().add(name, text.getBytes(UTF_8)));
         return record;
     }

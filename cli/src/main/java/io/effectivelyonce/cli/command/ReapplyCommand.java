@@ -1,23 +1,29 @@
 package io.effectivelyonce.cli.command;
 
-import io.effectivelyonce.cli.deadletters.Resolution;
-import io.effectivelyonce.cli.deadletters.Resolutions;
+import io.effectivelyonce.cli.decisions.Decision;
+import io.effectivelyonce.cli.evidence.Assessment;
+import io.effectivelyonce.cli.evidence.Assessor;
+import io.effectivelyonce.cli.evidence.Plan;
+import io.effectivelyonce.cli.evidence.Prospect;
+import io.effectivelyonce.cli.evidence.SinkEvidence;
 import io.effectivelyonce.cli.kafka.Place;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
+import io.effectivelyonce.cli.output.Row;
+import io.effectivelyonce.cli.output.Texts;
+import io.effectivelyonce.cli.repair.Repairs;
+import io.effectivelyonce.cli.repair.SinkSteps;
 import io.effectivelyonce.cli.sink.Cluster;
-import io.effectivelyonce.cli.sink.Event;
 import io.effectivelyonce.cli.sink.EventSearch;
 import io.effectivelyonce.cli.sink.Preview;
-import io.effectivelyonce.cli.sink.Redelivery;
-import io.effectivelyonce.cli.sink.Risks;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.inspect.EventTable;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -25,8 +31,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -68,6 +74,9 @@ final class ReapplyCommand extends AbstractCommand {
     boolean force;
 
     @Mixin
+    Authorship authorship = new Authorship();
+
+    @Mixin
     Execution execution = new Execution();
 
     @Override
@@ -78,97 +87,115 @@ final class ReapplyCommand extends AbstractCommand {
                 && sink.inspector().table().filter(EventTable::canForget).isEmpty()) {
             throw CommandException.usage(sink.name() + " has no claims to remove; leave out --repeat");
         }
-        List<Event> events = due(sink, report);
-        if (events.isEmpty()) {
-            return ExitCodes.OK;
-        }
-        Risks risks = new Risks(
-                sink, events.stream().filter(event -> !wasApplied(event)).toList());
-        Preview preview = new Preview(sink, values);
-        report.table(
-                "events",
-                events.stream()
-                        .map(event -> event.row()
-                                .cell("state", event.finding())
-                                .cell("at", event.evidence().at())
-                                .below("risk", wasApplied(event) ? Optional.empty() : risks.of(event)))
-                        .toList());
-        report.table(
-                "effects",
-                events.stream()
-                        .flatMap(event -> preview.of(event.raw()).orElseThrow().stream())
-                        .toList());
-        risks.refuseUnless(force);
-        List<Event> applied =
-                events.stream().filter(event -> event.finding().isDone()).toList();
-        if (!applied.stream().allMatch(this::wasApplied)) {
-            report.note("Nothing was changed. To run ALL of this a second time, add: " + confirmation(applied));
-            return execution.execute ? ExitCodes.USAGE : ExitCodes.OK;
-        }
-        return execution.follows("write all of this as " + sink.name() + " from this machine", report)
-                ? write(sink, events, report)
-                : ExitCodes.OK;
-    }
-
-    /** The table can't tell this after a run was killed between removing the claim and writing. */
-    private boolean wasApplied(Event event) {
-        return appliedBefore.isPresent() && repeated.contains(event.place());
-    }
-
-    private static String confirmation(List<Event> applied) {
-        Instant last = Collections.max(applied.stream()
-                .flatMap(event -> event.evidence().at().stream())
-                .toList());
-        return "--applied-before " + last.plus(1, ChronoUnit.MICROS) + " --repeat "
-                + applied.stream().map(event -> event.place().toString()).collect(Collectors.joining(","))
-                + " --execute";
-    }
-
-    /** The chosen events that would have an effect, each once. */
-    private List<Event> due(Sink sink, Report report) {
         if (appliedBefore
                 .filter(time -> time.toInstant().isAfter(Instant.now()))
                 .isPresent()) {
             throw CommandException.usage(
                     "--applied-before is in the future, so each run would repeat the events; take the time from the plan");
         }
-        List<Event> found = sink.events()
-                .lookUp(sink.topics().stream()
-                        .flatMap(topic -> search.in(topic, sink.reader(), List.of(sink.events())).stream())
-                        .toList());
-        if (found.isEmpty()) {
+        List<ConsumerRecord<byte[], byte[]>> records = sink.topics().stream()
+                .flatMap(topic -> search.in(topic, sink.reader(), List.of(sink.events())).stream())
+                .toList();
+        if (records.isEmpty()) {
             throw CommandException.refused("no such event is in " + sink.topics() + "; see trace");
         }
-        Map<String, Event> due = new LinkedHashMap<>();
-        for (Event event : found) {
-            String identity = sink.inspector()
-                    .table()
-                    .flatMap(table -> event.id())
-                    .orElse(event.place().toString());
-            obstacle(sink, event)
+        Set<Place> places = records.stream().map(Place::of).collect(Collectors.toSet());
+        SinkEvidence evidence = new SinkEvidence(sink, original -> places.contains(Place.of(original)));
+        Assessor assessor = evidence.assessor();
+        List<Assessment> found = assessor.assess(records);
+        Plan.printStates(found, report);
+        List<Assessment> due = due(sink, assessor, found, report);
+        if (due.isEmpty()) {
+            return ExitCodes.okIf(found.stream().allMatch(each -> each.state().isDone() || wasApplied(each)));
+        }
+        Preview preview = new Preview(sink, values);
+        List<Row> rows = due.stream().map(this::row).toList();
+        report.summary("events", rows, row -> row.has("risk"));
+        report.summary(
+                "effects",
+                due.stream()
+                        .flatMap(each -> preview.of(each.corrected()).orElseThrow().stream())
+                        .toList(),
+                row -> false);
+        Execution.refuseRisks(rows, force);
+        List<Assessment> claimed = due.stream().filter(Assessment::isClaimed).toList();
+        if (!claimed.stream().allMatch(this::wasApplied)) {
+            report.note("Nothing was changed. To run ALL of this a second time, add: " + confirmation(claimed));
+            return execution.execute ? ExitCodes.USAGE : ExitCodes.OK;
+        }
+        return execution.follows("write all of this as " + sink.name() + " from this machine", report)
+                ? write(sink, evidence, due, report)
+                : ExitCodes.OK;
+    }
+
+    private Row row(Assessment record) {
+        return record.event()
+                .row()
+                .cell("state", record.state())
+                .cell("at", record.isClaimed() ? record.facts().target().at() : Optional.empty())
+                .below("risk", record.isClaimed() || wasApplied(record) ? record.riskOfRepeating() : record.risk())
+                .below("correction", record.correction().map(value -> "it is written with its corrected value"));
+    }
+
+    /** The table can't tell this after a run was killed between removing the claim and writing. */
+    private boolean wasApplied(Assessment record) {
+        return appliedBefore.isPresent() && repeated.contains(record.place());
+    }
+
+    private static String confirmation(List<Assessment> claimed) {
+        Instant last = Collections.max(claimed.stream()
+                .flatMap(each -> each.facts().target().at().stream())
+                .toList());
+        return "--applied-before " + last.plus(1, ChronoUnit.MICROS) + " --repeat "
+                + claimed.stream().map(each -> each.place().toString()).collect(Collectors.joining(","))
+                + " --execute";
+    }
+
+    /** The chosen events that would have an effect, each once. */
+    private List<Assessment> due(Sink sink, Assessor assessor, List<Assessment> found, Report report) {
+        List<Assessment> possible = new ArrayList<>();
+        List<Row> leftOut = new ArrayList<>();
+        for (Assessment each : found) {
+            obstacle(sink, each)
                     .ifPresentOrElse(
-                            why -> report.note(event.place() + " is left out: " + why),
-                            () -> due.putIfAbsent(identity, event));
+                            why -> leftOut.add(each.event().row().below("why", "it is left out: " + why)),
+                            () -> possible.add(each));
+        }
+        report.summary("omitted", leftOut, row -> false);
+        Map<String, Assessment> due = new LinkedHashMap<>();
+        for (Assessment each : assessor.forWriting(possible)) {
+            due.putIfAbsent(
+                    each.facts()
+                            .consumer()
+                            .flatMap(table -> each.id())
+                            .orElse(each.place().toString()),
+                    each);
         }
         return List.copyOf(due.values());
     }
 
     /** A claim is removed only for an event that the sink would write. */
-    private Optional<String> obstacle(Sink sink, Event event) {
-        if (event.finding().isDone()) {
-            Optional<Instant> at = event.evidence().at();
+    private Optional<String> obstacle(Sink sink, Assessment record) {
+        if (!record.state().isDone()
+                && record.facts().dismissal().isPresent()
+                && !search.names(record.event(), sink.events())) {
+            return Optional.of(
+                    "it was " + record.facts().dismissal().get() + ". To revoke that, name it with --record");
+        }
+        if (record.ifWritten() == Prospect.DUPLICATE) {
+            Optional<Instant> at = record.facts().target().at();
             if (at.isEmpty()
                     || sink.inspector().table().filter(EventTable::canForget).isEmpty()) {
                 return Optional.of("this sink would take it for a duplicate ("
-                        + event.evidence().reason() + ")");
+                        + record.facts().target().reason() + ")");
             }
             if (appliedBefore.isPresent()
                     && !at.get().isBefore(appliedBefore.get().toInstant())) {
-                return Optional.of("it was applied at " + at.get());
+                return Optional.of("it was " + Texts.word(record.state()) + " at " + at.get());
             }
         }
         try {
-            return new Preview(sink, false).of(event.raw()).isPresent()
+            return new Preview(sink, false).of(record.corrected()).isPresent()
                     ? Optional.empty()
                     : Optional.of("it is filtered");
         } catch (RecordException e) {
@@ -176,45 +203,25 @@ final class ReapplyCommand extends AbstractCommand {
         }
     }
 
-    private int write(Sink sink, List<Event> events, Report report) {
-        // the plan has refused what is too old and has no claim, unless that is forced
-        try (Resolutions resolutions = new Resolutions(sink);
-                Redelivery delivery = new Redelivery(sink, true);
-                Outcomes outcomes = new Outcomes(report, events.size())) {
-            for (Event event : events) {
-                BooleanSupplier writing = () -> outcomes.add(event, delivery.write(event));
-                boolean written =
-                        wasApplied(event) ? repeat(sink, event, resolutions, writing) : writing.getAsBoolean();
-                if (written && resolutions.of(event.raw()).isPresent()) {
-                    resolutions.write(event.raw(), Resolution.REDRIVEN);
-                }
+    private int write(Sink sink, SinkEvidence evidence, List<Assessment> due, Report report) {
+        try (SinkSteps steps = new SinkSteps(sink, report)) {
+            if (due.stream().anyMatch(each -> !each.facts().decisions().isEmpty())) {
+                steps.requireDecisions();
             }
-            return outcomes.exitCode();
+            // the plan has refused what is too old and has no claim, unless that is forced
+            steps.startTask(true);
+            Repairs repairs = authorship.repairs(steps, evidence.queue().ends());
+            try (Outcomes outcomes = new Outcomes(report, due.size())) {
+                for (Assessment each : due) {
+                    outcomes.add(
+                            each,
+                            wasApplied(each)
+                                    ? repairs.repeat(
+                                            each, appliedBefore.orElseThrow().toInstant())
+                                    : repairs.write(each, Decision.Kind.REAPPLIED, force));
+                }
+                return outcomes.exitCode();
+            }
         }
-    }
-
-    /** If the event is rejected now, it gets its claim back, because its first effect or its dismissal still holds. */
-    private boolean repeat(Sink sink, Event event, Resolutions resolutions, BooleanSupplier writing) {
-        EventTable claims = sink.inspector().table().orElseThrow();
-        boolean dismissed = resolutions
-                .of(event.raw())
-                .filter(earlier -> earlier != Resolution.REDRIVEN)
-                .isPresent();
-        if (dismissed) {
-            resolutions.prepare();
-        }
-        claims.forget(event.id().orElseThrow(), appliedBefore.orElseThrow().toInstant());
-        if (dismissed) {
-            resolutions.write(event.raw(), Resolution.REAPPLYING);
-        }
-        if (writing.getAsBoolean()) {
-            return true;
-        }
-        if (dismissed) {
-            resolutions.write(event.raw(), Resolution.DISMISSED);
-        }
-        claims.dismiss(
-                event.id().orElseThrow(), sink.events().decode(event.raw()).orElseThrow());
-        return false;
     }
 }

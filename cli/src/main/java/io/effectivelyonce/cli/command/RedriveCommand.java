@@ -1,22 +1,24 @@
 package io.effectivelyonce.cli.command;
 
 import io.effectivelyonce.cli.connect.ConfigFiles;
-import io.effectivelyonce.cli.deadletters.DeadLetterQueue;
-import io.effectivelyonce.cli.deadletters.Resolution;
-import io.effectivelyonce.cli.deadletters.Resolutions;
+import io.effectivelyonce.cli.decisions.Decision;
+import io.effectivelyonce.cli.evidence.Assessment;
+import io.effectivelyonce.cli.evidence.Assessor;
+import io.effectivelyonce.cli.evidence.Plan;
+import io.effectivelyonce.cli.evidence.SinkEvidence;
+import io.effectivelyonce.cli.evidence.State;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
+import io.effectivelyonce.cli.output.Row;
+import io.effectivelyonce.cli.repair.Repairs;
+import io.effectivelyonce.cli.repair.SinkSteps;
 import io.effectivelyonce.cli.sink.Cluster;
-import io.effectivelyonce.cli.sink.Event;
-import io.effectivelyonce.cli.sink.Redelivery;
-import io.effectivelyonce.cli.sink.Risks;
+import io.effectivelyonce.cli.sink.Preview;
 import io.effectivelyonce.cli.sink.Sink;
-import io.effectivelyonce.sink.inspect.Finding;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -27,7 +29,7 @@ import picocli.CommandLine.Parameters;
         description = "Gives dead letters to their connector's sink again, under their first id.",
         footer = {
             "  effectively-once dead-letters redrive sink-business --all --execute",
-            "  effectively-once dead-letters redrive sink-business --record orders:2:41 --value-file fixed.json"
+            "  effectively-once dead-letters redrive sink-business --record orders:2:41 \\%n    --value-file fixed.json"
         })
 final class RedriveCommand extends AbstractCommand {
     @Parameters(paramLabel = "CONNECTOR", description = NAME_OR_FILE)
@@ -43,71 +45,71 @@ final class RedriveCommand extends AbstractCommand {
     boolean force;
 
     @Mixin
+    Authorship authorship = new Authorship();
+
+    @Mixin
     Execution execution = new Execution();
 
     @Override
     int run(Cluster cluster, Report report) {
         choice.require();
+        Optional<byte[]> value = valueFile.map(ConfigFiles::bytes);
         Sink sink = cluster.sink(connector);
-        try (Resolutions resolutions = new Resolutions(sink)) {
-            List<Event> originals = choice.of(sink, resolutions, report).stream()
-                    .map(DeadLetterQueue.Open::event)
-                    .toList();
-            if (originals.isEmpty()) {
-                report.note("No such dead letter is open.");
-                return ExitCodes.OK;
-            }
-            List<Event> events =
-                    valueFile.map(file -> corrected(sink, originals, file)).orElse(originals);
-            Risks risks = new Risks(sink, events);
+        SinkEvidence evidence = choice.read(sink, report);
+        List<Assessment> chosen = choice.toChange(evidence);
+        List<Assessment> open = chosen.stream().filter(Assessment::isOpen).toList();
+        if (open.isEmpty()) {
+            return choice.noneIsOpen(chosen, State::isDone, report);
+        }
+        Assessor assessor = evidence.assessor();
+        List<Assessment> due = assessor.forWriting(value.map(bytes -> List.of(corrected(sink, assessor, open, bytes)))
+                .orElse(open));
+        List<Row> rows = due.stream().map(RedriveCommand::row).toList();
+        Plan.printStates(due, report);
+        report.summary("events", rows, row -> row.has("risk"));
+        if (value.isPresent() && due.get(0).invalid().isEmpty()) {
             report.table(
-                    "events",
-                    events.stream()
-                            .map(event -> event.row()
-                                    .below("risk", risks.of(event))
-                                    .below(
-                                            "invalid",
-                                            event.finding() == Finding.INVALID
-                                                    ? event.evidence().reason()
-                                                    : ""))
-                            .toList());
-            risks.refuseUnless(force);
-            if (!execution.follows(
-                    valueFile
-                                    .map(file -> "write this with the value from " + file)
-                                    .orElse("write these") + " as " + sink.name()
-                            + " from this machine, after any later events of their keys",
-                    report)) {
-                return ExitCodes.OK;
-            }
-            resolutions.prepare();
-            try (Redelivery delivery = new Redelivery(sink, force);
-                    Outcomes outcomes = new Outcomes(report, events.size())) {
-                for (int i = 0; i < events.size(); i++) {
-                    if (outcomes.add(events.get(i), delivery.write(events.get(i)))) {
-                        resolutions.write(originals.get(i).raw(), Resolution.REDRIVEN);
-                    }
-                }
+                    "effects",
+                    new Preview(sink, true).of(due.get(0).corrected()).orElse(List.of()));
+        }
+        Execution.refuseRisks(rows, force);
+        if (!execution.follows(
+                valueFile.map(file -> "write this with the value from " + file).orElse("write these " + due.size())
+                        + " as " + sink.name() + " from this machine, after any later events of their keys",
+                report)) {
+            return ExitCodes.OK;
+        }
+        try (SinkSteps steps = new SinkSteps(sink, report)) {
+            steps.requireDecisions();
+            steps.startTask(force);
+            Repairs repairs = authorship.repairs(steps, evidence.queue().ends());
+            Decision.Kind kind = value.isPresent() ? Decision.Kind.CORRECTED : Decision.Kind.REDRIVEN;
+            try (Outcomes outcomes = new Outcomes(report, due.size())) {
+                due.forEach(each -> outcomes.add(each, repairs.write(each, kind, force)));
                 return outcomes.exitCode();
             }
         }
     }
 
-    private static List<Event> corrected(Sink sink, List<Event> originals, Path file) {
-        if (originals.size() > 1) {
+    private static Row row(Assessment record) {
+        return record.event()
+                .row()
+                .below("risk", record.riskOfRedriving())
+                .below("invalid", record.invalid().orElse(""))
+                .below("correction", record.correction().map(value -> "it is written with a corrected value"));
+    }
+
+    private Assessment corrected(Sink sink, Assessor assessor, List<Assessment> open, byte[] value) {
+        if (open.size() > 1) {
             throw CommandException.usage(
-                    "--value-file corrects one dead letter, and " + originals.size() + " are chosen; use --record");
+                    "--value-file corrects one dead letter, and " + open.size() + " are chosen; use --record");
         }
-        Event original = originals.get(0);
-        ConsumerRecord<byte[], byte[]> raw = original.raw();
-        List<Event> corrected = sink.events()
-                .lookUp(List.of(original.place()
-                        .record(
-                                raw.timestamp(),
-                                raw.key(),
-                                ConfigFiles.bytes(file),
-                                List.of(raw.headers().toArray()))));
-        if (original.id().isPresent() && !original.id().equals(corrected.get(0).id())) {
+        sink.events().requireFormatOfTopic(valueFile.orElseThrow(), value);
+        Assessment original = open.get(0);
+        Assessment corrected = assessor.corrected(original, value);
+        if (original.id().isPresent()
+                && corrected.invalid().isEmpty()
+                && !original.id().equals(sink.events().id(corrected.corrected()))) {
             throw CommandException.refused("the corrected value must keep the event id "
                     + original.id().get() + ", or a replay could apply the event again");
         }

@@ -1,18 +1,30 @@
 package io.effectivelyonce.cli.command;
 
 import io.effectivelyonce.cli.connect.ConnectClient;
+import io.effectivelyonce.cli.decisions.Decision;
+import io.effectivelyonce.cli.evidence.Assessment;
+import io.effectivelyonce.cli.evidence.Assessor;
+import io.effectivelyonce.cli.evidence.Plan;
+import io.effectivelyonce.cli.evidence.Rewind;
+import io.effectivelyonce.cli.evidence.SinkEvidence;
+import io.effectivelyonce.cli.evidence.Verdict;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.Place;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.output.Row;
+import io.effectivelyonce.cli.repair.Repairs;
+import io.effectivelyonce.cli.repair.SinkSteps;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.OffsetMove;
+import io.effectivelyonce.cli.sink.Positions;
 import io.effectivelyonce.cli.sink.Sink;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.function.ToLongFunction;
+import java.util.Map;
+import java.util.function.Consumer;
 import org.apache.kafka.common.TopicPartition;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -41,71 +53,104 @@ final class ReplayCommand extends AbstractCommand {
     boolean force;
 
     @Mixin
+    Authorship authorship = new Authorship();
+
+    @Mixin
     Execution execution = new Execution();
 
     @Override
     int run(Cluster cluster, Report report) {
         Sink sink = cluster.deployedSink(connector);
-        ToLongFunction<TopicPartition> committed = sink.committed();
-        // offsets only move back, so nothing that is unread is passed
-        List<OffsetRange> ranges = sink.reader().ranges(sink.topics(), from).stream()
-                .map(range -> range.before(committed.applyAsLong(range.partition())))
-                .filter(range -> range.size() > 0)
-                .toList();
-        ReplayCheck check = new ReplayCheck(sink, ranges, from);
-        report.field("verdict", check.verdict());
-        report.table("records", check.rows());
-        report.table(
-                "offsets",
-                ranges.stream()
-                        .map(range -> new Row()
-                                .cell("partition", range.partition())
-                                .cell("committed", range.until())
-                                .cell("new", range.from()))
-                        .toList());
-        if (check.verdict() != ReplayCheck.Verdict.SAFE && !force) {
-            throw CommandException.refused(
-                    "nothing was changed; choose a later --from, or accept the above with --force");
-        }
-        if (execution.follows(
-                ranges.isEmpty()
-                        ? "only resume " + connector + ", which has committed nothing since then"
-                        : "stop " + connector + ", move its offsets back, and resume it",
-                report)) {
-            if (!ranges.isEmpty()) {
-                cluster.connect().stop(connector);
-                requireSafeSinceCheck(cluster.connect(), sink, ranges, report);
-                OffsetMove.to(
-                        ranges.stream()
-                                .map(range -> new Place(range.partition(), range.from()))
-                                .toList(),
-                        sink,
-                        cluster.connect());
+        SinkEvidence evidence = new SinkEvidence(sink);
+        Assessor assessor = evidence.assessor();
+        Rewind rewind = Rewind.of(
+                assessor.positions(),
+                sink.reader().ranges(sink.topics()),
+                sink.reader().ranges(sink.topics(), from));
+        try (SinkSteps steps = new SinkSteps(sink, report)) {
+            Repairs repairs = authorship.repairs(steps, evidence.queue().ends());
+            List<Decision> replayed = new ArrayList<>();
+            Consumer<Assessment> noting = each -> {
+                if (each.isOutdatedByReplay()) {
+                    replayed.add(repairs.replayed(each));
+                }
+            };
+            Plan plan =
+                    assessor.ifRead(sink.connector().isStandingStill() ? rewind.toTheEnd() : rewind.moved(), noting);
+            print(plan, rewind, sink, assessor.positions(), report);
+            if (plan.verdict() != Verdict.SAFE && !force) {
+                throw CommandException.refused(
+                        "nothing was changed; choose a later --from, or accept the above with --force");
             }
-            cluster.connect().resume(connector);
-            report.note("Resumed. Follow it with: effectively-once status " + connector);
+            if (!execution.follows(steps(rewind, sink.connector().is("PAUSED")), report)) {
+                return ExitCodes.OK;
+            }
+            if (!rewind.moved().isEmpty()) {
+                cluster.connect().stop(connector);
+                checkAgain(cluster.connect(), sink, rewind.moved(), noting, report);
+            }
+            repairs.store(replayed);
         }
+        if (!rewind.moved().isEmpty()) {
+            OffsetMove.to(
+                    rewind.moved().stream()
+                            .map(range -> new Place(range.partition(), range.from()))
+                            .toList(),
+                    sink,
+                    cluster.connect());
+        }
+        report.note(
+                cluster.connect().restore(sink.connector())
+                        ? "Resumed. Follow it with: effectively-once status " + connector
+                        : connector + " stays paused, and reads from there when you resume it.");
         return ExitCodes.OK;
     }
 
+    private void print(Plan plan, Rewind rewind, Sink sink, Positions positions, Report report) {
+        plan.print(report);
+        report.summary(
+                "offsets",
+                rewind.moved().stream()
+                        .map(range -> new Row()
+                                .cell("partition", range.partition())
+                                .cell("committed", positions.committed().get(range.partition()))
+                                .cell("new", range.from()))
+                        .toList(),
+                row -> false);
+        if (sink.connector().isStandingStill()
+                && positions.committed().isEmpty()
+                && rewind.moved().isEmpty()) {
+            report.note(
+                    connector + " has no committed offsets: it is new, or they have expired. Kafka lets it begin at "
+                            + positions.reset() + " (auto.offset.reset), whatever --from says.");
+        }
+    }
+
+    private String steps(Rewind rewind, boolean paused) {
+        if (rewind.moved().isEmpty()) {
+            return (paused ? "leave " + connector + " paused" : "only resume " + connector) + ", and move no offset";
+        }
+        return "stop " + connector + ", move its offsets back, and " + (paused ? "pause it again" : "resume it");
+    }
+
     /** What the tasks have committed during the check and at their stop would be read again too. */
-    private void requireSafeSinceCheck(ConnectClient connect, Sink sink, List<OffsetRange> checked, Report report) {
-        ToLongFunction<TopicPartition> committed = sink.committed();
+    private void checkAgain(
+            ConnectClient connect, Sink sink, List<OffsetRange> checked, Consumer<Assessment> noting, Report report) {
+        Map<TopicPartition, Long> committed = sink.positions().committed();
         List<OffsetRange> later = checked.stream()
-                .map(range ->
-                        new OffsetRange(range.partition(), range.until(), committed.applyAsLong(range.partition())))
+                .map(range -> new OffsetRange(
+                        range.partition(), range.until(), committed.getOrDefault(range.partition(), 0L)))
                 .filter(range -> range.size() > 0)
                 .toList();
-        if (force || later.isEmpty()) {
+        if (later.isEmpty()) {
             return;
         }
-        ReplayCheck check = new ReplayCheck(sink, later, from);
-        if (check.verdict() != ReplayCheck.Verdict.SAFE) {
-            connect.resume(connector);
-            report.field("verdict", check.verdict());
-            report.table("records", check.rows());
+        Plan plan = Assessor.of(sink).ifRead(later, noting);
+        if (plan.verdict() != Verdict.SAFE && !force) {
+            connect.restore(sink.connector());
+            plan.print(report);
             throw CommandException.refused("the offsets were not moved, because of what " + connector
-                    + " has read since the check; it is resumed. Accept the above with --force");
+                    + " has read since the check; it goes on as before. Accept the above with --force");
         }
     }
 }

@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
         description = "Says what has become of an event in each sink that reads it.",
         footer = {
             "  effectively-once trace --key order-17",
-            "  effectively-once trace sink-emails --id 0197a3f0-7c1e-7d2a-9b44-3f5a6b7c8d9e --since 2d"
+            "  effectively-once trace sink-emails \\%n    --id 0197a3f0-7c1e-7d2a-9b44-3f5a6b7c8d9e --since 2d"
         })
 final class TraceCommand extends AbstractCommand {
     private record Source(TopicReader reader, String topic) {}
@@ -72,7 +72,8 @@ final class TraceCommand extends AbstractCommand {
                     + found.keySet().stream().map(Source::topic).sorted().toList()
                     + ". It has expired, or the source has not published it: see status.");
         }
-        return failed.isEmpty() ? ExitCodes.okIf(!rows.isEmpty()) : ExitCodes.FAILED;
+        // each failure has one row
+        return rows.size() > failed.size() || failed.isEmpty() ? ExitCodes.okIf(!rows.isEmpty()) : ExitCodes.FAILED;
     }
 
     private static List<Source> sources(Sink sink) {
@@ -88,8 +89,14 @@ final class TraceCommand extends AbstractCommand {
                 question.run();
             }
         } catch (CommandException | KafkaException e) {
-            failed.add(sink);
-            rows.add(new Trace(sink, search, values).failure(e.getMessage()));
+            fail(sink, e.getMessage());
+        } catch (LinkageError e) {
+            fail(sink, "a plugin can't be loaded (" + e + "); check --plugin-path");
         }
+    }
+
+    private void fail(Sink sink, String why) {
+        failed.add(sink);
+        rows.add(new Trace(sink, search, values).failure(why));
     }
 }

@@ -1,14 +1,21 @@
 package io.effectivelyonce.cli.connect;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.effectivelyonce.cli.output.CommandException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -16,11 +23,20 @@ import java.util.stream.Stream;
 
 /** Reads the files that the operator names. */
 public final class ConfigFiles {
+    public static final int MOST_BYTES = 4 << 20;
+
+    private static final byte[] BYTE_ORDER_MARK = "\uFEFF".getBytes(UTF_8);
+
     private ConfigFiles() {}
 
     public static byte[] bytes(Path file) {
-        try {
-            return Files.readAllBytes(file);
+        try (InputStream content = Files.newInputStream(file)) {
+            byte[] bytes = content.readNBytes(MOST_BYTES + 1);
+            if (bytes.length > MOST_BYTES) {
+                throw CommandException.usage(file + " is larger than the " + (MOST_BYTES >> 20)
+                        + " MB that the command reads of a file; check that it is the right one");
+            }
+            return bytes;
         } catch (IOException e) {
             throw CommandException.unreadable(file, e);
         }
@@ -30,14 +46,31 @@ public final class ConfigFiles {
         try {
             return new ObjectMapper().readTree(bytes(file));
         } catch (IOException e) {
-            throw CommandException.unreadable(file, e);
+            throw positionIn(e)
+                    .map(position -> new CommandException(file + " can't be read: " + position + "; correct it there"))
+                    .orElseGet(() -> CommandException.unreadable(file, e));
         }
+    }
+
+    /** Where a parser has found that a text isn't JSON. Its message is left out, because it quotes the text. */
+    public static Optional<String> positionIn(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(10)
+                .flatMap(cause -> cause instanceof JsonProcessingException json
+                        ? Stream.ofNullable(json.getLocation())
+                        : Stream.empty())
+                .findFirst()
+                .map(at -> "no valid JSON at line " + at.getLineNr() + ", column " + at.getColumnNr());
     }
 
     public static Map<String, String> properties(Path file) {
         Properties properties = new Properties();
+        byte[] bytes = bytes(file);
+        int first = Arrays.equals(Arrays.copyOf(bytes, BYTE_ORDER_MARK.length), BYTE_ORDER_MARK)
+                ? BYTE_ORDER_MARK.length
+                : 0;
         try {
-            properties.load(new ByteArrayInputStream(bytes(file)));
+            properties.load(new ByteArrayInputStream(bytes, first, bytes.length - first));
         } catch (IOException | IllegalArgumentException e) {
             throw CommandException.unreadable(file, e);
         }

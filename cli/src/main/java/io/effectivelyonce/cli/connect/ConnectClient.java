@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** What the commands ask of Connect. Each change can be repeated. */
@@ -40,9 +41,15 @@ public final class ConnectClient {
                 .orElseThrow(() -> new CommandException("there is no connector '" + name + "'; Connect has " + all));
     }
 
-    /** The installed versions of a connector's class. */
+    /** The options that the workers' version of a converter, transform or predicate has. */
+    public Set<String> options(String className) {
+        return Set.copyOf(http.get("/connector-plugins/" + URLEncoder.encode(className, UTF_8) + "/config")
+                .findValuesAsText("name"));
+    }
+
+    /** The installed versions of a plugin's class. */
     public List<String> versions(String className) {
-        return http.get("/connector-plugins")
+        return http.get("/connector-plugins?connectorsOnly=false")
                 .valueStream()
                 .filter(plugin -> plugin.path("class").asText().equals(className))
                 .map(plugin -> plugin.path("version").asText())
@@ -61,6 +68,17 @@ public final class ConnectClient {
     public void resume(String name) {
         http.send("PUT", path(name, "resume"), null);
         awaitState(name, "resumed", connector -> !connector.is("STOPPED") && !connector.is("PAUSED"));
+    }
+
+    /** Lets a stopped connector go on as it was: paused if it was paused, and otherwise running. Returns whether it runs. */
+    public boolean restore(Connector before) {
+        if (!before.is("PAUSED")) {
+            resume(before.name());
+            return true;
+        }
+        http.send("PUT", path(before.name(), "pause"), null);
+        awaitState(before.name(), "paused", connector -> connector.is("PAUSED"));
+        return false;
     }
 
     public void restartFailed(String name) {

@@ -37,6 +37,11 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
                 .isPresent();
     }
 
+    /** Whether stopping and resuming it makes tasks read that don't read now. */
+    public boolean isStandingStill() {
+        return !is("PAUSED") && (!is("RUNNING") || !failures().isEmpty());
+    }
+
     public List<String> taskStates() {
         return status.map(node -> node.path("tasks").findValuesAsText("state")).orElse(List.of());
     }

@@ -3,46 +3,124 @@ package io.effectivelyonce.cli.connect;
 import io.effectivelyonce.cli.output.CommandException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.kafka.connect.components.Versioned;
 
-/** Finds converters, transforms and config providers among the command's own jars, and then in a worker's {@code plugin.path}. */
+/**
+ * Finds converters, transforms and config providers: Kafka's transforms in the worker's own jars if those are at hand, then among the
+ * command's jars, and then in the worker's {@code plugin.path}.
+ */
 public final class Plugins {
+
+    private static final Pattern KAFKA_JAR = Pattern.compile("(connect-transforms|kafka-clients)-(\\d.*)\\.jar");
+
+    /**
+     * A plugin that is not configured yet.
+     *
+     * @param version empty if it has none
+     * @param bundled whether the command has brought it, so that the worker's may be another version
+     */
+    public record Loaded<T>(T plugin, String version, boolean bundled) {}
+
     private final List<Path> path;
+    private final List<Path> kafkaJars;
+    private final ClassLoader first;
     private List<ClassLoader> installed;
 
-    Plugins(List<Path> path) {
+    /** @param libs where the worker's own jars may be, apart from the path */
+    Plugins(List<Path> path, List<Path> libs) {
         this.path = path;
+        this.kafkaJars = Stream.concat(path.stream(), libs.stream())
+                .map(folder -> entries(folder).stream()
+                        .filter(file ->
+                                KAFKA_JAR.matcher(file.getFileName().toString()).matches())
+                        .toList())
+                .filter(jars -> jars.size() == 2)
+                .findFirst()
+                .orElse(List.of());
+        this.first = kafkaJars.isEmpty() ? Plugins.class.getClassLoader() : new PluginLoader(kafkaJars, true);
     }
 
     /** Makes and configures a plugin, given by its class or by an alias as Connect takes them. */
     public <T> T create(Class<T> kind, String name, Consumer<T> configure) {
-        Class<? extends T> type = find(kind, name, Plugins.class.getClassLoader())
-                .or(() -> installed().stream()
-                        .flatMap(loader -> find(kind, name, loader).stream())
-                        .findFirst())
-                .orElseThrow(() -> new CommandException(
-                        name + " is not installed here; name the folder with the worker's plugins in --plugin-path"));
+        return configured(load(kind, name, "").plugin(), configure);
+    }
+
+    /** Makes a plugin in the version that its {@code plugin.version} allows. */
+    public <T> Loaded<T> load(Class<T> kind, String name, String pinned) {
+        Map<String, Loaded<T>> byVersion = new LinkedHashMap<>();
+        Consumer<Class<? extends T>> add = type -> {
+            Loaded<T> loaded = instance(type);
+            byVersion.putIfAbsent(loaded.version(), loaded);
+        };
+        find(kind, name, first).ifPresent(add);
+        if (byVersion.isEmpty() || !pinned.isEmpty()) {
+            installed().forEach(loader -> find(kind, name, loader).ifPresent(add));
+        }
+        if (byVersion.isEmpty()) {
+            throw new CommandException(
+                    name + " is not installed here; name the folder with the worker's plugins in --plugin-path");
+        }
+        return PluginVersions.choose(byVersion.keySet(), pinned)
+                .map(byVersion::get)
+                .orElseThrow(() ->
+                        CommandException.refused(name + " is pinned to version " + pinned + ", and this machine has "
+                                + byVersion.keySet() + "; name the folder with that version in --plugin-path"));
+    }
+
+    public static <T> T configured(T plugin, Consumer<T> configure) {
+        return inContextOf(plugin.getClass(), () -> {
+            configure.accept(plugin);
+            return plugin;
+        });
+    }
+
+    private <T> Loaded<T> instance(Class<? extends T> type) {
+        return inContextOf(type, () -> {
+            T plugin = type.getConstructor().newInstance();
+            boolean bundled = Plugins.class.getClassLoader().equals(type.getClassLoader());
+            if (!bundled && first.equals(type.getClassLoader())) {
+                // the class would report the version of the command's client
+                String jar = kafkaJars.get(0).getFileName().toString();
+                return new Loaded<>(plugin, KAFKA_JAR.matcher(jar).replaceFirst("$2"), false);
+            }
+            String version = plugin instanceof Versioned versioned ? versioned.version() : null;
+            return new Loaded<>(plugin, Objects.toString(version, ""), bundled);
+        });
+    }
+
+    private interface Loading<T> {
+        T run() throws ReflectiveOperationException;
+    }
+
+    private static <T> T inContextOf(Class<?> type, Loading<T> loading) {
         ClassLoader before = Thread.currentThread().getContextClassLoader();
         Thread.currentThread().setContextClassLoader(type.getClassLoader());
         try {
-            T plugin = type.getConstructor().newInstance();
-            configure.accept(plugin);
-            return plugin;
+            return loading.run();
         } catch (ReflectiveOperationException | LinkageError e) {
-            throw new CommandException(name + " can't be loaded (" + e + "); add the jars that it needs to CLASSPATH");
+            throw unloadable(type.getName(), e);
         } finally {
             Thread.currentThread().setContextClassLoader(before);
         }
+    }
+
+    private static CommandException unloadable(String name, Throwable cause) {
+        return new CommandException(
+                name + " can't be loaded (" + cause + "); add the jars that it needs to its folder");
     }
 
     /** Whether a configuration means this class, whose simple name may be written without the suffix. */
@@ -53,14 +131,18 @@ public final class Plugins {
     }
 
     private static <T> Optional<Class<? extends T>> find(Class<T> kind, String name, ClassLoader loader) {
-        if (!name.contains(".")) {
-            return ServiceLoader.load(kind, loader).stream()
-                    .<Class<? extends T>>map(ServiceLoader.Provider::type)
-                    .filter(type -> names(name, type, kind.getSimpleName()))
-                    .findFirst();
-        }
         try {
+            if (!name.contains(".")) {
+                return ServiceLoader.load(kind, loader).stream()
+                        .<Class<? extends T>>map(ServiceLoader.Provider::type)
+                        .filter(type -> names(name, type, kind.getSimpleName()))
+                        .findFirst();
+            }
             return Optional.of(Class.forName(name, false, loader).asSubclass(kind));
+        } catch (LinkageError e) {
+            throw unloadable(name, e);
+        } catch (ServiceConfigurationError e) {
+            return Optional.empty(); // another plugin of this folder is broken
         } catch (ClassNotFoundException e) {
             return Optional.empty();
         } catch (ClassCastException e) {
@@ -68,31 +150,49 @@ public final class Plugins {
         }
     }
 
+    /** Each folder in an entry of the path is a plugin. So are the jars beside them together, as when the entry is a plugin's own folder. */
     private List<ClassLoader> installed() {
         if (installed == null) {
             installed = new ArrayList<>();
-            for (Path folder : path.stream().filter(Files::isDirectory).toList()) {
-                try (Stream<Path> plugins = Files.list(folder)) {
-                    for (Path plugin : plugins.sorted().toList()) {
-                        installed.add(loader(plugin));
-                    }
-                } catch (IOException | UncheckedIOException e) {
-                    throw CommandException.unreadable(folder, e);
+            for (Path entry : path) {
+                List<Path> children = Files.isDirectory(entry) ? entries(entry) : List.of(entry);
+                children.stream()
+                        .filter(Files::isDirectory)
+                        .forEach(folder -> installed.add(new PluginLoader(jarsBelow(folder), false)));
+                if (children.stream().anyMatch(Plugins::isJar)) {
+                    List<Path> jars = new ArrayList<>(
+                            children.stream().filter(Plugins::isJar).toList());
+                    jars.addAll(entries(entry.resolve("lib")).stream()
+                            .filter(Plugins::isJar)
+                            .toList());
+                    installed.add(new PluginLoader(jars, false));
                 }
             }
         }
         return installed;
     }
 
-    private static ClassLoader loader(Path plugin) throws IOException {
-        List<URL> jars = new ArrayList<>();
-        try (Stream<Path> files = Files.walk(plugin, FileVisitOption.FOLLOW_LINKS)) {
-            for (Path jar : files.filter(file -> file.toString().endsWith(".jar"))
-                    .sorted()
-                    .toList()) {
-                jars.add(jar.toUri().toURL());
-            }
+    private static boolean isJar(Path file) {
+        return file.toString().endsWith(".jar");
+    }
+
+    /** None if it is no folder. */
+    private static List<Path> entries(Path folder) {
+        if (!Files.isDirectory(folder) || !Files.isReadable(folder)) {
+            return List.of();
         }
-        return new URLClassLoader(jars.toArray(URL[]::new), Plugins.class.getClassLoader());
+        try (Stream<Path> entries = Files.list(folder)) {
+            return entries.sorted().toList();
+        } catch (IOException | UncheckedIOException e) {
+            throw CommandException.unreadable(folder, e);
+        }
+    }
+
+    private static List<Path> jarsBelow(Path plugin) {
+        try (Stream<Path> files = Files.walk(plugin, FileVisitOption.FOLLOW_LINKS)) {
+            return files.filter(Plugins::isJar).sorted().toList();
+        } catch (IOException | UncheckedIOException e) {
+            throw CommandException.unreadable(plugin, e);
+        }
     }
 }

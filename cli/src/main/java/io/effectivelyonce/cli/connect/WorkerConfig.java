@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigTransformer;
 import org.apache.kafka.common.config.provider.ConfigProvider;
 
@@ -27,6 +28,7 @@ public final class WorkerConfig {
     private final Map<String, ConfigProvider> providers = new HashMap<>();
     private final Optional<String> bootstrap;
     private final Plugins plugins;
+    private final boolean given;
 
     /** The address and the folders, if given, replace those in the file. */
     public WorkerConfig(Optional<Path> file, Optional<String> bootstrap, List<Path> pluginPath) {
@@ -37,13 +39,19 @@ public final class WorkerConfig {
             // an aborted record must not be delivered to a sink that would never have seen it
             props.put("consumer.isolation.level", "read_committed");
         }
+        this.given = file.isPresent();
         this.bootstrap = bootstrap;
         this.plugins = new Plugins(
                 pluginPath.isEmpty()
                         ? OptionText.list(props, "plugin.path").stream()
                                 .map(Path::of)
                                 .toList()
-                        : pluginPath);
+                        : pluginPath,
+                Stream.concat(
+                                Stream.ofNullable(System.getenv("KAFKA_HOME")).map(Path::of),
+                                file.map(config -> config.toAbsolutePath().resolveSibling("..")).stream())
+                        .map(home -> home.resolve("libs"))
+                        .toList());
         for (String name : OptionText.list(props, "config.providers")) {
             Map<String, String> own = ConfigFiles.under("config.providers." + name + ".", props);
             providers.put(
@@ -62,6 +70,11 @@ public final class WorkerConfig {
     /** The resolved properties that begin with the prefix, without it. */
     public Map<String, String> under(String prefix) {
         return resolve(ConfigFiles.under(prefix, props));
+    }
+
+    /** The consumers' {@code auto.offset.reset}; empty if there is no file. */
+    public Optional<String> offsetReset(String byDefault) {
+        return given ? Optional.of(under("consumer.auto.offset.").getOrDefault("reset", byDefault)) : Optional.empty();
     }
 
     public Duration commitInterval() {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
@@ -22,6 +23,7 @@ import org.apache.kafka.common.header.Header;
  */
 public record DeadLetter(String connector, ConsumerRecord<byte[], byte[]> original, String reason, String message) {
     private static final String PREFIX = "__connect.errors.";
+    private static final Pattern EVENT = Pattern.compile("^event (?!without id: )(.*?): ");
 
     /** Empty if Connect's headers are missing. */
     static Optional<DeadLetter> of(ConsumerRecord<byte[], byte[]> queued) {
@@ -34,10 +36,21 @@ public record DeadLetter(String connector, ConsumerRecord<byte[], byte[]> origin
     }
 
     /** The same for each failure of a record, and different for the record at the same place of a recreated topic. */
-    static String identity(ConsumerRecord<byte[], byte[]> original) {
+    public static String identity(ConsumerRecord<byte[], byte[]> original) {
+        return Place.of(original) + ":" + checksum(original);
+    }
+
+    public static String checksum(ConsumerRecord<byte[], byte[]> original) {
         CRC32 content = new CRC32();
         Stream.of(original.key(), original.value()).filter(Objects::nonNull).forEach(content::update);
-        return Place.of(original) + ":" + Long.toHexString(content.getValue());
+        return Long.toHexString(content.getValue());
+    }
+
+    /** The id by which the sink has named the event. An id that has the separator in it is cut there. */
+    Optional<String> eventId() {
+        return Optional.of(EVENT.matcher(Place.removedFrom(message)))
+                .filter(Matcher::find)
+                .map(found -> found.group(1));
     }
 
     /** Connect appends its headers, beginning with the topic. */

@@ -1,10 +1,12 @@
 package io.effectivelyonce.cli.deadletters;
 
+import io.effectivelyonce.cli.kafka.OffsetRange;
+import io.effectivelyonce.cli.kafka.Place;
 import io.effectivelyonce.cli.output.CommandException;
-import io.effectivelyonce.cli.sink.Event;
 import io.effectivelyonce.cli.sink.Sink;
-import java.time.Instant;
-import java.util.Comparator;
+import io.effectivelyonce.sink.RecordException;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,22 +16,26 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /** The dead letters of a connector. A record that has failed several times counts once, with its last reason. */
 public final class DeadLetterQueue {
-    /** A dead letter that has had no effect since, and was not dismissed. */
-    public record Open(DeadLetter letter, Event event) {}
 
+    /** How many are kept whole, and how many without their contents. */
     private static final int MOST = 100_000;
 
-    private final Sink sink;
-    private final Map<String, DeadLetter> letters = new LinkedHashMap<>();
-    private long withoutHeaders;
+    private static final int MOST_REJECTIONS = 250_000;
 
-    /** Reads the queue, if there is one, and keeps the dead letters whose original record is wanted. */
-    public DeadLetterQueue(Sink sink, Instant since, Predicate<ConsumerRecord<byte[], byte[]>> wanted) {
-        this.sink = sink;
-        sink.reader()
-                .read(
-                        sink.reader().ranges(topic(sink).stream().toList(), since),
-                        batch -> batch.forEach(queued -> add(queued, wanted)));
+    private final String connector;
+    private final Map<String, DeadLetter> letters = new LinkedHashMap<>();
+    private final Map<String, Rejection> rejections = new HashMap<>();
+    private final Map<String, String> reasons = new HashMap<>();
+    private final Map<String, Long> ends = new HashMap<>();
+    private long withoutHeaders;
+    private boolean whole = true;
+
+    /** Reads the queue, if there is one, and keeps the contents of the dead letters whose original record is wanted. */
+    public DeadLetterQueue(Sink sink, Predicate<ConsumerRecord<byte[], byte[]>> wanted) {
+        this.connector = sink.name();
+        List<OffsetRange> ranges = sink.reader().ranges(topic(sink).stream().toList());
+        ranges.forEach(range -> ends.put(range.partition().toString(), range.until()));
+        sink.reader().read(ranges, batch -> batch.forEach(queued -> add(queued, wanted)));
     }
 
     public static Optional<String> topic(Sink sink) {
@@ -39,40 +45,64 @@ public final class DeadLetterQueue {
     private void add(ConsumerRecord<byte[], byte[]> queued, Predicate<ConsumerRecord<byte[], byte[]>> wanted) {
         Optional<DeadLetter> read = DeadLetter.of(queued);
         withoutHeaders += read.isEmpty() ? 1 : 0;
-        read.filter(letter -> letter.connector().equals(sink.name()) && wanted.test(letter.original()))
-                .ifPresent(letter -> letters.put(DeadLetter.identity(letter.original()), letter));
-        if (letters.size() > MOST) {
-            throw new CommandException(sink.name() + " has more than " + MOST + " dead letters; begin at a later time");
+        read.filter(letter -> letter.connector().equals(connector))
+                .ifPresent(letter -> add(letter, Place.of(queued), wanted.test(letter.original())));
+    }
+
+    private void add(DeadLetter letter, Place queuedAt, boolean wanted) {
+        String identity = DeadLetter.identity(letter.original());
+        if (wanted) {
+            letters.put(identity, letter);
         }
+        if (letters.size() > MOST) {
+            throw new CommandException(connector + " has more than " + MOST + " dead letters; begin at a later time");
+        }
+        if (wanted || rejections.size() < MOST_REJECTIONS || rejections.containsKey(identity)) {
+            rejections.merge(
+                    identity,
+                    new Rejection(
+                            queuedAt,
+                            reasons.computeIfAbsent(letter.reason(), reason -> reason),
+                            letter.eventId(),
+                            1,
+                            RecordException.saysProbablyDelivered(letter.message())),
+                    Rejection::followedBy);
+        } else {
+            whole = false;
+        }
+    }
+
+    /** The wanted ones. */
+    public Collection<DeadLetter> letters() {
+        return letters.values();
     }
 
     public Optional<DeadLetter> of(ConsumerRecord<byte[], byte[]> original) {
         return Optional.ofNullable(letters.get(DeadLetter.identity(original)));
     }
 
-    public List<ConsumerRecord<byte[], byte[]>> originals() {
-        return letters.values().stream().map(DeadLetter::original).toList();
+    /** By {@link DeadLetter#identity}. */
+    public Map<String, Rejection> rejections() {
+        return rejections;
+    }
+
+    /** Refuses a queue that is too long to know the dead letter of every record. */
+    public DeadLetterQueue requireWhole() {
+        if (!whole) {
+            throw new CommandException(
+                    connector + " has more than " + MOST_REJECTIONS
+                            + " dead letters, which is more than the command keeps; close the old ones, and delete them from the queue");
+        }
+        return this;
+    }
+
+    /** Where each partition of the queue ended when it was read. */
+    public Map<String, Long> ends() {
+        return ends;
     }
 
     /** How many records of the queue don't say where they come from. */
     public long withoutHeaders() {
         return withoutHeaders;
-    }
-
-    /** In the order of their offsets. */
-    public List<Open> open(Resolutions resolutions) {
-        List<ConsumerRecord<byte[], byte[]>> unresolved = originals().stream()
-                .filter(original -> resolutions
-                        .of(original)
-                        .filter(done -> done == Resolution.REDRIVEN || done == Resolution.DISMISSED)
-                        .isEmpty())
-                .sorted(Comparator.comparingLong(ConsumerRecord::offset))
-                .toList();
-        return unresolved.isEmpty()
-                ? List.of()
-                : sink.events().lookUp(unresolved).stream()
-                        .filter(event -> !event.finding().isDone())
-                        .map(event -> new Open(of(event.raw()).orElseThrow(), event))
-                        .toList();
     }
 }

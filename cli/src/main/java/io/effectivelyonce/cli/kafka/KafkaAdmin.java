@@ -70,6 +70,17 @@ public final class KafkaAdmin implements AutoCloseable {
         result(admin.alterConsumerGroupOffsets(group, offsets).all());
     }
 
+    /** False if the principal lacks the right, in which case {@link #topics} leaves the topic out even if it exists. */
+    public boolean mayDescribe(String topic) {
+        return result(admin.describeTopics(List.of(topic))
+                .topicNameValues()
+                .get(topic)
+                .toCompletionStage()
+                .handle((description, failure) -> !(failure instanceof AuthorizationException
+                        || (failure != null && failure.getCause() instanceof AuthorizationException)))
+                .toCompletableFuture());
+    }
+
     /** Creates a topic that keeps the last record of each key, unless it exists. */
     public void createCompacted(String topic) {
         if (!topics().contains(topic)) {

@@ -56,6 +56,16 @@ public record Place(TopicPartition partition, long offset) {
                 Optional.empty());
     }
 
+    /** The same record with another value. */
+    public static ConsumerRecord<byte[], byte[]> withValue(ConsumerRecord<byte[], byte[]> record, byte[] value) {
+        return of(record)
+                .record(
+                        record.timestamp(),
+                        record.key(),
+                        value,
+                        List.of(record.headers().toArray()));
+    }
+
     @Override
     public String toString() {
         return partition.topic() + ":" + partition.partition() + ":" + offset;

@@ -9,12 +9,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The output of a command: text as it comes, or one JSON object at the end. Progress goes to the standard error. */
 public final class Report implements AutoCloseable {
     private static final Duration PROGRESS_EVERY = Duration.ofSeconds(3);
+    private static final int SUMMARY_ROWS = 20;
+    private static final Pattern SENTENCE = Pattern.compile("  (why|would|risk|invalid|decisions|note): ");
 
     private final PrintWriter out;
     private final PrintWriter err;
@@ -38,6 +43,23 @@ public final class Report implements AutoCloseable {
     /** All rows have the same cells. */
     public void table(String name, List<Row> rows) {
         members.put(name, rows.stream().map(Row::json).toList());
+        printRows(rows);
+    }
+
+    /** The same, but the text has only the first rows of those that matter most. */
+    public void summary(String name, List<Row> rows, Predicate<Row> urgent) {
+        members.put(name, rows.stream().map(Row::json).toList());
+        if (rows.size() <= SUMMARY_ROWS) {
+            printRows(rows);
+            return;
+        }
+        printRows(Stream.concat(rows.stream().filter(urgent), rows.stream().filter(urgent.negate()))
+                .limit(SUMMARY_ROWS)
+                .toList());
+        print("and " + (rows.size() - SUMMARY_ROWS) + " more; --json lists all");
+    }
+
+    private void printRows(List<Row> rows) {
         if (rows.isEmpty()) {
             return;
         }
@@ -51,14 +73,17 @@ public final class Report implements AutoCloseable {
         print(aligned(headings, widths));
         for (Row row : rows) {
             print(aligned(row.texts(), widths));
-            row.linesBelow().forEach(this::print);
+            row.linesBelow()
+                    .forEach(line ->
+                            printWrapped(line, "    ", SENTENCE.matcher(line).lookingAt()));
         }
     }
 
     public void note(String sentence) {
         notes.add(sentence);
         separate();
-        print(sentence);
+        // a command stays on one line, so that it can be pasted
+        printWrapped(sentence, "", !sentence.contains("effectively-once ") && !sentence.contains(", add: "));
     }
 
     /** To be called when work begins that reports its progress. */
@@ -85,6 +110,14 @@ public final class Report implements AutoCloseable {
                         i -> texts.get(i) + " ".repeat(widths[i] - texts.get(i).length()))
                 .collect(Collectors.joining("  "))
                 .stripTrailing();
+    }
+
+    private void printWrapped(String line, String indent, boolean mayWrap) {
+        String columns = System.getenv().getOrDefault("COLUMNS", "");
+        (mayWrap && columns.matches("[1-9]\\d{1,3}")
+                        ? Texts.wrapped(line, Integer.parseInt(columns), indent)
+                        : List.of(line))
+                .forEach(this::print);
     }
 
     private void separate() {

@@ -23,6 +23,11 @@ public final class Row {
         return this;
     }
 
+    /** Whether it has a value of this name below it. */
+    public boolean has(String name) {
+        return !Objects.toString(below.get(name), "").isEmpty();
+    }
+
     List<String> headings() {
         return cells.keySet().stream()
                 .map(name -> name.toUpperCase(Locale.ROOT))

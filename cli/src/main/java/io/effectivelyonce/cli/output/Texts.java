@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +35,23 @@ public final class Texts {
                         .chars()
                         .mapToObj(unit -> unit == '\n' ? "\\n" : "\\u%04x".formatted(unit))
                         .collect(Collectors.joining())));
+    }
+
+    /** The text in lines that are broken between words. */
+    static List<String> wrapped(String text, int columns, String indent) {
+        List<String> lines = new ArrayList<>();
+        String rest = text;
+        while (rest.length() > columns) {
+            int cut = rest.lastIndexOf(' ', columns);
+            cut = cut > indent.length() ? cut : rest.indexOf(' ', columns);
+            if (cut < 0) {
+                break;
+            }
+            lines.add(rest.substring(0, cut));
+            rest = indent + rest.substring(cut + 1);
+        }
+        lines.add(rest);
+        return lines;
     }
 
     /** Null stays null. */

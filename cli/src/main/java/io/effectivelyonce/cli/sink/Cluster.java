@@ -41,6 +41,14 @@ public final class Cluster implements AutoCloseable {
         return worker;
     }
 
+    synchronized WorkersPlugins plugins() {
+        return new WorkersPlugins(worker.plugins(), options.connect.map(address -> connect()));
+    }
+
+    Report report() {
+        return report;
+    }
+
     public ConnectClient connect() {
         if (connect == null) {
             String address = options.connect.orElseThrow(() -> CommandException.usage(

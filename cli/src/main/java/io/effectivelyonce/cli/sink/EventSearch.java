@@ -1,15 +1,20 @@
 package io.effectivelyonce.cli.sink;
 
+import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.Place;
 import io.effectivelyonce.cli.kafka.TopicReader;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Texts;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
 import picocli.CommandLine.Option;
@@ -17,6 +22,7 @@ import picocli.CommandLine.Option;
 /** The options that choose events of a topic, and the search for them. */
 public final class EventSearch {
     private static final int MOST = 1_000;
+    private static final Pattern UUID_TEXT = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
     @Option(
             names = "--key",
@@ -42,8 +48,26 @@ public final class EventSearch {
             description = "Search only from this time on, such as 2h, 3d or 2026-12-01T08:00:00Z.")
     Instant since = Instant.EPOCH;
 
+    private final Map<Events, Set<String>> storedIds = new HashMap<>();
+
+    /** The ids as they were typed. */
     public Set<String> ids() {
         return ids;
+    }
+
+    /** The ids as a sink stores them. */
+    public Set<String> ids(Events sink) {
+        return storedIds.computeIfAbsent(
+                sink, absent -> ids.stream().map(sink::storedId).collect(Collectors.toCollection(LinkedHashSet::new)));
+    }
+
+    public Set<Place> places() {
+        return places;
+    }
+
+    /** Whether this very event is named, and not only its key. */
+    public boolean names(Event event, Events sink) {
+        return places.contains(event.place()) || (!ids.isEmpty() && hasId(event.raw(), List.of(sink)));
     }
 
     public Instant since() {
@@ -63,8 +87,13 @@ public final class EventSearch {
     /** The records of a topic that are chosen in the eyes of any of its readers. */
     public List<ConsumerRecord<byte[], byte[]>> in(String topic, TopicReader reader, List<Events> sinks) {
         if (keys.isEmpty() && ids.isEmpty()) {
+            List<OffsetRange> all = reader.ranges(List.of(topic));
             return places.stream()
                     .filter(place -> place.partition().topic().equals(topic))
+                    // the dead letter of an expired record may be left
+                    .filter(place -> all.stream()
+                            .noneMatch(range ->
+                                    range.partition().equals(place.partition()) && place.offset() < range.from()))
                     .map(reader::at)
                     .toList();
         }
@@ -94,8 +123,15 @@ public final class EventSearch {
 
     private boolean hasId(ConsumerRecord<byte[], byte[]> record, List<Events> sinks) {
         Header header = record.headers().lastHeader("id");
-        return (header != null && ids.contains(Texts.of(header.value())))
+        String inHeader = header == null ? null : Texts.of(header.value());
+        return (inHeader != null && ids.stream().anyMatch(id -> isSame(id, inHeader)))
                 || sinks.stream()
-                        .anyMatch(sink -> sink.id(record).filter(ids::contains).isPresent());
+                        .anyMatch(sink ->
+                                sink.id(record).filter(ids(sink)::contains).isPresent());
+    }
+
+    private static boolean isSame(String typed, String id) {
+        return typed.equals(id)
+                || (typed.equalsIgnoreCase(id) && UUID_TEXT.matcher(id).matches());
     }
 }

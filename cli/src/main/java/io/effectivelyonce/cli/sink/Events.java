@@ -1,14 +1,21 @@
 package io.effectivelyonce.cli.sink;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.Finding;
+import io.effectivelyonce.sink.inspect.Reach;
 import io.effectivelyonce.sink.inspect.SinkInspector;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -18,6 +25,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 /** Reads records of Kafka as one connector does, and asks its sink about them. */
 public final class Events {
     private static final int BATCH = 2_000;
+    private static final Pattern TEXT_CONVERTER = Pattern.compile("(?i)json|string|bytearray");
 
     private final RecordDecoder decoder;
     private final SinkInspector<?> inspector;
@@ -34,6 +42,16 @@ public final class Events {
      */
     public Optional<SinkRecord> decode(ConsumerRecord<byte[], byte[]> raw) {
         return decoder.decode(raw);
+    }
+
+    /** Whether the converters and transforms take it. */
+    public boolean isReadable(ConsumerRecord<byte[], byte[]> raw) {
+        try {
+            decoder.decode(raw);
+            return true;
+        } catch (RecordException e) {
+            return false;
+        }
     }
 
     /** As much of the record as can be read. It identifies the event, and must not be written. */
@@ -75,15 +93,13 @@ public final class Events {
     public List<Event> lookUp(List<ConsumerRecord<byte[], byte[]>> records) {
         List<Event> events = new ArrayList<>();
         for (int from = 0; from < records.size(); from += BATCH) {
-            List<ConsumerRecord<byte[], byte[]>> batch = records.subList(from, Math.min(records.size(), from + BATCH));
             List<SinkRecord> decoded = new ArrayList<>();
-            List<Optional<Evidence>> early =
-                    batch.stream().map(raw -> decodeInto(decoded, raw)).toList();
+            List<Function<Iterator<Evidence>, Event>> waiting =
+                    records.subList(from, Math.min(records.size(), from + BATCH)).stream()
+                            .map(raw -> decodeInto(decoded, raw))
+                            .toList();
             Iterator<Evidence> found = inspector.lookUp(decoded).iterator();
-            for (int i = 0; i < batch.size(); i++) {
-                events.add(
-                        new Event(batch.get(i), id(batch.get(i)), early.get(i).orElseGet(found::next)));
-            }
+            waiting.forEach(event -> events.add(event.apply(found)));
         }
         return events;
     }
@@ -95,16 +111,52 @@ public final class Events {
                 .flatMap(table -> table.find(List.of(id)).values().stream().findAny());
     }
 
-    /** Adds the record to the list, or returns why it never reaches the sink. */
-    private Optional<Evidence> decodeInto(List<SinkRecord> decoded, ConsumerRecord<byte[], byte[]> raw) {
+    /** A binary format would take the bytes of a JSON text for some other value. */
+    public void requireFormatOfTopic(Path file, byte[] value) {
+        if (!TEXT_CONVERTER.matcher(decoder.valueConverter()).find() && isJson(value)) {
+            throw CommandException.refused(file + " is JSON, but the connector reads values with "
+                    + decoder.valueConverter() + "; give the bytes that a producer would write");
+        }
+    }
+
+    private static boolean isJson(byte[] value) {
+        try {
+            return new ObjectMapper().readTree(value).isContainerNode();
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** The stored form of an id that the operator has typed. */
+    public String storedId(String typed) {
+        return inspector.storedId(typed);
+    }
+
+    /** What a record writes; empty if it writes nothing. */
+    public Optional<Reach> reach(ConsumerRecord<byte[], byte[]> raw) {
+        try {
+            return decoder.decode(raw).flatMap(inspector::reach);
+        } catch (RecordException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Adds the record to the list if it reaches the sink. Returns what makes its event from the sink's answers for that list. */
+    private Function<Iterator<Evidence>, Event> decodeInto(
+            List<SinkRecord> decoded, ConsumerRecord<byte[], byte[]> raw) {
         try {
             Optional<SinkRecord> record = decoder.decode(raw);
             record.ifPresent(decoded::add);
-            return record.isPresent()
-                    ? Optional.empty()
-                    : Optional.of(new Evidence(Finding.FILTERED, "a transform drops it"));
+            Optional<String> id = record.flatMap(inspector::eventId);
+            return found -> new Event(
+                    raw,
+                    id,
+                    record.isPresent() ? found.next() : new Evidence(Finding.FILTERED, "a transform drops it"),
+                    Optional.empty());
         } catch (RecordException e) {
-            return id(raw).flatMap(this::stored).or(() -> Optional.of(new Evidence(Finding.INVALID, e.getMessage())));
+            Optional<String> id = id(raw);
+            Evidence evidence = id.flatMap(this::stored).orElseGet(() -> new Evidence(Finding.INVALID, e.getMessage()));
+            return found -> new Event(raw, id, evidence, Optional.of(e.getMessage()));
         }
     }
 }

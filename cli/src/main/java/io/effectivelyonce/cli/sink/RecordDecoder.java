@@ -9,9 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.header.ConnectHeaders;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -24,21 +26,31 @@ import org.apache.kafka.connect.transforms.predicates.Predicate;
 final class RecordDecoder {
     private final Map<String, String> config;
     private final WorkerConfig worker;
+    private final WorkersPlugins plugins;
     private final Converter keys;
     private final Converter values;
     private final HeaderConverter headers;
     private final List<UnaryOperator<SinkRecord>> transforms;
 
-    RecordDecoder(Map<String, String> config, WorkerConfig worker) {
+    RecordDecoder(Map<String, String> config, WorkerConfig worker, WorkersPlugins plugins) {
         this.config = config;
         this.worker = worker;
-        this.keys = converter(Converter.class, "key.converter", (plugin, options) -> plugin.configure(options, true));
-        this.values =
-                converter(Converter.class, "value.converter", (plugin, options) -> plugin.configure(options, false));
-        this.headers = converter(HeaderConverter.class, "header.converter", (plugin, options) -> {
-            options.put("converter.type", "header");
-            plugin.configure(options);
-        });
+        this.plugins = plugins;
+        this.keys = converter(
+                Converter.class,
+                "key.converter",
+                Converter::config,
+                (plugin, options) -> plugin.configure(options, true));
+        this.values = converter(
+                Converter.class,
+                "value.converter",
+                Converter::config,
+                (plugin, options) -> plugin.configure(options, false));
+        this.headers =
+                converter(HeaderConverter.class, "header.converter", HeaderConverter::config, (plugin, options) -> {
+                    options.put("converter.type", "header");
+                    plugin.configure(options);
+                });
         this.transforms = OptionText.list(config, "transforms").stream()
                 .map(this::transform)
                 .toList();
@@ -65,6 +77,10 @@ final class RecordDecoder {
         } catch (RecordException e) {
             return Optional.empty();
         }
+    }
+
+    String valueConverter() {
+        return values.getClass().getSimpleName();
     }
 
     SchemaAndValue key(ConsumerRecord<byte[], byte[]> raw) {
@@ -98,18 +114,24 @@ final class RecordDecoder {
         try {
             return work.get();
         } catch (RuntimeException e) {
-            throw new RecordException(name + " fails with " + e.getClass().getSimpleName());
+            throw new RecordException(name + " fails with " + e.getClass().getSimpleName()
+                    + ConfigFiles.positionIn(e).map(position -> ": " + position).orElse(""));
         }
     }
 
     /** A connector that names a converter inherits none of the worker's options for it. */
-    private <T> T converter(Class<T> kind, String option, BiConsumer<T, Map<String, String>> configure) {
+    private <T> T converter(
+            Class<T> kind,
+            String option,
+            Function<T, ConfigDef> definition,
+            BiConsumer<T, Map<String, String>> configure) {
         Map<String, String> own = config.containsKey(option) ? ConfigFiles.under(option, config) : worker.under(option);
         if (!own.containsKey("")) {
             throw CommandException.usage("the connector uses the worker's " + option + "; give --worker-config");
         }
-        return worker.plugins()
-                .create(kind, own.get("").trim(), plugin -> configure.accept(plugin, ConfigFiles.under(".", own)));
+        Map<String, String> options = ConfigFiles.under(".", own);
+        return plugins.create(
+                kind, own.get("").trim(), options, definition, plugin -> configure.accept(plugin, options));
     }
 
     @SuppressWarnings("unchecked") // a transform returns the kind of record that it is given
@@ -118,8 +140,12 @@ final class RecordDecoder {
         Optional<Predicate<SinkRecord>> condition =
                 Optional.ofNullable(options.remove("predicate")).map(this::predicate);
         boolean negate = Boolean.parseBoolean(options.remove("negate"));
-        Transformation<SinkRecord> transform = worker.plugins()
-                .create(Transformation.class, OptionText.text(options, "type"), plugin -> plugin.configure(options));
+        Transformation<SinkRecord> transform = plugins.create(
+                Transformation.class,
+                OptionText.text(options, "type"),
+                options,
+                plugin -> plugin.config(),
+                plugin -> plugin.configure(options));
         return record -> stage(
                 "transform " + name,
                 () -> condition.isEmpty() || condition.get().test(record) != negate ? transform.apply(record) : record);
@@ -128,7 +154,11 @@ final class RecordDecoder {
     @SuppressWarnings("unchecked") // a predicate takes any kind of record
     private Predicate<SinkRecord> predicate(String name) {
         Map<String, String> options = ConfigFiles.under("predicates." + name + ".", config);
-        return worker.plugins()
-                .create(Predicate.class, OptionText.text(options, "type"), plugin -> plugin.configure(options));
+        return plugins.create(
+                Predicate.class,
+                OptionText.text(options, "type"),
+                options,
+                plugin -> plugin.config(),
+                plugin -> plugin.configure(options));
     }
 }

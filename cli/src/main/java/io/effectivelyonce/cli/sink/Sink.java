@@ -11,10 +11,10 @@ import io.effectivelyonce.sink.inspect.InspectorProvider;
 import io.effectivelyonce.sink.inspect.SinkInspector;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
@@ -62,7 +62,8 @@ public final class Sink implements AutoCloseable {
 
     public Events events() {
         if (events == null) {
-            events = new Events(configured(config -> new RecordDecoder(config, worker())), inspector());
+            events = new Events(
+                    configured(config -> new RecordDecoder(config, worker(), cluster.plugins())), inspector());
         }
         return events;
     }
@@ -82,6 +83,10 @@ public final class Sink implements AutoCloseable {
 
     public KafkaAdmin admin() {
         return cluster.admin(connector);
+    }
+
+    public void progress(String activity, long done, long total) {
+        cluster.report().progress(activity, done, total);
     }
 
     public TopicReader reader() {
@@ -108,11 +113,19 @@ public final class Sink implements AutoCloseable {
         return group.isEmpty() ? "connect-" + name() : group;
     }
 
-    /** For each partition the offset that is committed now; 0 if none is. */
-    public ToLongFunction<TopicPartition> committed() {
-        Map<TopicPartition, OffsetAndMetadata> commits = commits();
-        return partition ->
-                commits.containsKey(partition) ? commits.get(partition).offset() : 0;
+    /** Where it is now. */
+    public Positions positions() {
+        Map<TopicPartition, Long> committed = new HashMap<>();
+        commits().forEach((partition, commit) -> committed.put(partition, commit.offset()));
+        return new Positions(committed, offsetReset().orElse(Positions.EARLIEST), connector.is("RUNNING"));
+    }
+
+    /** Empty if it is the worker's, whose properties are not given. */
+    public Optional<String> offsetReset() {
+        return Optional.of(option("consumer.override.auto.offset.reset"))
+                .filter(own -> !own.isEmpty())
+                .or(() -> worker().offsetReset(Positions.EARLIEST))
+                .map(word -> word.strip().toLowerCase(Locale.ROOT));
     }
 
     /** What the connector's own validation finds from this machine. */
@@ -126,7 +139,7 @@ public final class Sink implements AutoCloseable {
     }
 
     /** Another version could write what the workers' version doesn't expect. */
-    void requireWorkersVersion() {
+    public void requireWorkersVersion() {
         if (connector.status().isPresent()) {
             SinkConnector own = provider.connector();
             List<String> installed = cluster.connect().versions(own.getClass().getName());

@@ -1,13 +1,13 @@
 package io.effectivelyonce.cli.status;
 
 import io.effectivelyonce.cli.deadletters.DeadLetterQueue;
-import io.effectivelyonce.cli.deadletters.Resolutions;
+import io.effectivelyonce.cli.evidence.Assessment;
+import io.effectivelyonce.cli.evidence.SinkEvidence;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.core.config.OptionText;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -57,10 +57,12 @@ final class OpenEvents {
     }
 
     private long openDeadLetters() {
-        DeadLetterQueue queue = new DeadLetterQueue(sink, Instant.EPOCH, original -> true);
-        try (Resolutions resolutions = new Resolutions(sink)) {
-            return queue.open(resolutions).size() + queue.withoutHeaders();
-        }
+        SinkEvidence evidence = new SinkEvidence(sink, original -> true);
+        evidence.hidden().ifPresent(why -> {
+            throw new CommandException(why);
+        });
+        return evidence.deadLetters().stream().filter(Assessment::isOpen).count()
+                + evidence.queue().withoutHeaders();
     }
 
     private long requestsInDoubt() {

@@ -3,6 +3,7 @@ package io.effectivelyonce.jdbc.claims;
 import io.effectivelyonce.database.OnDemandConnection;
 import io.effectivelyonce.jdbc.config.ClaimsConfig;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
+import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.event.EventId;
 import io.effectivelyonce.sink.inspect.EventTable;
@@ -26,23 +27,44 @@ public final class StoredClaims implements EventTable {
     private final ClaimsConfig claims;
     private final OnDemandConnection database;
     private final ClaimsTable table;
+    private final Optional<OffsetsTable> offsets;
     private final TransactionStart.Factory transactions;
+    private boolean exists;
 
-    /** The configuration has claims, and stores no offsets. */
+    /** The configuration has claims, and stores no offsets. The offsets table shows whether a missing claims table was lost. */
     public StoredClaims(
             JdbcSinkConfig config,
             OnDemandConnection database,
             ClaimsTable table,
+            Optional<OffsetsTable> offsets,
             TransactionStart.Factory transactions) {
         this.config = config;
         this.claims = config.claims().orElseThrow();
         this.database = database;
         this.table = table;
+        this.offsets = offsets;
         this.transactions = transactions;
     }
 
     @Override
+    public String consumer() {
+        return claims.consumer();
+    }
+
+    /** A task creates the table with its first transaction. */
+    private boolean exists() {
+        exists = exists
+                || database.run(
+                        "looking for claims table " + claims.table(),
+                        connection -> config.connection().database().exists(connection, claims.table()));
+        return exists;
+    }
+
+    @Override
     public Map<String, Evidence> find(Collection<String> ids) {
+        if (!exists()) {
+            return Map.of();
+        }
         List<EventId> valid = ids.stream().flatMap(this::valid).toList();
         Map<String, Evidence> found = new HashMap<>();
         database.run("reading claims table " + claims.table(), connection -> table.find(connection, valid))
@@ -57,7 +79,11 @@ public final class StoredClaims implements EventTable {
         Optional<LocalDate> day = claims.retention()
                 .flatMap(kept -> config.eventTime())
                 .map(time -> LocalDate.ofInstant(time.of(record, event.asUuid()), ZoneOffset.UTC));
+        boolean prepared = exists();
         database.run("claiming the event", connection -> {
+            if (!prepared) {
+                table.prepare(connection, false, offsets);
+            }
             TransactionStart begin = transactions.on(connection);
             connection.setAutoCommit(false);
             begin.createPartitions(day.stream().toList());
@@ -82,6 +108,7 @@ public final class StoredClaims implements EventTable {
     /** The day before which claims may have been deleted. */
     public LocalDate cutoff() {
         return claims.retention()
+                .filter(kept -> exists())
                 .flatMap(kept -> database.run("reading the retention cutoff", table::cutoff))
                 .orElse(LocalDate.MIN);
     }

@@ -10,6 +10,7 @@ import io.effectivelyonce.sink.inspect.Finding;
 import io.effectivelyonce.sink.inspect.RequestsInDoubt;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -23,6 +24,7 @@ public final class StoredRequests implements EventTable, RequestsInDoubt, AutoCl
     private static final String IN_DOUBT =
             "(status = 'unknown' OR (status = 'sending' AND lease_until < current_timestamp(6)))";
     private static final String FIND = "SELECT event_id, status, updated_at FROM %s WHERE ";
+    private static final String ANY = "SELECT 1 FROM %s WHERE consumer = ? LIMIT 1";
     private static final String LIST =
             "SELECT event_id, attempt, coalesce(in_doubt_since, updated_at), coalesce(request, '') FROM %s WHERE consumer = ? AND "
                     + IN_DOUBT + " ORDER BY 3, 1";
@@ -34,11 +36,44 @@ public final class StoredRequests implements EventTable, RequestsInDoubt, AutoCl
     private final DeliveryTableConfig config;
     private final OnDemandConnection database;
     private final TableRetention retention;
+    private final AgeLimits limits;
+    private boolean exists;
 
     public StoredRequests(DeliveryTableConfig config, AgeLimits limits, String application) {
         this.config = config;
         this.database = new OnDemandConnection(config.connection(application));
         this.retention = new TableRetention(config, limits);
+        this.limits = limits;
+    }
+
+    /** How far back the table reaches. */
+    public static final class Coverage {
+        private final AgeCheck ages;
+        private final boolean hasRows;
+
+        private Coverage(AgeCheck ages, boolean hasRows) {
+            this.ages = ages;
+            this.hasRows = hasRows;
+        }
+
+        /** Whether the record of a claim without a row is too old. */
+        public Optional<ClaimAnswer.TooOld> tooOld(Claim claim) {
+            return ages.check(claim);
+        }
+
+        /** Whether the table was in use when the claim's record was made. */
+        public boolean covers(Claim claim) {
+            return hasRows && claim.recordTime().filter(ages.began()::isBefore).isPresent();
+        }
+
+        public Optional<Instant> began() {
+            return hasRows ? Optional.of(ages.began()) : Optional.empty();
+        }
+    }
+
+    @Override
+    public String consumer() {
+        return config.consumer();
     }
 
     @Override
@@ -60,20 +95,35 @@ public final class StoredRequests implements EventTable, RequestsInDoubt, AutoCl
         return switch (RequestStatus.of(status)) {
             case SENT -> Finding.APPLIED;
             case SENDING, UNKNOWN -> Finding.IN_DOUBT;
-            case NOT_DONE, REJECTED -> Finding.NOT_APPLIED;
+            case NOT_DONE, REJECTED -> Finding.ABSENT;
         };
     }
 
-    /** Whether the record of a claim without a row is too old. */
-    public Optional<ClaimAnswer.TooOld> tooOld(Claim claim) {
-        return database.run("reading " + config, connection -> retention.ageCheck(connection, config.consumer()))
-                .check(claim);
+    public Coverage coverage() {
+        if (!exists()) {
+            return new Coverage(new AgeCheck(limits, Instant.now(), Instant.MIN), false);
+        }
+        return new Coverage(
+                database.run("reading " + config, connection -> retention.ageCheck(connection, config.consumer())),
+                !query(ANY, List.of(config.consumer()), row -> true).isEmpty());
+    }
+
+    private boolean exists() {
+        exists = exists
+                || database.run(
+                        "reading " + config, connection -> config.database().exists(connection, config.tableName()));
+        return exists;
     }
 
     @Override
     public void dismiss(String id, SinkRecord record) {
-        if (!database.run(
-                "using " + config, connection -> TableDialect.of(config).dismiss(connection, id))) {
+        boolean prepared = exists();
+        if (!database.run("using " + config, connection -> {
+            if (!prepared) {
+                new DeliveryTable(config).prepare(connection, false);
+            }
+            return TableDialect.of(config).dismiss(connection, id);
+        })) {
             throw new ConnectException(
                     "a task is sending event " + id + " at this moment; try again when it has an outcome");
         }
@@ -99,6 +149,9 @@ public final class StoredRequests implements EventTable, RequestsInDoubt, AutoCl
     }
 
     private <T> List<T> query(String sql, List<String> arguments, Sql.RowReader<T> reader) {
+        if (!exists()) {
+            return List.of();
+        }
         return database.run(
                 "using " + config, connection -> Sql.query(connection, withTable(sql), reader, arguments.toArray()));
     }

@@ -35,6 +35,10 @@ public final class EventIdExtractor {
         return selectors.stream().map(Selector::toString).collect(Collectors.joining(", "));
     }
 
+    public EventIdType type() {
+        return type;
+    }
+
     /** Whether ids say only where a record is, and nothing of its event. */
     public boolean isOfCoordinates() {
         return ofCoordinates.isPresent();

@@ -7,7 +7,10 @@ import org.apache.kafka.connect.sink.SinkRecord;
 
 /** The table in which a sink records events by their ids. */
 public interface EventTable {
-    /** What is recorded, for those of the ids that have a row. */
+    /** The name under which they are recorded. */
+    String consumer();
+
+    /** What is recorded, for those of the ids that have a row. A table that the sink has not created yet has none. */
     Map<String, Evidence> find(Collection<String> ids);
 
     /** Records an event as done, without its effect. */

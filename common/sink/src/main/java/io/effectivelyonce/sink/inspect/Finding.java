@@ -1,13 +1,21 @@
 package io.effectivelyonce.sink.inspect;
 
-/** What a sink knows of an event, and so what another delivery would do. */
+/** What a sink's target shows of an event today. It is one piece of evidence, and the command's rules say what follows from it. */
 public enum Finding {
-    /** It has had its effect, and would be a duplicate. */
+    /** The target has its claim, its delivery or its version, so it would be a duplicate. */
     APPLIED,
     /** The target has a newer version. */
     SUPERSEDED,
-    /** It would be recorded if it had had its effect, and it isn't. */
+    /** The sink's table has no row for its id, although it records the events of that time. */
     NOT_APPLIED,
+    /** The sink's table has no row for its id, and began to record after the record was made. */
+    UNCOVERED,
+    /** The target itself shows that the effect is absent: by a lower version, no document, or the status of a request. */
+    ABSENT,
+    /** The target lacks its document, which another record may have deleted. */
+    ABSENT_OR_DELETED,
+    /** It deletes a document that the target doesn't have. */
+    DELETED,
     /** The configuration excludes it. */
     FILTERED,
     /** The sink can't read it. */

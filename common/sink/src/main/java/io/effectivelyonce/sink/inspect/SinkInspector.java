@@ -43,6 +43,8 @@ public abstract class SinkInspector<E> implements AutoCloseable {
     /** The evidence for each of these events, none of which has a row in the {@link #table}. */
     protected abstract List<Evidence> examine(List<Read<E>> events);
 
+    protected abstract Reach reachOf(Read<E> read);
+
     protected abstract DetachedTask newTask(Map<String, String> props);
 
     public Optional<EventTable> table() {
@@ -80,6 +82,24 @@ public abstract class SinkInspector<E> implements AutoCloseable {
      */
     public final Optional<List<Effect>> preview(SinkRecord record) {
         return read(record).map(this::effects);
+    }
+
+    /** What a record writes; empty if it is filtered or invalid. */
+    public final Optional<Reach> reach(SinkRecord record) {
+        try {
+            return read(record).map(this::reachOf);
+        } catch (RecordException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** The stored form of an id that someone has typed. */
+    public final String storedId(String typed) {
+        try {
+            return ids.map(extractor -> extractor.type().parse(typed).text()).orElse(typed);
+        } catch (RecordException e) {
+            return typed;
+        }
     }
 
     /** The evidence for each record. What is stored comes first, because the configuration may have changed since. */

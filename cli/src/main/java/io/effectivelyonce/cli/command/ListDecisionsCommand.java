@@ -1,0 +1,68 @@
+package io.effectivelyonce.cli.command;
+
+import io.effectivelyonce.cli.decisions.Decision;
+import io.effectivelyonce.cli.decisions.DecisionTopic;
+import io.effectivelyonce.cli.decisions.Decisions;
+import io.effectivelyonce.cli.output.ExitCodes;
+import io.effectivelyonce.cli.output.Report;
+import io.effectivelyonce.cli.output.Row;
+import io.effectivelyonce.cli.output.Texts;
+import io.effectivelyonce.cli.sink.Cluster;
+import io.effectivelyonce.cli.sink.Sink;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "decisions",
+        description = "Lists who dismissed, corrected, skipped or reapplied what, when and why.",
+        footer = {"  effectively-once decisions", "  effectively-once decisions sink-business --since 7d --values"})
+final class ListDecisionsCommand extends AbstractCommand {
+
+    @Parameters(paramLabel = "CONNECTOR", description = ALL_BY_DEFAULT)
+    List<String> connectors = new ArrayList<>();
+
+    @Option(
+            names = "--since",
+            paramLabel = "TIME",
+            description = "Only those made from this time on, such as 2h or 3d.")
+    Instant since = Instant.EPOCH;
+
+    @Option(names = "--values", description = "Also show the corrected values.")
+    boolean values;
+
+    @Override
+    int run(Cluster cluster, Report report) {
+        List<Row> rows = new ArrayList<>();
+        List<String> hidden = new ArrayList<>();
+        for (Sink sink : cluster.sinks(connectors)) {
+            Decisions decisions = DecisionTopic.read(sink);
+            decisions.hidden().ifPresent(why -> hidden.add("cannot-know for " + sink.name() + ": " + why + "."));
+            decisions.all().stream()
+                    .filter(decision -> !decision.at().isBefore(since))
+                    .forEach(decision -> rows.add(row(sink, decision)));
+        }
+        report.table("decisions", rows);
+        hidden.forEach(report::note);
+        if (rows.isEmpty() && hidden.isEmpty()) {
+            report.note("No decision is stored.");
+        }
+        return ExitCodes.okIf(hidden.isEmpty());
+    }
+
+    private Row row(Sink sink, Decision decision) {
+        Row row = new Row()
+                .cell("connector", sink.name())
+                .cell("record", decision.place())
+                .cell("decision", decision.kind())
+                .cell("at", decision.at())
+                .below("id", decision.eventId())
+                .below("by", decision.author().map(Decision.Author::name))
+                .below("note", decision.author().map(Decision.Author::note))
+                .below("interrupted", decision.finished() ? null : true);
+        return values ? row.below("value", decision.value().map(value -> Texts.of(value.bytes()))) : row;
+    }
+}

@@ -1,0 +1,119 @@
+package io.effectivelyonce.cli.decisions;
+
+import io.effectivelyonce.cli.deadletters.Rejection;
+import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.output.Texts;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * Something that an operator did about a record. It is stored before it is carried out, and again when it is finished, so that an
+ * interrupted command leaves a trace.
+ *
+ * @param key tells it from all others
+ * @param record the record's {@link DeadLetter#identity}; empty for a request in doubt, of which only the id is known
+ * @param author empty if 0.2.0 stored it, which kept nothing but the record, the kind and the time
+ * @param value what replaces the record's value
+ * @param claim the consumer of the sink's table, with the time of the claim that a dismissal wrote or a repetition removed
+ * @param queueEnds where the partitions of the dead letter queue ended
+ */
+public record Decision(
+        String key,
+        Kind kind,
+        boolean finished,
+        Optional<String> record,
+        Optional<String> eventId,
+        Instant at,
+        Optional<Author> author,
+        Optional<Correction> value,
+        Optional<Claim> claim,
+        Map<String, Long> queueEnds) {
+
+    /** What was decided. */
+    public enum Kind {
+        DISMISSED,
+        REDRIVEN,
+        CORRECTED,
+        REAPPLIED,
+        SKIPPED,
+        /** The sink was made to read a record that was rejected, dismissed or skipped. */
+        REPLAYED,
+        SENT,
+        NOT_DONE;
+
+        /** Whether the command gives the record to the sink. */
+        public boolean writes() {
+            return this == REDRIVEN || this == CORRECTED || this == REAPPLIED;
+        }
+    }
+
+    /** Who decided, and why. */
+    public record Author(String name, String note) {}
+
+    /** A row of the sink's own table, with its time if that is known. */
+    public record Claim(String consumer, Optional<Instant> at) {}
+
+    /** A decision that is yet to be carried out. */
+    public static Decision intended(
+            Kind kind,
+            Optional<String> record,
+            Optional<String> eventId,
+            Instant at,
+            Author author,
+            Map<String, Long> queueEnds) {
+        return new Decision(
+                UUID.randomUUID().toString(),
+                kind,
+                false,
+                record,
+                eventId,
+                at,
+                Optional.of(author),
+                Optional.empty(),
+                Optional.empty(),
+                queueEnds);
+    }
+
+    public Decision done() {
+        return new Decision(key, kind, true, record, eventId, at, author, value, claim, queueEnds);
+    }
+
+    public Decision withValue(byte[] corrected) {
+        Optional<Correction> bytes = Optional.of(new Correction(corrected));
+        return new Decision(key, kind, finished, record, eventId, at, author, bytes, claim, queueEnds);
+    }
+
+    public Decision withClaim(Optional<Claim> row) {
+        return new Decision(key, kind, finished, record, eventId, at, author, value, row, queueEnds);
+    }
+
+    public boolean lacksDetails() {
+        return author.isEmpty();
+    }
+
+    public Optional<Place> place() {
+        return record.flatMap(identity -> Place.parse(identity.substring(0, identity.lastIndexOf(':'))));
+    }
+
+    /** Whether the record was rejected again afterwards. Without the details, any second dead letter may be a later one. */
+    public boolean precedes(Rejection rejection) {
+        Place queued = rejection.queuedAt();
+        return lacksDetails()
+                ? rejection.times() > 1
+                : queued.offset() >= queueEnds.getOrDefault(queued.partition().toString(), 0L);
+    }
+
+    /** Without the value. */
+    @Override
+    public String toString() {
+        return Texts.word(kind) + (finished ? "" : " (interrupted)")
+                + author.map(known -> " by " + known.name()).orElse("") + " at " + at.truncatedTo(ChronoUnit.SECONDS)
+                + author.map(Author::note)
+                        .filter(note -> !note.isEmpty())
+                        .map(note -> ": " + note)
+                        .orElse("");
+    }
+}

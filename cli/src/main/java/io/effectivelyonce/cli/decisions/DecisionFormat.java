@@ -1,0 +1,122 @@
+package io.effectivelyonce.cli.decisions;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.effectivelyonce.cli.output.Texts;
+import java.io.IOException;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.header.Header;
+
+/**
+ * A decision as a record of a compacted topic. The value is JSON, under a key of its own, so that compaction keeps every decision. A
+ * corrected value is in a header. 0.2.0 wrote one word, under a key for each record.
+ */
+final class DecisionFormat {
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String VALUE = "value";
+    private static final Pattern OLD_KEY = Pattern.compile("(?s)([\\w.-]+:\\d+:\\d+:\\p{XDigit}+):(.*)");
+
+    private DecisionFormat() {}
+
+    static ProducerRecord<byte[], byte[]> record(String topic, String connector, Decision decision) {
+        ObjectNode json = JSON.createObjectNode()
+                .put("connector", connector)
+                .put("decision", Texts.word(decision.kind()))
+                .put("finished", decision.finished())
+                .put("at", decision.at().toString());
+        decision.record().ifPresent(record -> json.put("record", record));
+        decision.eventId().ifPresent(id -> json.put("id", id));
+        decision.author().ifPresent(author -> json.put("by", author.name()).put("note", author.note()));
+        decision.claim().ifPresent(claim -> json.put("consumer", claim.consumer()));
+        decision.claim().flatMap(Decision.Claim::at).ifPresent(at -> json.put("claimed", at.toString()));
+        decision.queueEnds().forEach(json.putObject("queue")::put);
+        ProducerRecord<byte[], byte[]> record = new ProducerRecord<>(
+                topic, decision.key().getBytes(UTF_8), json.toString().getBytes(UTF_8));
+        decision.value().ifPresent(value -> record.headers().add(VALUE, value.bytes()));
+        return record;
+    }
+
+    /**
+     * Empty if the record is a tombstone, or of another connector.
+     *
+     * @throws IllegalArgumentException if it has an unknown form
+     */
+    static Optional<Decision> parse(ConsumerRecord<byte[], byte[]> record, String connector) {
+        if (record.value() == null) {
+            return Optional.empty();
+        }
+        String key = String.valueOf(Texts.of(record.key()));
+        Matcher old = OLD_KEY.matcher(key);
+        if (old.matches()) {
+            return old.group(2).equals(connector) ? Optional.of(word(key, old.group(1), record)) : Optional.empty();
+        }
+        try {
+            JsonNode json = JSON.readTree(record.value());
+            return json.required("connector").asText().equals(connector)
+                    ? Optional.of(object(key, json, record))
+                    : Optional.empty();
+        } catch (IOException | DateTimeException e) {
+            throw new IllegalArgumentException(e);
+        }
+    }
+
+    private static Decision object(String key, JsonNode json, ConsumerRecord<byte[], byte[]> record) {
+        Map<String, Long> ends = new HashMap<>();
+        json.path("queue").forEachEntry((partition, end) -> ends.put(partition, end.asLong()));
+        return new Decision(
+                key,
+                Decision.Kind.valueOf(
+                        json.path("decision").asText().toUpperCase(Locale.ROOT).replace('-', '_')),
+                json.path("finished").asBoolean(),
+                text(json, "record"),
+                text(json, "id"),
+                Instant.parse(json.path("at").asText()),
+                Optional.of(new Decision.Author(
+                        json.path("by").asText(), json.path("note").asText())),
+                Optional.ofNullable(record.headers().lastHeader(VALUE))
+                        .map(Header::value)
+                        .map(Correction::new),
+                text(json, "consumer")
+                        .map(consumer -> new Decision.Claim(
+                                consumer, text(json, "claimed").map(Instant::parse))),
+                Map.copyOf(ends));
+    }
+
+    private static Optional<String> text(JsonNode json, String name) {
+        return Optional.ofNullable(json.path(name).textValue());
+    }
+
+    private static Decision word(String key, String identity, ConsumerRecord<byte[], byte[]> record) {
+        String word = Texts.of(record.value());
+        Decision.Kind kind = switch (word) {
+            case "redriven" -> Decision.Kind.REDRIVEN;
+            case "dismissing", "dismissed" -> Decision.Kind.DISMISSED;
+            case "reapplying" -> Decision.Kind.REAPPLIED;
+            default -> throw new IllegalArgumentException();
+        };
+        return new Decision(
+                key,
+                kind,
+                !word.endsWith("ing"),
+                Optional.of(identity),
+                Optional.empty(),
+                Instant.ofEpochMilli(record.timestamp()),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Map.of());
+    }
+}

@@ -1,0 +1,144 @@
+package io.effectivelyonce.cli.decisions;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.effectivelyonce.cli.connect.ConfigFiles;
+import io.effectivelyonce.cli.deadletters.DeadLetterQueue;
+import io.effectivelyonce.cli.kafka.KafkaAdmin;
+import io.effectivelyonce.cli.kafka.OffsetRange;
+import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.output.Texts;
+import io.effectivelyonce.cli.sink.Sink;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+
+/**
+ * The compacted topic that keeps a connector's decisions: {@code QUEUE.resolved}, or {@code connect-NAME.resolved} while it has no dead
+ * letter queue. No other topic is written by the command.
+ */
+public final class DecisionTopic implements AutoCloseable {
+
+    private static final String SUFFIX = ".resolved";
+
+    private final Sink sink;
+    private final String topic;
+    private KafkaProducer<byte[], byte[]> producer;
+
+    public DecisionTopic(Sink sink) {
+        this.sink = sink;
+        this.topic = ofQueue(sink).orElseGet(() -> withoutQueue(sink));
+    }
+
+    private static Optional<String> ofQueue(Sink sink) {
+        return DeadLetterQueue.topic(sink).map(queue -> queue + SUFFIX);
+    }
+
+    private static String withoutQueue(Sink sink) {
+        return "connect-" + sink.name().replaceAll("[^\\w.-]", "_") + SUFFIX;
+    }
+
+    /** The topic without a queue has no dismissals. If it can't be read, answers only become more cautious, so that is no failure. */
+    public static Decisions read(Sink sink) {
+        Set<String> existing = sink.admin().topics();
+        Map<String, Decision> byKey = new LinkedHashMap<>();
+        if (existing.contains(withoutQueue(sink))) {
+            read(sink, withoutQueue(sink), byKey);
+        }
+        Optional<String> hidden = ofQueue(sink).flatMap(topic -> {
+            if (existing.contains(topic)) {
+                return read(sink, topic, byKey);
+            }
+            return sink.admin().mayDescribe(topic) ? Optional.empty() : Optional.of(forbidden(topic));
+        });
+        return new Decisions(byKey.values(), hidden);
+    }
+
+    /** Returns why some decisions are unknown. */
+    private static Optional<String> read(Sink sink, String topic, Map<String, Decision> byKey) {
+        List<Place> unreadable = new ArrayList<>();
+        Map<String, Decision> found = new LinkedHashMap<>();
+        List<OffsetRange> ranges;
+        try {
+            ranges = sink.reader().ranges(List.of(topic));
+            sink.reader()
+                    .read(
+                            ranges,
+                            batch -> batch.forEach(record -> {
+                                found.remove(Texts.of(record.key()));
+                                try {
+                                    DecisionFormat.parse(record, sink.name())
+                                            .ifPresent(each -> found.put(each.key(), each));
+                                } catch (IllegalArgumentException e) {
+                                    unreadable.add(Place.of(record));
+                                }
+                            }));
+        } catch (AuthorizationException e) {
+            return Optional.of(forbidden(topic));
+        }
+        // offsets order the decisions without any clock, but only within a partition
+        Stream<Decision> ordered = found.values().stream();
+        (ranges.size() > 1 ? ordered.sorted(Comparator.comparing(Decision::at)) : ordered)
+                .forEach(decision -> byKey.put(decision.key(), decision));
+        return unreadable.stream()
+                .findFirst()
+                .map(place ->
+                        "the decision at " + place + " has an unknown form; use the command of the newest version");
+    }
+
+    private static String forbidden(String topic) {
+        return "the decisions in " + topic
+                + " can't be read; grant Describe and Read on that topic to the connector's consumer";
+    }
+
+    /** Creates the topic. To be called before any effect, so that a missing permission changes nothing. */
+    public void prepare() {
+        if (producer == null) {
+            Map<String, Object> settings =
+                    sink.worker().client("producer", sink.connector().config());
+            try (KafkaAdmin admin = new KafkaAdmin(settings)) {
+                admin.createCompacted(topic);
+            }
+            settings.put("linger.ms", 0);
+            settings.put("max.request.size", 2 * ConfigFiles.MOST_BYTES);
+            producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
+        }
+    }
+
+    /** Returns when Kafka has them. */
+    public void write(List<Decision> decisions) {
+        prepare();
+        decisions.stream()
+                .map(decision -> producer.send(DecisionFormat.record(topic, sink.name(), decision)))
+                .toList()
+                .forEach(sink.admin()::result);
+    }
+
+    /** Removes a decision that could not be carried out. */
+    public void withdraw(Decision decision) {
+        prepare();
+        sink.admin()
+                .result(producer.send(new ProducerRecord<>(topic, decision.key().getBytes(UTF_8), null)));
+    }
+
+    @Override
+    public String toString() {
+        return topic;
+    }
+
+    @Override
+    public void close() {
+        if (producer != null) {
+            producer.close();
+        }
+    }
+}

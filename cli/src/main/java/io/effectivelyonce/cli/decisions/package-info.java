@@ -1,0 +1,2 @@
+/** What operators have decided about records, and the topic that keeps it. */
+package io.effectivelyonce.cli.decisions;

@@ -1,0 +1,312 @@
+package io.effectivelyonce.cli.evidence;
+
+import io.effectivelyonce.cli.deadletters.DeadLetter;
+import io.effectivelyonce.cli.decisions.Correction;
+import io.effectivelyonce.cli.decisions.Decision;
+import io.effectivelyonce.cli.decisions.Decisions;
+import io.effectivelyonce.cli.kafka.OffsetRange;
+import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.sink.Event;
+import io.effectivelyonce.cli.sink.Positions;
+import io.effectivelyonce.cli.sink.Positions.Position;
+import io.effectivelyonce.cli.sink.Sink;
+import io.effectivelyonce.sink.inspect.Evidence;
+import io.effectivelyonce.sink.inspect.Finding;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+
+/** Gathers the evidence about records of one sink, as of the moment at which it was made. Not thread-safe. */
+public final class Assessor {
+
+    /** How many offsets are read between two searches for later records, and how many records may wait for one. */
+    private static final int SLICE = 50_000;
+
+    /** A duplicate that follows its event by more records than this counts as applied. */
+    private static final int RECENT_IDS = 100_000;
+
+    private final Records records;
+    private final Snapshot snapshot;
+
+    Assessor(Records records, Snapshot snapshot) {
+        this.records = records;
+        this.snapshot = snapshot;
+    }
+
+    /** For any records of the sink. */
+    public static Assessor of(Sink sink) {
+        return new SinkEvidence(sink).assessor();
+    }
+
+    /** What the sink's table alone says of an event; empty without a row. Needs no Kafka. */
+    public static Optional<Facts> ofTable(Sink sink, String id) {
+        return sink.events()
+                .stored(id)
+                .map(row -> withoutRecord(row, Optional.of(id), Optional.empty(), List.of(), Optional.empty()));
+    }
+
+    public Positions positions() {
+        return snapshot.positions();
+    }
+
+    public Decisions decisions() {
+        return snapshot.decisions();
+    }
+
+    /** An assessment for each record, in their order. */
+    public List<Assessment> assess(List<ConsumerRecord<byte[], byte[]>> raw) {
+        Set<String> ids = new HashSet<>();
+        List<Assessment> all =
+                gather(raw).stream().map(each -> counted(each, ids)).toList();
+        return withLater(all, Assessor::stateNeedsLater, Set.of());
+    }
+
+    /** The same with what they would undo if a command wrote them, in this order. */
+    public List<Assessment> forWriting(List<Assessment> chosen) {
+        return withLater(
+                chosen, each -> true, chosen.stream().map(Assessment::place).collect(Collectors.toSet()));
+    }
+
+    /** The record with another value. */
+    public Assessment corrected(Assessment original, byte[] value) {
+        Event corrected = records.lookUp(
+                        List.of(Place.withValue(original.event().raw(), value)))
+                .get(0);
+        return assessment(original.event(), corrected, Optional.of(new Correction(value)));
+    }
+
+    /**
+     * Passes on an assessment of each record in the ranges, in bounded memory. Those that depend on later records come late, and without
+     * their values. The action must not read from Kafka.
+     */
+    public void read(List<OffsetRange> ranges, Consumer<Assessment> action) {
+        read(ranges, Assessor::stateNeedsLater, action);
+    }
+
+    /** What would happen if the connector's tasks read these ranges. Each assessment is passed on as well. */
+    public Plan ifRead(List<OffsetRange> ranges, Consumer<Assessment> action) {
+        Plan plan = new Plan();
+        read(ranges, each -> stateNeedsLater(each) || mayUndoWhenRead(each), each -> {
+            plan.add(each, ifRead(each));
+            action.accept(each);
+        });
+        return plan;
+    }
+
+    public Prospect ifRead(Assessment assessment) {
+        return Prospect.ofReading(assessment.facts(), snapshot.toleratesErrors());
+    }
+
+    /** What is left of an event whose records have expired; empty if nothing is. */
+    public Optional<Facts> expired(Optional<String> record, Optional<String> id) {
+        Optional<Evidence> stored = id.flatMap(records::stored);
+        List<Decision> decisions = new ArrayList<>();
+        // they have no id, so only the time connects them with a claim
+        stored.flatMap(Evidence::at)
+                .ifPresent(at -> decisions().all().stream()
+                        .filter(old -> old.lacksDetails() && old.kind() == Decision.Kind.DISMISSED)
+                        .filter(old -> Duration.between(old.at(), at).abs().compareTo(Facts.CLOCK_SKEW) <= 0)
+                        .forEach(decisions::add));
+        decisions.addAll(decisions().about(record, id));
+        if (stored.isEmpty() && decisions.isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<String> consumer = id.flatMap(known -> snapshot.consumer());
+        Evidence target = stored.orElse(
+                consumer.isPresent()
+                        ? new Evidence(Finding.NOT_APPLIED, "it has no claim")
+                        : new Evidence(Finding.UNPROTECTED, "its record has expired"));
+        return Optional.of(
+                withoutRecord(target, id, consumer, decisions, decisions().hidden()));
+    }
+
+    private static Facts withoutRecord(
+            Evidence target,
+            Optional<String> id,
+            Optional<String> consumer,
+            List<Decision> decisions,
+            Optional<String> hidden) {
+        return new Facts(
+                target,
+                target,
+                id,
+                consumer,
+                decisions,
+                hidden,
+                Optional.empty(),
+                Position.EXPIRED,
+                Optional.empty(),
+                Optional.empty(),
+                false);
+    }
+
+    private static boolean stateNeedsLater(Assessment assessment) {
+        return assessment.facts().shows(Finding.ABSENT_OR_DELETED)
+                && assessment.facts().rule() == Rule.LACKING;
+    }
+
+    /** Tasks write in order, so only a later record that they pass as a duplicate is undone. */
+    private boolean mayUndoWhenRead(Assessment assessment) {
+        Prospect prospect = ifRead(assessment);
+        return assessment.facts().consumer().isPresent()
+                && assessment.invalid().isEmpty()
+                && (prospect == Prospect.TRIED_AGAIN || prospect == Prospect.FIRST)
+                && (assessment.state() != State.NOT_READ_YET
+                        || !assessment.facts().decisions().isEmpty());
+    }
+
+    private void read(List<OffsetRange> ranges, Predicate<Assessment> needsLater, Consumer<Assessment> action) {
+        Set<String> ids = Collections.newSetFromMap(new LinkedHashMap<>() {
+            @Override
+            protected boolean removeEldestEntry(Map.Entry<String, Boolean> eldest) {
+                return size() > RECENT_IDS;
+            }
+        });
+        long total = ranges.stream().mapToLong(OffsetRange::size).sum();
+        long done = 0;
+        for (OffsetRange range : ranges) {
+            Waiting waiting = new Waiting(action);
+            for (long from = range.from(); from < range.until(); from += SLICE) {
+                OffsetRange slice = range.notBefore(from).before(from + SLICE);
+                records.read(
+                        List.of(slice),
+                        batch -> gather(batch).stream()
+                                .map(each -> counted(each, ids))
+                                .forEach(each -> waiting.offer(each, needsLater.test(each))));
+                waiting.releaseFrom(SLICE / 2);
+                done += slice.size();
+                records.progress(done, total);
+            }
+            waiting.releaseFrom(1);
+        }
+    }
+
+    /** The records of a stream that wait for the search for later ones. */
+    private final class Waiting {
+        private final List<Assessment> held = new ArrayList<>();
+        private final Consumer<Assessment> action;
+        private LaterRecords search = new LaterRecords(records);
+
+        Waiting(Consumer<Assessment> action) {
+            this.action = action;
+        }
+
+        void offer(Assessment each, boolean needsLater) {
+            if (needsLater && search.add(each)) {
+                Event event = each.event();
+                Event small = new Event(
+                        each.place().record(event.raw().timestamp(), event.raw().key(), null, List.of()),
+                        event.id(),
+                        event.evidence(),
+                        event.unreadable());
+                // a decision about it needs its checksum
+                held.add(
+                        each.isOutdatedByReplay() ? each : new Assessment(small, Optional.empty(), each.facts(), true));
+            } else {
+                action.accept(each);
+            }
+        }
+
+        void releaseFrom(int count) {
+            if (held.size() >= count) {
+                Map<Place, Facts.Later> later = search.find(Assessor.this::gather, Set.of());
+                held.forEach(each -> action.accept(overwriting(each, later)));
+                held.clear();
+                search = new LaterRecords(records);
+            }
+        }
+    }
+
+    private List<Assessment> withLater(
+            List<Assessment> all, Predicate<Assessment> needsLater, Set<Place> writtenAfter) {
+        LaterRecords search = new LaterRecords(records);
+        Set<Place> overwriting = new HashSet<>();
+        for (Assessment each : all) {
+            if (needsLater.test(each) && search.add(each)) {
+                overwriting.add(each.place());
+            }
+        }
+        Map<Place, Facts.Later> later = search.find(this::gather, writtenAfter);
+        return all.stream()
+                .map(each -> overwriting.contains(each.place()) ? overwriting(each, later) : each)
+                .toList();
+    }
+
+    private static Assessment overwriting(Assessment each, Map<Place, Facts.Later> later) {
+        Facts facts = each.facts()
+                .with(Optional.ofNullable(later.get(each.place())), each.facts().repeatsId());
+        return new Assessment(each.event(), each.correction(), facts, true);
+    }
+
+    private static Assessment counted(Assessment each, Set<String> appliedIds) {
+        return each.isClaimed() && !appliedIds.add(each.id().orElse(each.place().toString()))
+                ? new Assessment(each.event(), each.correction(), each.facts().with(Optional.empty(), true), false)
+                : each;
+    }
+
+    private List<Assessment> gather(List<ConsumerRecord<byte[], byte[]>> raw) {
+        List<Event> events = records.lookUp(raw);
+        List<Optional<Correction>> corrections =
+                events.stream().map(this::correction).toList();
+        List<ConsumerRecord<byte[], byte[]>> changed = new ArrayList<>();
+        for (int i = 0; i < raw.size(); i++) {
+            ConsumerRecord<byte[], byte[]> record = raw.get(i);
+            corrections.get(i).ifPresent(value -> changed.add(Place.withValue(record, value.bytes())));
+        }
+        Iterator<Event> corrected = records.lookUp(changed).iterator();
+        List<Assessment> all = new ArrayList<>();
+        for (int i = 0; i < raw.size(); i++) {
+            Optional<Correction> correction = corrections.get(i);
+            all.add(assessment(events.get(i), correction.isPresent() ? corrected.next() : events.get(i), correction));
+        }
+        return all;
+    }
+
+    /** A correction also holds for a duplicate, but not for another record that merely has the id. */
+    private Optional<Correction> correction(Event event) {
+        return decisions().about(identity(event), event.id()).stream()
+                .filter(decision -> decision.value().isPresent())
+                .filter(decision -> decision.record().orElse("").endsWith(":" + DeadLetter.checksum(event.raw())))
+                .reduce((earlier, later) -> later)
+                .flatMap(Decision::value);
+    }
+
+    private Optional<String> identity(Event event) {
+        return decisions().all().isEmpty() && snapshot.rejections().isEmpty()
+                ? Optional.empty()
+                : Optional.of(DeadLetter.identity(event.raw()));
+    }
+
+    private Assessment assessment(Event event, Event corrected, Optional<Correction> correction) {
+        Optional<String> identity = identity(event);
+        Optional<String> id = event.id().or(corrected::id);
+        Facts facts = new Facts(
+                corrected.evidence(),
+                event.unreadable()
+                        .map(why -> new Evidence(Finding.INVALID, why))
+                        .orElse(event.evidence()),
+                id,
+                id.flatMap(known -> snapshot.consumer()),
+                decisions().about(identity, id),
+                decisions().hidden(),
+                identity.map(snapshot.rejections()::get),
+                positions().of(event.place()),
+                Optional.ofNullable(snapshot.failures().get(event.place()))
+                        .or(() -> event.unreadable().filter(why -> snapshot.failedBeforeTheSink())),
+                Optional.empty(),
+                false);
+        return new Assessment(
+                new Event(event.raw(), id, event.evidence(), event.unreadable()), correction, facts, false);
+    }
+}

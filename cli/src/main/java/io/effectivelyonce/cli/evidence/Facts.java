@@ -1,0 +1,236 @@
+package io.effectivelyonce.cli.evidence;
+
+import io.effectivelyonce.cli.deadletters.Rejection;
+import io.effectivelyonce.cli.decisions.Decision;
+import io.effectivelyonce.cli.decisions.Decision.Kind;
+import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.sink.Positions.Position;
+import io.effectivelyonce.sink.inspect.Evidence;
+import io.effectivelyonce.sink.inspect.Finding;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * All the evidence about one record in one sink.
+ *
+ * @param target what the target shows of the record, with its corrected value if it has one
+ * @param asRead the same for the record as its topic has it
+ * @param consumer the name under which the sink's table would record it; empty without a table or an id
+ * @param decisions the oldest first
+ * @param hidden why there may be further decisions
+ * @param failure why a task has stopped at it
+ * @param later a later record that it would undo
+ * @param repeatsId whether an earlier record that was looked at has its id
+ */
+public record Facts(
+        Evidence target,
+        Evidence asRead,
+        Optional<String> id,
+        Optional<String> consumer,
+        List<Decision> decisions,
+        Optional<String> hidden,
+        Optional<Rejection> rejection,
+        Position position,
+        Optional<String> failure,
+        Optional<Later> later,
+        boolean repeatsId) {
+
+    /** How far the database's clock may be from the operator's before a claim is certainly no dismissal's. */
+    static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
+
+    private static final Duration SAME_MOMENT = Duration.ofSeconds(2);
+
+    /**
+     * A record that comes later and writes the same row, document or resource.
+     *
+     * @param place empty if it is unknown, because records have expired
+     * @param unread whether the sink has yet to read it
+     */
+    public record Later(Optional<Place> place, boolean unread) {
+        @Override
+        public String toString() {
+            return place.map(known -> "the later record " + known + " writes the same key")
+                    .orElse("records that followed it have expired, and may have written the same key");
+        }
+    }
+
+    Facts with(Optional<Later> found, boolean seen) {
+        return new Facts(target, asRead, id, consumer, decisions, hidden, rejection, position, failure, found, seen);
+    }
+
+    public Rule rule() {
+        return Rule.of(this);
+    }
+
+    public State state() {
+        return rule().state();
+    }
+
+    public String why() {
+        return rule().why(this);
+    }
+
+    /** When the target recorded it, or else when it was dismissed or written. */
+    public Optional<Instant> at() {
+        return target.at()
+                .filter(time -> !shows(Finding.UNCOVERED))
+                .or(() -> choice().map(Decision::at)
+                        .filter(time -> state() == State.DISMISSED || state() == State.APPLIED));
+    }
+
+    boolean shows(Finding finding) {
+        return target.finding() == finding;
+    }
+
+    /** Whether the target would not show the effect if there had been one. */
+    boolean targetIsSilent() {
+        return switch (target.finding()) {
+            case APPLIED, SUPERSEDED, IN_DOUBT, NOT_APPLIED, ABSENT, ABSENT_OR_DELETED, DELETED -> false;
+            case INVALID, FILTERED -> consumer.isEmpty();
+            case UNCOVERED, REPEATABLE, OVERWRITES, UNPROTECTED, TOO_OLD, STOPS_TASK -> true;
+        };
+    }
+
+    /** Whether the target would show an effect that followed this decision. It doesn't if the ids or the consumer have changed since. */
+    boolean targetCovers(Decision decision) {
+        return !targetIsSilent()
+                && (decision.lacksDetails()
+                        || (decision.eventId().equals(id)
+                                && decision.claim()
+                                        .map(Decision.Claim::consumer)
+                                        .equals(consumer)));
+    }
+
+    boolean isPassed() {
+        return position == Position.PASSED || position == Position.EXPIRED;
+    }
+
+    /** Whether the sink has yet to read it for the first time, apart from what a task had in flight. */
+    boolean isUnread() {
+        // rows that are younger than the record show that the sink has run before, and lost its offsets
+        return position == Position.UNCOMMITTED
+                || (position == Position.STARTING
+                        && !(shows(Finding.UNCOVERED) && target.at().isPresent()));
+    }
+
+    Optional<Decision> last(Predicate<Decision> kind) {
+        for (int i = decisions.size() - 1; i >= 0; i--) {
+            if (kind.test(decisions.get(i))) {
+                return Optional.of(decisions.get(i));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The last finished decision to give it its effect or not. */
+    Optional<Decision> choice() {
+        return last(decision -> decision.finished() && (decision.kind().writes() || decision.kind() == Kind.DISMISSED));
+    }
+
+    /** The dismissal that no later decision has revoked. */
+    public Optional<Decision> dismissal() {
+        return choice().filter(decision -> decision.kind() == Kind.DISMISSED);
+    }
+
+    /** The write that a command began last, if it is unknown how that ended. */
+    Optional<Decision> interruptedWrite() {
+        return last(decision -> decision.kind().writes() || (decision.finished() && decision.kind() == Kind.DISMISSED))
+                .filter(decision -> !decision.finished());
+    }
+
+    /** The dismissal that was interrupted, if nothing was decided or replayed since. */
+    public Optional<Decision> interruptedDismissal() {
+        return last(decision -> true).filter(decision -> decision.kind() == Kind.DISMISSED && !decision.finished());
+    }
+
+    /** Whether a command has removed its claim, and may not have written a new one. */
+    boolean claimWasRemoved() {
+        return interruptedWrite()
+                .filter(write -> write.kind() == Kind.REAPPLIED
+                        && (write.claim().flatMap(Decision.Claim::at).isPresent() || write.lacksDetails()))
+                .isPresent();
+    }
+
+    /** Whether it was rejected after all that was decided or replayed. */
+    boolean isRejected() {
+        return rejection.isPresent()
+                && decisions.stream()
+                        .filter(decision -> decision.kind() == Kind.REPLAYED
+                                ? !targetCovers(decision)
+                                : decision.finished()
+                                        && (decision.kind().writes() || decision.kind() == Kind.DISMISSED))
+                        .allMatch(decision -> decision.precedes(rejection.get()));
+    }
+
+    /** Whether it had another id when it was rejected or written, under which it may have had its effect. */
+    boolean hadAnotherId() {
+        return consumer.isPresent()
+                && (rejection
+                                .flatMap(Rejection::eventId)
+                                .filter(then -> !(id.orElseThrow() + ": ").startsWith(then + ": "))
+                                .isPresent()
+                        || last(decision -> decision.kind().writes()
+                                        && !decision.lacksDetails()
+                                        && !decision.eventId().equals(id))
+                                .isPresent());
+    }
+
+    /** Whether it is known to have had no effect. Without a record in the target, only an unreadable one is. */
+    boolean certainlyHadNoEffect() {
+        return state().hadNoEffect()
+                && (shows(Finding.INVALID) || !(targetIsSilent() || hadAnotherId()))
+                && last(decision -> decision.kind().writes()).isEmpty();
+    }
+
+    /** Whether a dead letter says that the request may have been carried out, and the target doesn't deny it. */
+    boolean mayBeDelivered() {
+        return rejection.filter(Rejection::inDoubt).isPresent() && !shows(Finding.ABSENT);
+    }
+
+    /** Whether the table that would record it was in use when it was skipped, or it can't be written at all. */
+    boolean skipIsItsLastReading() {
+        return last(decision -> decision.kind() == Kind.SKIPPED)
+                .filter(skip -> shows(Finding.INVALID)
+                        || shows(Finding.ABSENT)
+                        || ((shows(Finding.NOT_APPLIED) || shows(Finding.UNCOVERED))
+                                && skip.eventId().equals(id)
+                                && skip.claim().map(Decision.Claim::consumer).equals(consumer)))
+                .isPresent();
+    }
+
+    /** The dismissal that wrote the claim which the target shows. */
+    public Optional<Decision> dismissalOfClaim() {
+        return dismissalWithin(SAME_MOMENT)
+                .filter(decision -> position != Position.EXPIRED || !decision.lacksDetails());
+    }
+
+    /** A dismissal that may have written it. */
+    Optional<Decision> dismissalNearClaim() {
+        return dismissalWithin(CLOCK_SKEW);
+    }
+
+    /** A finished dismissal has the time of its claim. Of the others, only their own time is known. */
+    private Optional<Decision> dismissalWithin(Duration tolerance) {
+        if (!shows(Finding.APPLIED) || consumer.isEmpty()) {
+            return Optional.empty();
+        }
+        return Stream.concat(interruptedDismissal().stream(), dismissal().stream())
+                .filter(dismissal -> {
+                    if (!dismissal.lacksDetails()
+                            && !dismissal.claim().map(Decision.Claim::consumer).equals(consumer)) {
+                        return false;
+                    }
+                    if (dismissal.finished() && !dismissal.lacksDetails()) {
+                        return dismissal.claim().flatMap(Decision.Claim::at).equals(target.at());
+                    }
+                    Instant latest =
+                            dismissal.at().plus(dismissal.finished() ? tolerance : CLOCK_SKEW.multipliedBy(10));
+                    return target.at().filter(latest::isBefore).isEmpty();
+                })
+                .findFirst();
+    }
+}

@@ -1,0 +1,131 @@
+package io.effectivelyonce.cli.evidence;
+
+import io.effectivelyonce.cli.kafka.OffsetRange;
+import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.sink.inspect.Finding;
+import io.effectivelyonce.sink.inspect.Reach;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.TopicPartition;
+
+/** Finds, for records that overwrite, a later record of the same row, document or resource. Reads each partition once. */
+final class LaterRecords {
+
+    private record Candidate(Place place, Optional<String> id, OptionalLong version) {
+        boolean precedes(Assessment other, Reach reach) {
+            if (id.isPresent() && id.equals(other.id())) {
+                return false;
+            }
+            return version.isPresent()
+                    ? reach.version().orElse(Long.MIN_VALUE) > version.getAsLong()
+                    : other.place().offset() > place.offset();
+        }
+    }
+
+    private final Map<TopicPartition, Map<Object, List<Candidate>>> candidates = new HashMap<>();
+    private final Map<Place, Facts.Later> found = new HashMap<>();
+    private final Records records;
+
+    LaterRecords(Records records) {
+        this.records = records;
+    }
+
+    /** Returns whether the record overwrites, and so is looked for. */
+    boolean add(Assessment assessment) {
+        Optional<Reach> reach = records.reach(assessment.corrected())
+                .filter(known -> !known.overwrites().isEmpty())
+                .filter(known -> known.version().isEmpty() || assessment.facts().shows(Finding.ABSENT_OR_DELETED));
+        reach.ifPresent(known -> {
+            Candidate candidate = new Candidate(assessment.place(), assessment.id(), known.version());
+            Map<Object, List<Candidate>> byName =
+                    candidates.computeIfAbsent(candidate.place().partition(), absent -> new HashMap<>());
+            Stream.concat(
+                            known.overwrites().stream(),
+                            Stream.of(keyOf(assessment.event().raw())))
+                    .forEach(name -> byName.computeIfAbsent(name, absent -> new ArrayList<>(1))
+                            .add(candidate));
+        });
+        return reach.isPresent();
+    }
+
+    /**
+     * The later record of each added one that has one.
+     *
+     * @param writtenAfter records that don't count, because the command writes them afterwards
+     */
+    Map<Place, Facts.Later> find(
+            Function<List<ConsumerRecord<byte[], byte[]>>, List<Assessment>> assess, Set<Place> writtenAfter) {
+        candidates.forEach((partition, byName) -> {
+            OffsetRange all = records.ranges(partition.topic()).stream()
+                    .filter(range -> range.partition().equals(partition))
+                    .findAny()
+                    .orElse(new OffsetRange(partition, Long.MAX_VALUE, Long.MAX_VALUE));
+            long first = Long.MAX_VALUE;
+            for (Candidate candidate :
+                    byName.values().stream().flatMap(List::stream).toList()) {
+                first = Math.min(
+                        first,
+                        candidate.version().isPresent() ? 0 : candidate.place().offset());
+                if (candidate.place().offset() + 1 < all.from()) {
+                    found.put(candidate.place(), new Facts.Later(Optional.empty(), false));
+                }
+            }
+            records.read(List.of(all.notBefore(first)), batch -> compare(batch, byName, assess, writtenAfter));
+        });
+        return found;
+    }
+
+    private void compare(
+            List<ConsumerRecord<byte[], byte[]>> batch,
+            Map<Object, List<Candidate>> byName,
+            Function<List<ConsumerRecord<byte[], byte[]>>, List<Assessment>> assess,
+            Set<Place> writtenAfter) {
+        List<ConsumerRecord<byte[], byte[]>> others = batch.stream()
+                .filter(record -> !writtenAfter.contains(Place.of(record)))
+                .filter(record -> reachOf(record).touches().stream().anyMatch(byName::containsKey))
+                .toList();
+        for (Assessment other : assess.apply(others)) {
+            if (!other.facts().certainlyHadNoEffect()) {
+                note(other, reachOf(other.corrected()), byName);
+            }
+        }
+    }
+
+    /** A record that is filtered or invalid today may have been written before, or with a correction. Then its key has to do. */
+    private Reach reachOf(ConsumerRecord<byte[], byte[]> record) {
+        return records.reach(record).orElseGet(() -> Reach.of(Set.of(keyOf(record)), false));
+    }
+
+    private static Object keyOf(ConsumerRecord<byte[], byte[]> record) {
+        return ByteBuffer.wrap(Objects.requireNonNullElse(record.key(), new byte[0]));
+    }
+
+    /** A record that the sink has read is the last word on a candidate. */
+    private void note(Assessment other, Reach reach, Map<Object, List<Candidate>> byName) {
+        Facts.Later later = new Facts.Later(Optional.of(other.place()), other.state() == State.NOT_READ_YET);
+        for (Object name : reach.touches()) {
+            for (Iterator<Candidate> each = byName.getOrDefault(name, List.of()).iterator(); each.hasNext(); ) {
+                Candidate candidate = each.next();
+                if (candidate.precedes(other, reach)) {
+                    if (later.unread()) {
+                        found.putIfAbsent(candidate.place(), later);
+                    } else {
+                        found.put(candidate.place(), later);
+                        each.remove();
+                    }
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,30 @@
+package io.effectivelyonce.cli.evidence;
+
+import io.effectivelyonce.cli.kafka.OffsetRange;
+import io.effectivelyonce.cli.sink.Event;
+import io.effectivelyonce.sink.inspect.Evidence;
+import io.effectivelyonce.sink.inspect.Reach;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+
+/** A sink's topics and its target, as far as an assessment asks them. */
+interface Records {
+
+    /** An event for each record, in their order. */
+    List<Event> lookUp(List<ConsumerRecord<byte[], byte[]>> records);
+
+    /** What the sink's table has for an id. */
+    Optional<Evidence> stored(String id);
+
+    Optional<Reach> reach(ConsumerRecord<byte[], byte[]> record);
+
+    /** All that a topic has now. */
+    List<OffsetRange> ranges(String topic);
+
+    void read(List<OffsetRange> ranges, Consumer<List<ConsumerRecord<byte[], byte[]>>> action);
+
+    /** Tells the operator how many offsets are assessed. */
+    default void progress(long done, long total) {}
+}

@@ -1,0 +1,41 @@
+package io.effectivelyonce.cli.evidence;
+
+import io.effectivelyonce.cli.kafka.OffsetRange;
+import io.effectivelyonce.cli.sink.Positions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * What a replay makes a sink read. Offsets only move back, so nothing that is unread is passed.
+ *
+ * @param moved from each new offset to the present one
+ * @param toTheEnd all that the sink then reads, also of the partitions that are not moved
+ */
+public record Rewind(List<OffsetRange> moved, List<OffsetRange> toTheEnd) {
+
+    /**
+     * Finds the offsets to move.
+     *
+     * @param all what the sink's topics have
+     * @param wanted the part of them that is to be read
+     */
+    public static Rewind of(Positions positions, List<OffsetRange> all, List<OffsetRange> wanted) {
+        Map<TopicPartition, Long> targets =
+                wanted.stream().collect(Collectors.toMap(OffsetRange::partition, OffsetRange::from));
+        List<OffsetRange> moved = new ArrayList<>();
+        List<OffsetRange> toTheEnd = new ArrayList<>();
+        for (OffsetRange range : all) {
+            long start = positions.start(range);
+            OffsetRange back = range.notBefore(targets.getOrDefault(range.partition(), range.until()))
+                    .before(positions.jumps(range) ? range.until() : start);
+            if (back.size() > 0) {
+                moved.add(back);
+            }
+            toTheEnd.add(range.notBefore(back.size() > 0 ? back.from() : start));
+        }
+        return new Rewind(moved, toTheEnd);
+    }
+}

@@ -1,0 +1,118 @@
+package io.effectivelyonce.cli.evidence;
+
+import io.effectivelyonce.cli.deadletters.DeadLetter;
+import io.effectivelyonce.cli.deadletters.DeadLetterQueue;
+import io.effectivelyonce.cli.decisions.DecisionTopic;
+import io.effectivelyonce.cli.decisions.Decisions;
+import io.effectivelyonce.cli.kafka.OffsetRange;
+import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.sink.Event;
+import io.effectivelyonce.cli.sink.Positions;
+import io.effectivelyonce.cli.sink.Sink;
+import io.effectivelyonce.sink.inspect.EventTable;
+import io.effectivelyonce.sink.inspect.Evidence;
+import io.effectivelyonce.sink.inspect.Reach;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+
+/** Reads a sink's offsets, decisions and dead letters from its servers, in this order. */
+public final class SinkEvidence {
+
+    private final Sink sink;
+    private final Positions positions;
+    private final Decisions decisions;
+    private final DeadLetterQueue queue;
+
+    /** For any records of the sink. */
+    public SinkEvidence(Sink sink) {
+        this(sink, original -> false);
+        queue.requireWhole();
+    }
+
+    /** For the wanted records, whose dead letters are kept whole. */
+    public SinkEvidence(Sink sink, Predicate<ConsumerRecord<byte[], byte[]>> wanted) {
+        this.sink = sink;
+        this.positions = sink.positions();
+        this.decisions = DecisionTopic.read(sink);
+        this.queue = new DeadLetterQueue(sink, wanted);
+    }
+
+    public DeadLetterQueue queue() {
+        return queue;
+    }
+
+    public Assessor assessor() {
+        return assessor(positions);
+    }
+
+    /** As if the sink were at other positions. */
+    public Assessor assessor(Positions assumed) {
+        Map<Place, String> failures = new HashMap<>();
+        sink.connector()
+                .failures()
+                .forEach(failure ->
+                        Place.namedIn(failure).ifPresent(place -> failures.put(place, Place.removedFrom(failure))));
+        return new Assessor(
+                new Live(sink),
+                new Snapshot(
+                        assumed,
+                        decisions,
+                        queue.rejections(),
+                        sink.inspector().table().map(EventTable::consumer),
+                        failures,
+                        sink.connector().failedBeforeTheSink(),
+                        sink.option("errors.tolerance").equalsIgnoreCase("all")));
+    }
+
+    /** The wanted dead letters, open or not, in the order of their offsets. Without any, the sink's target isn't asked. */
+    public List<Assessment> deadLetters() {
+        List<ConsumerRecord<byte[], byte[]>> originals = queue.letters().stream()
+                .map(DeadLetter::original)
+                .sorted(Comparator.comparingLong(ConsumerRecord::offset))
+                .toList();
+        return originals.isEmpty() ? List.of() : assessor().assess(originals);
+    }
+
+    /** Why it can't be known which dead letters are open. */
+    public Optional<String> hidden() {
+        return decisions.hidden();
+    }
+
+    private record Live(Sink sink) implements Records {
+        @Override
+        public List<Event> lookUp(List<ConsumerRecord<byte[], byte[]>> records) {
+            return sink.events().lookUp(records);
+        }
+
+        @Override
+        public Optional<Evidence> stored(String id) {
+            return sink.events().stored(id);
+        }
+
+        @Override
+        public Optional<Reach> reach(ConsumerRecord<byte[], byte[]> record) {
+            return sink.events().reach(record);
+        }
+
+        @Override
+        public List<OffsetRange> ranges(String topic) {
+            return sink.reader().ranges(List.of(topic));
+        }
+
+        @Override
+        public void read(List<OffsetRange> ranges, Consumer<List<ConsumerRecord<byte[], byte[]>>> action) {
+            sink.reader().read(ranges, action);
+        }
+
+        @Override
+        public void progress(long done, long total) {
+            sink.progress("Checking", done, total);
+        }
+    }
+}

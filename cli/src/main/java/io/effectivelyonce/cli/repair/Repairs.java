@@ -1,0 +1,150 @@
+package io.effectivelyonce.cli.repair;
+
+import io.effectivelyonce.cli.deadletters.DeadLetter;
+import io.effectivelyonce.cli.decisions.Decision;
+import io.effectivelyonce.cli.decisions.Decision.Kind;
+import io.effectivelyonce.cli.evidence.Assessment;
+import io.effectivelyonce.sink.Outcome;
+import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.task.DetachedTask;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Carries out decisions. Each is stored first as an intention, so that after a kill between two steps the evidence still gives a true
+ * answer, and a second run does no more than the first was to do.
+ */
+public final class Repairs {
+
+    private final Steps steps;
+    private final Decision.Author author;
+    private final Map<String, Long> queueEnds;
+
+    public Repairs(Steps steps, Decision.Author author, Map<String, Long> queueEnds) {
+        this.steps = steps;
+        this.author = author;
+        this.queueEnds = queueEnds;
+    }
+
+    public static boolean succeeded(DetachedTask.Result result) {
+        return result.outcome() != Outcome.REJECTED && result.outcome() != Outcome.FILTERED;
+    }
+
+    /** Returns why the sink's table can't record the event. */
+    public Optional<String> dismiss(Assessment record) {
+        return dismiss(record, author);
+    }
+
+    private Optional<String> dismiss(Assessment record, Decision.Author by) {
+        Decision dismissal = intended(Kind.DISMISSED, record, by);
+        store(dismissal);
+        Optional<String> problem = Optional.empty();
+        Optional<Decision.Claim> claim = Optional.empty();
+        try {
+            claim = record.facts()
+                    .consumer()
+                    .map(consumer ->
+                            new Decision.Claim(consumer, steps.claim(record.id().orElseThrow(), record.corrected())));
+        } catch (RecordException e) {
+            problem = Optional.of(e.getMessage());
+        }
+        store(dismissal.withClaim(claim).done());
+        return problem;
+    }
+
+    /** Writes a record with its correction. Unless that is forced, it is not sent after the service may have forgotten its key. */
+    public DetachedTask.Result write(Assessment record, Kind kind, boolean forced) {
+        Decision decision = intended(kind, record, author);
+        if (kind == Kind.CORRECTED) {
+            decision = decision.withValue(record.correction().orElseThrow().bytes());
+        }
+        Optional<Instant> deadline = record.facts().target().protectedUntil().filter(time -> !forced);
+        if (deadline.filter(steps.now()::isAfter).isPresent()) {
+            return new DetachedTask.Result(
+                    Outcome.REJECTED, "it is not sent, because key.window.ms is over for it; accept that with --force");
+        }
+        store(decision);
+        DetachedTask.Result result = steps.write(record.corrected(), deadline);
+        if (succeeded(result)) {
+            store(decision.done());
+        } else if (!RecordException.saysProbablyDelivered(result.reason())) {
+            steps.withdraw(decision);
+        }
+        return result;
+    }
+
+    /** Removes an event's claim and writes it. If it is rejected, it gets its claim back: its first effect or its dismissal still holds. */
+    public DetachedTask.Result repeat(Assessment record, Instant appliedBefore) {
+        String id = record.id().orElseThrow();
+        Decision decision = intended(Kind.REAPPLIED, record, author)
+                .withClaim(record.facts()
+                        .consumer()
+                        .map(consumer -> new Decision.Claim(
+                                consumer, record.facts().target().at().or(() -> Optional.of(appliedBefore)))));
+        store(decision);
+        steps.forget(id, appliedBefore);
+        DetachedTask.Result result = steps.write(record.corrected(), Optional.empty());
+        if (succeeded(result)) {
+            store(decision.done());
+            return result;
+        }
+        Optional<Decision> dismissal = record.facts()
+                .dismissalOfClaim()
+                .or(() -> record.facts().dismissal().filter(earlier -> !record.isClaimed()));
+        if (dismissal.isPresent()) {
+            dismiss(record, dismissal.get().author().orElse(author));
+        } else {
+            steps.claim(id, record.corrected());
+        }
+        steps.withdraw(decision);
+        return result;
+    }
+
+    /** Keeps the decision around the step that moves the sink's offset behind the record. */
+    public void skip(Assessment record, Runnable passing) {
+        Decision skip = intended(Kind.SKIPPED, record, author);
+        store(skip);
+        passing.run();
+        store(skip.done());
+    }
+
+    /** To be {@link #store stored} before the offsets move back. */
+    public Decision replayed(Assessment record) {
+        return intended(Kind.REPLAYED, record, author).done();
+    }
+
+    /** What the service has said about a request in doubt. */
+    public Decision answered(String eventId, boolean sent) {
+        return Decision.intended(
+                        sent ? Kind.SENT : Kind.NOT_DONE,
+                        Optional.empty(),
+                        Optional.of(eventId),
+                        steps.now(),
+                        author,
+                        queueEnds)
+                .done();
+    }
+
+    public void store(List<Decision> decisions) {
+        if (!decisions.isEmpty()) {
+            steps.store(decisions);
+        }
+    }
+
+    private void store(Decision decision) {
+        store(List.of(decision));
+    }
+
+    private Decision intended(Kind kind, Assessment record, Decision.Author by) {
+        return Decision.intended(
+                        kind,
+                        Optional.of(DeadLetter.identity(record.event().raw())),
+                        record.id(),
+                        steps.now(),
+                        by,
+                        queueEnds)
+                .withClaim(record.facts().consumer().map(consumer -> new Decision.Claim(consumer, Optional.empty())));
+    }
+}

@@ -1,0 +1,117 @@
+package io.effectivelyonce.cli.repair;
+
+import io.effectivelyonce.cli.decisions.Decision;
+import io.effectivelyonce.cli.decisions.DecisionTopic;
+import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.cli.output.Report;
+import io.effectivelyonce.cli.sink.Sink;
+import io.effectivelyonce.sink.Outcome;
+import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.inspect.EventTable;
+import io.effectivelyonce.sink.inspect.Evidence;
+import io.effectivelyonce.sink.task.DetachedTask;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.connect.sink.SinkRecord;
+
+/** The steps on a sink's real servers. Records are written by a task that runs in the command, so no topic or other connector sees them. */
+public final class SinkSteps implements Steps, AutoCloseable {
+
+    private static final Duration PER_RECORD = Duration.ofMinutes(1);
+
+    private final Sink sink;
+    private final Report report;
+    private final DecisionTopic topic;
+    private DetachedTask task;
+    private boolean mustStore;
+    private boolean stores = true;
+
+    public SinkSteps(Sink sink, Report report) {
+        this.sink = sink;
+        this.report = report;
+        this.topic = new DecisionTopic(sink);
+    }
+
+    /** Fails now if decisions can't be stored. Otherwise the command only says so, and later answers are more cautious. */
+    public void requireDecisions() {
+        topic.prepare();
+        mustStore = true;
+    }
+
+    /** To be called before any change, if records are to be written. */
+    public void startTask(boolean appliesTooOld) {
+        sink.requireWorkersVersion();
+        task = sink.inspector().startTask(appliesTooOld);
+    }
+
+    @Override
+    public void store(List<Decision> decisions) {
+        onTopic(() -> topic.write(decisions));
+    }
+
+    @Override
+    public void withdraw(Decision decision) {
+        onTopic(() -> topic.withdraw(decision));
+    }
+
+    private void onTopic(Runnable change) {
+        try {
+            if (stores) {
+                change.run();
+            }
+        } catch (CommandException e) {
+            if (mustStore || Thread.currentThread().isInterrupted()) {
+                throw e;
+            }
+            stores = false;
+            report.note("This decision is not kept, because " + topic + " can't be written: " + e.getMessage() + ".");
+        }
+    }
+
+    @Override
+    public DetachedTask.Result write(ConsumerRecord<byte[], byte[]> raw, Optional<Instant> deadline) {
+        Optional<SinkRecord> record;
+        try {
+            record = sink.events().decode(raw);
+        } catch (RecordException e) {
+            return new DetachedTask.Result(Outcome.REJECTED, e.getMessage());
+        }
+        Duration atMost = deadline.map(time -> Duration.between(now(), time))
+                .filter(left -> left.compareTo(PER_RECORD) < 0)
+                .orElse(PER_RECORD);
+        return record.map(decoded -> task.write(decoded, atMost))
+                .orElseGet(() -> new DetachedTask.Result(Outcome.FILTERED, ""));
+    }
+
+    @Override
+    public Optional<Instant> claim(String id, ConsumerRecord<byte[], byte[]> record) {
+        table().dismiss(id, sink.events().readablePart(record).orElseThrow());
+        return sink.events().stored(id).flatMap(Evidence::at);
+    }
+
+    @Override
+    public void forget(String id, Instant appliedBefore) {
+        table().forget(id, appliedBefore);
+    }
+
+    private EventTable table() {
+        return sink.inspector().table().orElseThrow();
+    }
+
+    @Override
+    public Instant now() {
+        return Instant.now();
+    }
+
+    @Override
+    public void close() {
+        try (topic) {
+            if (task != null) {
+                task.close();
+            }
+        }
+    }
+}

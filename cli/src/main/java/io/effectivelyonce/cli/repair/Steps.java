@@ -1,0 +1,30 @@
+package io.effectivelyonce.cli.repair;
+
+import io.effectivelyonce.cli.decisions.Decision;
+import io.effectivelyonce.sink.task.DetachedTask;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+
+/** The single changes of which a repair consists. The command may be killed between any two. */
+public interface Steps {
+
+    void store(List<Decision> decisions);
+
+    void withdraw(Decision decision);
+
+    /** Gives a record to the sink, and stops trying at the deadline. */
+    DetachedTask.Result write(ConsumerRecord<byte[], byte[]> record, Optional<Instant> deadline);
+
+    /**
+     * Records an event as done without its effect, and returns the time of that row if the table has one.
+     *
+     * @throws RecordException if the record lacks what the row needs
+     */
+    Optional<Instant> claim(String id, ConsumerRecord<byte[], byte[]> record);
+
+    void forget(String id, Instant appliedBefore);
+
+    Instant now();
+}

@@ -1,0 +1,77 @@
+package io.effectivelyonce.cli.sink;
+
+import io.effectivelyonce.cli.kafka.OffsetRange;
+import io.effectivelyonce.cli.kafka.Place;
+import java.util.HashMap;
+import java.util.Map;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * How far a sink has read, and where Kafka will let it continue.
+ *
+ * @param reset the consumer's {@code auto.offset.reset}, which applies where no offset is committed or the topic no longer has it
+ * @param running whether the connector has tasks that read, or have failed while reading
+ */
+public record Positions(Map<TopicPartition, Long> committed, String reset, boolean running) {
+
+    static final String EARLIEST = "earliest";
+
+    /** Where a record lies. */
+    public enum Position {
+        /** Below the committed offset. */
+        PASSED,
+        UNCOMMITTED,
+        /** The sink reads from the beginning, and has committed nothing yet. */
+        STARTING,
+        /** The group has no offset: the sink is new, or its offsets have expired. */
+        NO_OFFSET,
+        /** Kafka no longer has the record. */
+        EXPIRED
+    }
+
+    public Position of(Place place) {
+        Long commit = committed.get(place.partition());
+        if (commit != null) {
+            return place.offset() < commit ? Position.PASSED : Position.UNCOMMITTED;
+        }
+        if (!reset.equals(EARLIEST)) {
+            return Position.NO_OFFSET;
+        }
+        // the offsets of a topic expire together
+        if (committed.keySet().stream()
+                .anyMatch(other -> other.topic().equals(place.partition().topic()))) {
+            return Position.UNCOMMITTED;
+        }
+        return running ? Position.STARTING : Position.NO_OFFSET;
+    }
+
+    public boolean isCommitted(TopicPartition partition) {
+        return committed.containsKey(partition);
+    }
+
+    /** Whether a task that starts now takes its offset from {@code auto.offset.reset}, given all that the partition has. */
+    public boolean resets(OffsetRange all) {
+        Long commit = committed.get(all.partition());
+        return commit == null || commit < all.from() || commit > all.until();
+    }
+
+    /** Whether that leaves out records which the partition has. */
+    public boolean jumps(OffsetRange all) {
+        return resets(all) && !reset.equals(EARLIEST);
+    }
+
+    /** The offset at which a task would start now. For {@code by_duration} it is the earliest that is possible. */
+    public long start(OffsetRange all) {
+        if (!resets(all)) {
+            return committed.get(all.partition());
+        }
+        return reset.equals("latest") ? all.until() : all.from();
+    }
+
+    /** The same, had the sink committed this offset. */
+    public Positions committedAt(Place place) {
+        Map<TopicPartition, Long> changed = new HashMap<>(committed);
+        changed.put(place.partition(), place.offset());
+        return new Positions(changed, reset, running);
+    }
+}

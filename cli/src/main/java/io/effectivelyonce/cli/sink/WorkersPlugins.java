@@ -1,0 +1,90 @@
+package io.effectivelyonce.cli.sink;
+
+import io.effectivelyonce.cli.connect.ConnectClient;
+import io.effectivelyonce.cli.connect.PluginVersions;
+import io.effectivelyonce.cli.connect.Plugins;
+import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.core.config.OptionText;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.apache.kafka.common.config.ConfigDef;
+
+/** Makes a connector's converters and transforms, and refuses one that would read records otherwise than the workers' does. */
+final class WorkersPlugins {
+
+    private static final String PINNED = "plugin.version";
+
+    private final Plugins plugins;
+    private final Optional<ConnectClient> connect;
+
+    WorkersPlugins(Plugins plugins, Optional<ConnectClient> connect) {
+        this.plugins = plugins;
+        this.connect = connect;
+    }
+
+    /** @param definition the options that it has */
+    <T> T create(
+            Class<T> kind,
+            String name,
+            Map<String, String> options,
+            Function<T, ConfigDef> definition,
+            Consumer<T> configure) {
+        String pinned = OptionText.text(options, PINNED);
+        Plugins.Loaded<T> loaded = plugins.load(kind, name, pinned);
+        String type = loaded.plugin().getClass().getName();
+        if (!loaded.bundled()) {
+            requireSameVersion(type, loaded.version(), pinned);
+        } else if (type.startsWith("org.apache.kafka.")) {
+            Set<String> given = new TreeSet<>(options.keySet());
+            given.removeAll(Set.of("type", PINNED));
+            requireSameOptions(
+                    type,
+                    loaded.version(),
+                    given,
+                    definition.apply(loaded.plugin()).names());
+        }
+        return Plugins.configured(loaded.plugin(), configure);
+    }
+
+    private void requireSameVersion(String type, String version, String pinned) {
+        ask(workers -> workers.versions(type))
+                .flatMap(versions -> PluginVersions.choose(versions, pinned))
+                .filter(theirs -> !theirs.equals(version) && !version.isEmpty() && !theirs.equals("undefined"))
+                .ifPresent(theirs -> {
+                    throw CommandException.refused(
+                            "the workers use " + type + " in version " + theirs + ", and this machine has " + version
+                                    + "; name the folder with their version in --plugin-path");
+                });
+    }
+
+    /** Kafka's classes ignore an option that they don't have, and versions differ in their options. */
+    private void requireSameOptions(String type, String version, Set<String> given, Set<String> own) {
+        if (given.isEmpty()) {
+            return;
+        }
+        // converters inherit the worker's options, of which they often ignore some
+        Set<String> theirs = ask(workers -> workers.options(type)).orElse(type.contains(".transforms.") ? given : own);
+        given.stream()
+                .filter(option -> theirs.contains(option) != own.contains(option))
+                .findFirst()
+                .ifPresent(option -> {
+                    throw CommandException.refused(
+                            "the command has " + type + " of Kafka " + version + ", which "
+                                    + (own.contains(option) ? "has" : "ignores") + " the option " + option
+                                    + ", unlike the workers' version; set KAFKA_HOME to the workers' Kafka, or change the option");
+                });
+    }
+
+    /** A connector's file can be used while Connect is down. */
+    private <T> Optional<T> ask(Function<ConnectClient, T> question) {
+        try {
+            return connect.map(question);
+        } catch (CommandException e) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package io.effectivelyonce.cli;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The command reads a record with the worker's classes, or not at all. */
+class WorkersPluginsTest {
+
+    private static final Path PARTS = SecuredStack.ROOT.resolve("testing/local-stack/parts");
+    private static final String WITHOUT_CARD = """
+            transforms=card
+            transforms.card.type=org.apache.kafka.connect.transforms.ReplaceField$Value
+            transforms.card.blacklist=card
+            """;
+    private static final String ROUTER = """
+            transforms=route
+            transforms.route.type=io.debezium.transforms.ByLogicalTableRouter
+            transforms.route.topic.regex=other
+            transforms.route.topic.replacement=all
+            """;
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void anOptionThatTheCommandsTransformWouldIgnoreIsRefused() throws IOException {
+        preview(WITHOUT_CARD)
+                .exits(1)
+                .prints("ignores the option blacklist", "KAFKA_HOME")
+                .hides("4111");
+    }
+
+    @Test
+    void theTransformOfAnOlderWorkerIsTakenFromItsJars() throws IOException {
+        preview(WITHOUT_CARD, "--plugin-path=" + PARTS.resolve("worker-3.9/target/lib"))
+                .exits(0)
+                .prints("{\"amount\":7}")
+                .hides("4111");
+    }
+
+    @Test
+    void aPluginsOwnFolderWorksAsPathUnlessAnotherVersionIsPinned() throws IOException {
+        String own = "--plugin-path=" + PARTS.resolve("debezium-postgres/target/lib");
+
+        preview(ROUTER, own).exits(0);
+        preview(ROUTER + "transforms.route.plugin.version=[1.0,)", own).exits(0);
+        preview(ROUTER + "transforms.route.plugin.version=1.9.7.Final", own)
+                .exits(1)
+                .prints("pinned to version 1.9.7");
+    }
+
+    @Test
+    void jsonIsNotTakenForAvro() throws IOException {
+        preview("""
+                        value.converter=io.apicurio.registry.utils.converter.AvroConverter
+                        value.converter.apicurio.registry.url=http://127.0.0.1:1/apis/registry/v2
+                        """, "--plugin-path=" + PARTS.resolve("apicurio-avro/target"))
+                .exits(1)
+                .prints("is JSON, but the connector reads values with AvroConverter");
+    }
+
+    /** The file begins with a byte order mark, as some editors write it. */
+    private Run preview(String options, String... more) throws IOException {
+        Path connector = Files.writeString(folder.resolve("connector.properties"), """
+                \uFEFFname=hook
+                connector.class=IdempotentHttpSinkConnector
+                topics=orders
+                key.converter=StringConverter
+                header.converter=StringConverter
+                value.converter=JsonConverter
+                value.converter.schemas.enable=false
+                event.id.from=topic,partition,offset
+                idempotency.key.header=Idempotency-Key
+                http.api.url=http://localhost/orders
+                """ + options);
+        Path value = Files.writeString(folder.resolve("value.json"), "{\"amount\":7,\"card\":\"4111\"}");
+        return Run.of(
+                Stream.concat(Stream.of("preview", connector.toString(), "--value-file=" + value), Stream.of(more))
+                        .toArray(String[]::new));
+    }
+}

@@ -1,0 +1,54 @@
+package io.effectivelyonce.cli.evidence;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Compares the answers with the truth in seeded histories. {@code -Dseed} and {@code -Dhistories} choose others and more. */
+class HistoriesTest {
+
+    private static final long FIRST_SEED = Long.getLong("seed", 22);
+    private static final int HISTORIES = Integer.getInteger("histories", 150);
+    private static final int STEPS = 40;
+
+    @ParameterizedTest
+    @EnumSource
+    void noAnswerIsFalseAndNoCommandWithoutForceDoublesOrUndoesAnEffect(SimulatedSink.Kind kind) {
+        Map<State, Integer> answers = answers(run(kind, false));
+
+        assertThat(answers).containsKeys(State.REJECTED, State.DISMISSED, State.FAILED, State.CANNOT_KNOW);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"CLAIMED_INSERTS", "CLAIMED_UPSERTS", "INDEX", "MAILS_WITH_TABLE"})
+    void aSinkThatRecordsHasEveryAnswerWhileNothingChangesOrExpires(SimulatedSink.Kind kind) {
+        List<History> histories = run(kind, true);
+
+        assertThat(answers(histories))
+                .containsKeys(State.APPLIED, State.NOT_APPLIED, State.REJECTED, State.DISMISSED)
+                .doesNotContainKey(State.CANNOT_KNOW);
+        assertThat(histories.stream().mapToInt(history -> history.safeReplays).sum())
+                .isGreaterThan(HISTORIES / 4);
+        assertThat(histories.stream().mapToInt(history -> history.written).sum())
+                .isGreaterThan(HISTORIES / 4);
+    }
+
+    private static List<History> run(SimulatedSink.Kind kind, boolean calm) {
+        List<History> histories = LongStream.range(FIRST_SEED, FIRST_SEED + HISTORIES)
+                .mapToObj(seed -> new History(kind, seed, calm))
+                .toList();
+        histories.forEach(history -> history.run(STEPS));
+        return histories;
+    }
+
+    private static Map<State, Integer> answers(List<History> histories) {
+        Map<State, Integer> all = new EnumMap<>(State.class);
+        histories.forEach(history -> history.answers.forEach((state, count) -> all.merge(state, count, Integer::sum)));
+        return all;
+    }
+}

@@ -1,0 +1,330 @@
+package io.effectivelyonce.cli.evidence;
+
+import io.effectivelyonce.cli.decisions.Decision;
+import io.effectivelyonce.cli.evidence.SimulatedSink.Content;
+import io.effectivelyonce.cli.evidence.SimulatedSink.Value;
+import io.effectivelyonce.cli.kafka.OffsetRange;
+import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.repair.Repairs;
+import io.effectivelyonce.cli.sink.Positions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+
+/** Random things happen to a simulated sink, an operator follows the commands, and each answer is compared with the truth. */
+final class History {
+
+    private static final int KEYS = 3;
+
+    final Map<State, Integer> answers = new EnumMap<>(State.class);
+    int safeReplays;
+    int written;
+
+    private final SimulatedSink sink;
+    private final Random random;
+    private final boolean calm;
+    private final List<String> log = new ArrayList<>();
+    private int events;
+
+    /** @param calm without changed options, expiries, kills and {@code --force} */
+    History(SimulatedSink.Kind kind, long seed, boolean calm) {
+        this.sink = new SimulatedSink(kind);
+        this.random = new Random(seed);
+        this.calm = calm;
+        sink.committed = Optional.of(0L).filter(offset -> calm);
+        log.add(kind + ", seed " + seed);
+    }
+
+    void run(int steps) {
+        for (int i = 0; i < steps; i++) {
+            int choice = random.nextInt(calm ? 16 : 21);
+            sink.stepsUntilKill = !calm && random.nextInt(4) == 0 ? random.nextInt(5) : -1;
+            try {
+                switch (choice) {
+                    case 0, 1, 2, 3 -> produce();
+                    case 4, 5, 6 -> work();
+                    case 7 -> repair();
+                    case 8 -> dismiss();
+                    case 9, 10 -> redrive();
+                    case 11 -> reapply();
+                    case 12, 13 -> replay(!calm && random.nextInt(4) == 0);
+                    case 14, 15 -> skip();
+                    case 16, 17 -> changeOptions();
+                    default -> expire();
+                }
+            } catch (SimulatedSink.Killed e) {
+                log.add("killed");
+            }
+            trace();
+        }
+    }
+
+    private void produce() {
+        int dice = random.nextInt(10);
+        Content content = dice < 3 ? Content.REFUSED : Content.VALID;
+        if (dice == 3) {
+            content = Content.UNREADABLE;
+        } else if (dice < 6 && dice > 3 && sink.kind == SimulatedSink.Kind.INDEX) {
+            content = Content.DELETION;
+        }
+        Value value = new Value(events++, content);
+        int key = random.nextInt(KEYS);
+        int copies = content != Content.UNREADABLE && random.nextInt(5) == 0 ? 2 : 1;
+        for (int i = 0; i < copies; i++) {
+            log.add("offset " + sink.topic.size() + ": key " + key + ", " + value);
+            sink.produce(key, value);
+        }
+    }
+
+    private void work() {
+        sink.work(sink.topic.size());
+        log.add("the sink works, up to " + sink.committed);
+    }
+
+    private void repair() {
+        if (random.nextBoolean()) {
+            sink.refuses = !sink.refuses;
+        } else {
+            sink.tolerates = !sink.tolerates;
+        }
+        log.add("refuses " + sink.refuses + ", tolerates " + sink.tolerates);
+    }
+
+    private void changeOptions() {
+        int choice = random.nextInt(3);
+        if (choice == 0) {
+            sink.filteredKey = random.nextInt(2 * KEYS);
+            log.add("filters key " + sink.filteredKey);
+        } else if (choice == 1 && sink.kind.hasClaims()) {
+            sink.rebuild();
+            log.add("rebuilt");
+        } else if (sink.kind.hasTable()) {
+            sink.idScheme++;
+            log.add("other ids");
+        } else if (sink.kind == SimulatedSink.Kind.PLAIN_MAILS || sink.kind == SimulatedSink.Kind.MAILS_WITH_KEYS) {
+            sink.kind = SimulatedSink.Kind.MAILS_WITH_TABLE;
+            log.add("a delivery table is added");
+        } else {
+            return;
+        }
+        // another configuration restarts the tasks
+        if (sink.running) {
+            work();
+        }
+    }
+
+    private void expire() {
+        switch (random.nextInt(4)) {
+            case 0 -> sink.logStart += random.nextInt(sink.topic.size() - sink.logStart + 1) / 2;
+            case 1 ->
+                sink.letters.subList(0, random.nextInt(sink.letters.size() + 1)).clear();
+            case 2 -> sink.time = sink.time.plus(Duration.ofHours(13));
+            default -> {
+                sink.running = false;
+                sink.failedAt = Optional.empty();
+                sink.committed = Optional.empty();
+            }
+        }
+        log.add("expired: the topic begins at " + sink.logStart + ", " + sink.letters.size() + " letters, offset "
+                + sink.committed + ", " + sink.time);
+    }
+
+    private Optional<Assessment> anyOpen(Assessor assessor) {
+        return any(assessor
+                .assess(sink.letters.stream()
+                        .map(SimulatedSink.Letter::original)
+                        .toList())
+                .stream()
+                .filter(Assessment::isOpen)
+                .toList());
+    }
+
+    private <T> Optional<T> any(List<T> all) {
+        return all.isEmpty() ? Optional.empty() : Optional.of(all.get(random.nextInt(all.size())));
+    }
+
+    private void dismiss() {
+        anyOpen(sink.assessor()).ifPresent(open -> {
+            log.add("dismiss " + open.place());
+            sink.repairs().dismiss(open);
+        });
+    }
+
+    private void redrive() {
+        Assessor assessor = sink.assessor();
+        anyOpen(assessor).ifPresent(open -> {
+            boolean corrects = random.nextBoolean();
+            Assessment due = assessor.forWriting(List.of(
+                            corrects ? assessor.corrected(open, new Value(event(open), Content.VALID).bytes()) : open))
+                    .get(0);
+            if (due.riskOfRedriving().isEmpty()) {
+                write("redrive", due, corrects ? Decision.Kind.CORRECTED : Decision.Kind.REDRIVEN);
+            }
+        });
+    }
+
+    private void write(String command, Assessment due, Decision.Kind kind) {
+        if (due.facts().position() == Positions.Position.UNCOMMITTED
+                && sink.kind.hasTable()
+                && sink.effects.containsKey(event(due))) {
+            sink.unrecognised.add(event(due)); // the next task does the same
+        }
+        harmless(command + " " + due.place() + " " + kind + " as " + due.facts().rule(), sink.topic.size(), () -> {
+            written += Repairs.succeeded(sink.repairs().write(due, kind, false)) ? 1 : 0;
+        });
+    }
+
+    private void reapply() {
+        Assessor assessor = sink.assessor();
+        any(assessor.assess(sink.topic.subList(sink.logStart, sink.topic.size())))
+                .ifPresent(chosen -> {
+                    Assessment due = assessor.forWriting(List.of(chosen)).get(0);
+                    if (sink.reach(due.corrected()).isEmpty()) {
+                        return;
+                    }
+                    if (due.ifWritten() != Prospect.DUPLICATE && due.risk().isEmpty()) {
+                        write("reapply", due, Decision.Kind.REAPPLIED);
+                    } else if (due.isClaimed()
+                            && sink.kind.hasClaims()
+                            && due.riskOfRepeating().isEmpty()) {
+                        // the operator has confirmed the second effect, but not that anything is undone
+                        Map<Byte, Long> rows = Map.copyOf(sink.rows);
+                        log.add("repeat " + due.place() + " as " + due.facts().rule());
+                        sink.repairs().repeat(due, sink.now());
+                        requireNothingUndone(rows);
+                    }
+                });
+    }
+
+    private void replay(boolean forced) {
+        Assessor assessor = sink.assessor();
+        OffsetRange all = sink.all();
+        Rewind rewind = Rewind.of(
+                assessor.positions(), List.of(all), List.of(all.notBefore(random.nextInt(sink.topic.size() + 1))));
+        List<OffsetRange> read = sink.running && sink.failedAt.isEmpty() ? rewind.moved() : rewind.toTheEnd();
+        Repairs repairs = sink.repairs();
+        List<Decision> replayed = new ArrayList<>();
+        Plan plan = assessor.ifRead(read, each -> {
+            if (each.isOutdatedByReplay()) {
+                replayed.add(repairs.replayed(each));
+            }
+        });
+        if (read.isEmpty() || (plan.verdict() != Verdict.SAFE && !forced)) {
+            return;
+        }
+        long seen = sink.committed.orElse((long) sink.topic.size());
+        Runnable replay = () -> {
+            repairs.store(replayed);
+            sink.step();
+            rewind.moved().forEach(range -> sink.committed = Optional.of(range.from()));
+            sink.time = sink.time.plus(random.nextBoolean() ? Duration.ZERO : SimulatedSink.KEY_WINDOW);
+            sink.work(read.get(0).until());
+        };
+        if (forced) {
+            log.add("forced replay of " + read);
+            replay.run();
+        } else {
+            safeReplays += read.get(0).size() > 1 ? 1 : 0;
+            harmless("safe replay of " + read, seen, replay);
+        }
+    }
+
+    private void skip() {
+        sink.failedAt.filter(place -> place.offset() >= sink.logStart).ifPresent(place -> {
+            Assessor assessor = sink.assessor();
+            Plan plan = assessor.ifRead(List.of(sink.all().notBefore(place.offset() + 1)), each -> {});
+            Assessment record = assessor.assess(List.of(sink.topic.get((int) place.offset())))
+                    .get(0);
+            Runnable skip = () -> {
+                sink.repairs().skip(record, () -> {
+                    sink.step();
+                    sink.failedAt = Optional.empty();
+                    sink.committed = Optional.of(place.offset() + 1);
+                });
+                sink.work(sink.topic.size());
+            };
+            if (plan.verdict() == Verdict.SAFE) {
+                harmless("skip " + place, place.offset(), skip);
+            } else {
+                log.add("forced skip " + place);
+                skip.run();
+            }
+        });
+    }
+
+    /**
+     * Runs a command that needs no {@code --force}.
+     *
+     * @param seen the offset from which a table's sink reads for the first time, as it would without the command
+     */
+    private void harmless(String command, long seen, Runnable changes) {
+        log.add(command);
+        Map<Integer, Integer> effects = new HashMap<>(sink.effects);
+        Map<Byte, Long> rows = new HashMap<>(sink.rows);
+        Set<Integer> exempt = new HashSet<>(sink.unrecognised);
+        if (sink.kind.hasTable()) {
+            sink.topic.subList((int) seen, sink.topic.size()).forEach(record -> {
+                exempt.add(Value.of(record).event());
+            });
+        }
+        try {
+            changes.run();
+        } finally {
+            sink.effects.forEach((event, count) -> require(
+                    exempt.contains(event) || count <= Math.max(1, effects.getOrDefault(event, 0)),
+                    "event " + event + " is doubled"));
+            if (sink.unrecognised.isEmpty() && sink.failedAt.isEmpty()) {
+                requireNothingUndone(rows);
+            }
+        }
+    }
+
+    private void requireNothingUndone(Map<Byte, Long> before) {
+        if (sink.kind.overwrites() || sink.kind.hasVersions()) {
+            before.forEach((key, offset) -> require(
+                    Value.of(sink.topic.get(sink.rows.get(key).intValue())).event()
+                            >= Value.of(sink.topic.get(offset.intValue())).event(),
+                    "offset " + offset + " is undone"));
+        }
+    }
+
+    /** Asks about every record, as a list and as a stream. */
+    private void trace() {
+        Assessor assessor = sink.assessor();
+        Map<Place, State> streamed = new HashMap<>();
+        assessor.read(List.of(sink.all()), each -> streamed.put(each.place(), each.state()));
+        for (Assessment each : assessor.assess(sink.topic.subList(sink.logStart, sink.topic.size()))) {
+            State state = each.state();
+            answers.merge(state, 1, Integer::sum);
+            boolean hadEffect = sink.kind == SimulatedSink.Kind.INDEX
+                    ? sink.indexShows(each.corrected())
+                    : sink.effects.containsKey(event(each));
+            String answer =
+                    each.place() + " is " + state + " by " + each.facts().rule() + ": " + each.why();
+            require(state == streamed.get(each.place()), answer + ", but not in the stream");
+            if (state == State.APPLIED || state == State.DUPLICATE) {
+                require(
+                        hadEffect || (sink.kind == SimulatedSink.Kind.INDEX && sink.effects.containsKey(event(each))),
+                        answer);
+            }
+            require(state != State.NOT_APPLIED || !hadEffect || sink.unrecognised.contains(event(each)), answer);
+        }
+    }
+
+    private static int event(Assessment record) {
+        return Value.of(record.event().raw()).event();
+    }
+
+    private void require(boolean holds, String otherwise) {
+        if (!holds) {
+            throw new AssertionError(otherwise + ", after\n" + String.join("\n", log));
+        }
+    }
+}

@@ -1,0 +1,118 @@
+package io.effectivelyonce.jdbc;
+
+import io.effectivelyonce.jdbc.config.StatementConfig;
+import io.effectivelyonce.jdbc.sql.Expression;
+import io.effectivelyonce.jdbc.sql.ParsedSql;
+import io.effectivelyonce.jdbc.sql.TableStatement;
+import io.effectivelyonce.jdbc.statement.StatementRun;
+import io.effectivelyonce.sink.inspect.Reach;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.kafka.connect.sink.SinkRecord;
+
+/**
+ * Reads from statements which rows an event writes, and whether it would undo a later event there. It would, unless each statement only
+ * inserts, adds to numbers or compares versions. Where the row can't be read from the statement, the record's key stands for it.
+ */
+final class StatementReach {
+
+    private final List<Optional<TableStatement>> parsed;
+
+    StatementReach(List<StatementConfig> statements) {
+        this.parsed = statements.stream()
+                .map(statement -> TableStatement.find(statement.sql()))
+                .toList();
+    }
+
+    Reach of(SinkRecord record, List<StatementRun> runs) {
+        Object key = Reach.keyOf(record);
+        Set<Object> touches = new HashSet<>(Set.of(key));
+        Set<Object> overwrites = new HashSet<>();
+        for (StatementRun run : runs) {
+            Optional<TableStatement> statement = parsed.get(run.statement().position());
+            Optional<Object> row = statement.flatMap(known -> row(known, run));
+            row.ifPresent(touches::add);
+            if (statement
+                    .map(this::overwrites)
+                    .orElseGet(() -> !onlyInserts(run.statement().sql()))) {
+                row.ifPresent(overwrites::add);
+                if (row.isEmpty() || record.key() != null) {
+                    overwrites.add(key);
+                }
+            }
+        }
+        return new Reach(touches, overwrites, OptionalLong.empty());
+    }
+
+    private boolean overwrites(TableStatement statement) {
+        if (statement.deletes() || statement.all().has(0, "REPLACE")) {
+            return true;
+        }
+        boolean restoresDeleted = statement.insert().isPresent()
+                && parsed.stream()
+                        .flatMap(Optional::stream)
+                        .anyMatch(other -> other.deletes() && other.table().equalsIgnoreCase(statement.table()));
+        return restoresDeleted || !(onlyAdds(statement) || comparesVersions(statement));
+    }
+
+    private static boolean onlyInserts(ParsedSql sql) {
+        return sql.verb().equals("INSERT")
+                && !new Expression(sql.tokens()).names().contains("update");
+    }
+
+    /** Each column is set to itself, plus or minus something. */
+    private static boolean onlyAdds(TableStatement statement) {
+        return statement.assignments().entrySet().stream()
+                .allMatch(set -> set.getValue()
+                        .part(0, set.getValue().find("+", "-"))
+                        .column(statement.alias())
+                        .equals(Optional.of(set.getKey())));
+    }
+
+    /** The condition has {@code column < value} or {@code value > column}, for a column that the statement sets. */
+    private static boolean comparesVersions(TableStatement statement) {
+        Expression rest = statement.condition();
+        if (rest.find("OR") < rest.size()) {
+            return false;
+        }
+        while (!rest.isEmpty()) {
+            Expression part = rest.part(0, rest.find("AND"));
+            if (Stream.of(part.part(0, part.find("<", "<=")), part.part(part.find(">", ">=") + 1, part.size()))
+                    .filter(side -> side.size() < part.size())
+                    .flatMap(side -> side.column(statement.alias()).stream())
+                    .anyMatch(statement.assignments()::containsKey)) {
+                return true;
+            }
+            rest = rest.part(part.size() + 1, rest.size());
+        }
+        return false;
+    }
+
+    /** The table with the values that ON CONFLICT or WHERE identify the row by. */
+    private static Optional<Object> row(TableStatement statement, StatementRun run) {
+        Map<String, Integer> parameters = new HashMap<>(statement.equalities());
+        statement.insert().ifPresent(insert -> {
+            for (int i = 0;
+                    i < Math.min(insert.columns().size(), insert.values().size());
+                    i++) {
+                String column = insert.columns().get(i);
+                if (insert.conflictColumns().contains(column)) {
+                    insert.values().get(i).parameter().ifPresent(index -> parameters.put(column, index));
+                }
+            }
+        });
+        Map<String, String> values = new HashMap<>();
+        parameters.forEach((column, index) ->
+                values.put(column, Reach.nameOf(run.arguments().get(index).value())));
+        return values.isEmpty()
+                ? Optional.empty()
+                : Optional.of(List.of(statement.table().toLowerCase(Locale.ROOT), values));
+    }
+}
