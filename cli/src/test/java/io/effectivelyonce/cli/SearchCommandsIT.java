@@ -2,12 +2,22 @@ package io.effectivelyonce.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.localstack.LocalStack;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
 class SearchCommandsIT extends AbstractCommandIT {
     @Test
+    @Tag("slow")
     void anIndexMovesWithItsVersionsAndTheOldOneStaysUntilItsRemovalIsAskedFor() throws Exception {
         searchSink();
         send("a", "{\"v\":5,\"title\":\"old\"}");
@@ -38,11 +48,17 @@ class SearchCommandsIT extends AbstractCommandIT {
         run(move + " --remove-old --execute").exits(0).prints("Nothing is left");
         assertThat(get(name + "/_doc/a")).contains(name + "-2", "\"_version\":7");
 
-        set("index.name.format=NAME-empty");
-        run("reapply " + configFile() + " --record NAME:0:0 --execute").exits(1).prints("may undo a later event");
+        set("version.from=offset", "index.name.format=NAME-deleted");
+        deploy();
+        send("c", "{}");
+        send("c", null);
+        awaitStatus("idle");
+        assertThat(trace("--key c")).containsExactly("superseded", "applied");
+        run("reapply NAME --record NAME:0:3 --execute").exits(1).prints("may undo a later event", name + ":0:4");
     }
 
     @Test
+    @Tag("slow")
     void anIndexThatDoesNotStoreAllFieldsIsNotCopied() throws Exception {
         searchSink();
         send("a", "{\"v\":1,\"title\":\"first\"}");
@@ -54,5 +70,55 @@ class SearchCommandsIT extends AbstractCommandIT {
 
         run("move-index NAME --from NAME-2 --to NAME-3 --execute").exits(1).prints("a copy would lack fields");
         assertThat(get(name + "-3")).contains("index_not_found");
+    }
+
+    @Test
+    void anIndexIsKeptWhileAnythingElseWritesIt() throws Exception {
+        searchSink();
+        send("a", "{\"v\":1}");
+        deploy();
+        awaitOffset(1);
+        String other = name + "-other";
+        Map<String, String> second = new HashMap<>(config);
+        second.putAll(Map.of("name", other, "index.name.format", "${topic}"));
+        connect().put(other, second);
+        String move = "move-index NAME --from NAME --to NAME-2 --execute";
+        run(move).exits(1).prints(other + " may also write");
+        connect().delete(other);
+
+        run(move).exits(0);
+        HttpClient.newHttpClient()
+                .send(
+                        HttpRequest.newBuilder(
+                                        URI.create(stack.servers.elasticsearch().url() + "/" + name + "/_doc/b"))
+                                .header("Content-Type", "application/json")
+                                .PUT(HttpRequest.BodyPublishers.ofString("{}"))
+                                .build(),
+                        HttpResponse.BodyHandlers.discarding());
+
+        run(move + " --remove-old").exits(1).prints("has written it since the copy");
+        assertThat(get(name + "/_doc/b")).contains("\"found\":true");
+    }
+
+    @Test
+    @Tag("slow")
+    void aServerWithoutTheModuleForReindexingGetsTheCopyFromTheCommand() throws Exception {
+        try (LocalStack newest = LocalStack.in(
+                        Files.createTempDirectory(SecuredStack.ROOT.resolve("cli/target"), "stack"))
+                .elasticsearch()
+                .start()) {
+            searchSink();
+            set("connection.url=" + newest.elasticsearch().url());
+            IntStream.range(0, 450)
+                    .forEach(i -> stack.producer.send(new ProducerRecord<>(name, "d" + i, "{\"v\":7,\"price\":1.50}")));
+            deploy();
+            awaitOffset(450);
+
+            run("move-index NAME --from NAME --to NAME-2 --remove-old --execute")
+                    .exits(0)
+                    .prints("copied: 450");
+
+            run("trace NAME --key d449").prints("applied", name + "-2 has version 7");
+        }
     }
 }

@@ -12,13 +12,21 @@ import io.effectivelyonce.sink.inspect.SearchCluster;
 import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.apache.kafka.connect.errors.ConnectException;
 
 /** The steps of a move in the search cluster. The new index names the old one in its {@code _meta}, by which a second run knows it. */
 final class IndexCopy {
     private static final String MARK = "effectively_once_copy_of";
+    private static final String WRITES = "effectively_once_copied_writes";
+    private static final Pattern NO_REINDEX = Pattern.compile("POST /_reindex.*(\\b405\\b|no handler found)");
     private static final List<String> OWN_SETTINGS =
             List.of("uuid", "creation_date", "provided_name", "version", "blocks", "resize", "history");
 
@@ -68,6 +76,7 @@ final class IndexCopy {
         definition.withObject("/settings/index").remove(OWN_SETTINGS);
         changes.ifPresent(patch -> merge(patch, definition));
         definition.withObject("/mappings/_meta").set(MARK, origin);
+        definition.withObject("/mappings/_meta").remove(WRITES);
         ask("PUT", path(to), definition);
     }
 
@@ -84,9 +93,76 @@ final class IndexCopy {
         });
     }
 
-    /** Lets the server copy the documents that the new index lacks, and compares the counts. */
+    /** The old index's name and aliases. */
+    Set<String> oldNames() {
+        Map.Entry<String, JsonNode> old = old();
+        Set<String> names = new HashSet<>(List.of(from, old.getKey()));
+        old.getValue().path("aliases").fieldNames().forEachRemaining(names::add);
+        return names;
+    }
+
+    String oldUuid() {
+        return old().getValue().at("/settings/index/uuid").asText();
+    }
+
+    /** Copies the documents that the new index lacks, and compares the counts. */
     long copy(Report report) {
         long expected = refreshedCount(from);
+        String writes = writesToOld();
+        String error;
+        try {
+            error = reindex(expected, report);
+        } catch (ConnectException e) {
+            if (!NO_REINDEX.matcher(String.valueOf(e.getMessage())).find()) {
+                throw e;
+            }
+            error = ScrollCopy.copy(cluster, path(from), path(to), done -> report.progress("Copying", done, expected));
+        }
+        if (!writes.equals(writesToOld())) {
+            throw new CommandException("something else has written " + from + " during the copy; stop that, and delete "
+                    + to + " before you try again");
+        }
+        long copied = refreshedCount(to);
+        if (!error.isEmpty() || copied != expected) {
+            throw new CommandException(to + " has " + copied + " of " + expected + " documents"
+                    + (error.isEmpty() ? "" : " (" + error + ")") + "; delete " + to + " before you try again");
+        }
+        ask("PUT", path(to) + "/_mapping", Map.of("_meta", newMeta().put(WRITES, writes)));
+        return copied;
+    }
+
+    /** Refuses an old index that was written after the copy, whose changes would be lost with it. */
+    void requireUnchanged() {
+        JsonNode copied = newMeta().path(WRITES);
+        if (copied.isTextual() && !copied.asText().equals(writesToOld())) {
+            throw CommandException.refused(from + " is kept, because something has written it since the copy, and " + to
+                    + " lacks those changes; find that writer, and delete " + from
+                    + " yourself when nothing is needed of it");
+        }
+    }
+
+    private ObjectNode newMeta() {
+        return (ObjectNode) ask("GET", path(to), null).path(to).at("/mappings/_meta");
+    }
+
+    /** The last sequence number of each shard, which every write raises. Empty if the user may not read statistics. */
+    private String writesToOld() {
+        Map<String, Long> shards = new TreeMap<>();
+        try {
+            ask("GET", path(from) + "/_stats/docs?level=shards", null)
+                    .findPath("shards")
+                    .forEachEntry((shard, copies) -> copies.findValues("max_seq_no")
+                            .forEach(last -> shards.merge(shard, last.asLong(), Math::max)));
+        } catch (ConnectException e) {
+            if (!String.valueOf(e.getMessage()).contains("403")) {
+                throw e;
+            }
+        }
+        return shards.values().stream().map(String::valueOf).collect(Collectors.joining(" "));
+    }
+
+    /** Lets the server copy. Returns what went wrong. */
+    private String reindex(long expected, Report report) {
         String task = ask(
                         "POST",
                         "/_reindex?wait_for_completion=false",
@@ -104,13 +180,9 @@ final class IndexCopy {
         // only the type, because the reason quotes the document
         String error = result.at("/error/type")
                 .asText(result.at("/response/failures/0/cause/type").asText());
-        long copied = refreshedCount(to);
-        if (!error.isEmpty() || result.path("response").has("canceled") || copied != expected) {
-            throw new CommandException(to + " has " + copied + " of " + expected + " documents"
-                    + (error.isEmpty() ? "" : " (" + error + ")") + "; see GET /_tasks/" + task + ", and delete " + to
-                    + " before you try again");
-        }
-        return copied;
+        return error.isEmpty() && !result.path("response").has("canceled")
+                ? ""
+                : (error.isEmpty() ? "cancelled" : error) + ", see GET /_tasks/" + task;
     }
 
     private Optional<JsonNode> ended(String task, long expected, Report report) {

@@ -23,8 +23,8 @@ import picocli.CommandLine.Parameters;
         name = "move-index",
         description = "Copies an index with its versions, and lets the sink continue in the copy.",
         footer = {
-            "  effectively-once move-index sink-products --from products --to products-2 --changes mapping.json",
-            "  effectively-once move-index sink-products --from products --to products-2 --remove-old --execute"
+            "  effectively-once move-index sink-products --from products --to products-2 \\%n    --changes mapping.json",
+            "  effectively-once move-index sink-products --from products --to products-2 \\%n    --remove-old --execute"
         })
 final class MoveIndexCommand extends AbstractCommand {
     private static final String INDEX = "index.name.format";
@@ -78,6 +78,15 @@ final class MoveIndexCommand extends AbstractCommand {
             throw CommandException.refused(
                     connector + " already names " + to + ", which doesn't exist; set " + INDEX + "=" + from + " first");
         }
+        List<String> others = OtherWriters.of(copy.oldNames(), copy.oldUuid(), connector, cluster);
+        if (!others.isEmpty()) {
+            throw CommandException.refused(
+                    "nothing was changed, because " + String.join(" and ", others) + " may also write " + from
+                            + "; give each connector an index of its own, and read them through an alias");
+        }
+        if (moved && removeOld) {
+            copy.requireUnchanged();
+        }
         report.field("documents", copy.count(from));
         if (!execution.follows(plan(moved, begun), report)) {
             return ExitCodes.OK;
@@ -90,6 +99,7 @@ final class MoveIndexCommand extends AbstractCommand {
         }
         cluster.connect().resume(connector);
         if (removeOld) {
+            copy.requireUnchanged();
             copy.replaceOld();
         }
         report.note(connector + " writes to " + to + ". " + from

@@ -1,0 +1,73 @@
+package io.effectivelyonce.cli.command;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.effectivelyonce.cli.connect.Connector;
+import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.cli.sink.Cluster;
+import io.effectivelyonce.cli.sink.Sink;
+import io.effectivelyonce.core.config.OptionText;
+import java.net.URLEncoder;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.KafkaException;
+
+/** Finds the connectors that write an index, by the options with which the sinks for Elasticsearch and OpenSearch name it. */
+final class OtherWriters {
+
+    private OtherWriters() {}
+
+    /**
+     * @param names the index and its aliases
+     * @param uuid tells it from an index of that name in another cluster
+     */
+    static List<String> of(Set<String> names, String uuid, String except, Cluster cluster) {
+        return cluster.connect().connectors().stream()
+                .filter(other -> !other.name().equals(except))
+                .filter(other -> other.className().toLowerCase(Locale.ROOT).matches(".*(elastic|open)search.*sink.*"))
+                .filter(other -> names.stream()
+                        .anyMatch(name -> mayWrite(other.config(), name)
+                                && cluster.asSink(other)
+                                        .map(sink -> reaches(sink, name, uuid))
+                                        .orElse(true)))
+                .map(Connector::name)
+                .toList();
+    }
+
+    private static boolean mayWrite(Map<String, String> config, String index) {
+        if (OptionText.list(config, "topic.index.map").stream().anyMatch(pair -> pair.endsWith(":" + index))) {
+            return true;
+        }
+        String format = config.getOrDefault("index.name.format", "${topic}").strip();
+        String topics = config.containsKey("transforms") || !config.containsKey("topics")
+                ? config.containsKey("transforms") ? ".*" : config.getOrDefault("topics.regex", ".*")
+                : OptionText.list(config, "topics").stream().map(Pattern::quote).collect(Collectors.joining("|"));
+        String pattern = Pattern.compile("\\$\\{[^}]*}|[^$]+|\\$")
+                .matcher(format)
+                .results()
+                .map(MatchResult::group)
+                .map(part -> part.equals("${topic}")
+                        ? "(?:" + topics + ")"
+                        : part.startsWith("${") ? ".*" : Pattern.quote(part))
+                .collect(Collectors.joining());
+        return Pattern.compile(pattern, Pattern.CASE_INSENSITIVE).matcher(index).matches();
+    }
+
+    /** A cluster that can't be asked may be the same. */
+    private static boolean reaches(Sink other, String name, String uuid) {
+        try {
+            return other.inspector()
+                    .cluster()
+                    .flatMap(search -> search.ask("GET", "/" + URLEncoder.encode(name, UTF_8) + "/_settings", ""))
+                    .filter(settings -> settings.toString().contains(uuid))
+                    .isPresent();
+        } catch (CommandException | KafkaException e) {
+            return true;
+        }
+    }
+}
