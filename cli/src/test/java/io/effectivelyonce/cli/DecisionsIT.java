@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
-import java.util.stream.IntStream;
 import java.util.zip.CRC32;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.RecordsToDelete;
@@ -154,7 +153,9 @@ class DecisionsIT extends AbstractCommandIT {
     void thePlanForManyDeadLettersIsASummary() throws Exception {
         jdbcSink();
         useQueue();
-        IntStream.range(0, 100).forEach(i -> stack.producer.send(new ProducerRecord<>(name, "k" + i, "no JSON")));
+        for (int i = 0; i < 100; i++) {
+            send("k" + i, "no JSON");
+        }
         deploy();
         awaitOffset(100);
 

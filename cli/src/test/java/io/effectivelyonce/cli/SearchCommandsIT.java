@@ -10,8 +10,6 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.stream.IntStream;
-import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -109,8 +107,9 @@ class SearchCommandsIT extends AbstractCommandIT {
                 .start()) {
             searchSink();
             set("connection.url=" + newest.elasticsearch().url());
-            IntStream.range(0, 450)
-                    .forEach(i -> stack.producer.send(new ProducerRecord<>(name, "d" + i, "{\"v\":7,\"price\":1.50}")));
+            for (int i = 0; i < 450; i++) {
+                send("d" + i, "{\"v\":7,\"price\":1.50}");
+            }
             deploy();
             awaitOffset(450);
 

@@ -1,0 +1,76 @@
+package io.effectivelyonce.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class UsageTest {
+
+    @TempDir
+    Path folder;
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "trace ",
+                "preview ",
+                "replay ",
+                "skip ",
+                "reapply ",
+                "move-index ",
+                "decisions ",
+                "dead-letters list ",
+                "dead-letters redrive ",
+                "dead-letters dismiss ",
+                "unknown decide "
+            })
+    void theHelpFitsIntoEightyColumns(String command) {
+        assertThat(Run.of((command + "--help").split(" ")).exits(0).out().lines())
+                .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(80));
+    }
+
+    @Test
+    void bashCompletesCommandsAndOptions() throws Exception {
+        Path script = Files.writeString(
+                folder.resolve("completion"), Run.of("completion").exits(0).out());
+        Process bash = new ProcessBuilder("bash", "-c", """
+                        source "$0"
+                        COMP_LINE='effectively-once dead-letters redrive --val'
+                        COMP_WORDS=($COMP_LINE) COMP_CWORD=3
+                        _complete_effectively-once
+                        echo "${COMPREPLY[@]}"
+                        """, script.toString()).start();
+
+        assertThat(new String(bash.getInputStream().readAllBytes(), UTF_8).strip())
+                .isEqualTo("--value-file");
+    }
+
+    @Test
+    void aHugeFileIsRefusedUnread() throws IOException {
+        Path huge = folder.resolve("huge.json");
+        try (RandomAccessFile file = new RandomAccessFile(huge.toFile(), "rw")) {
+            file.setLength(3L << 30);
+        }
+
+        Run.of("preview", huge.toString()).exits(2).prints("larger than the 4 MB");
+    }
+
+    @Test
+    void aFileThatIsNoJsonIsNamedWithThePosition() throws IOException {
+        Path file = Files.writeString(folder.resolve("sink.json"), "{\n  \"name\": secret\n}");
+
+        Run.of("preview", file.toString())
+                .exits(3)
+                .prints("no valid JSON at line 2")
+                .hides("secret");
+    }
+}
