@@ -1,0 +1,132 @@
+package io.effectivelyonce.benchmarks.overload;
+
+import io.effectivelyonce.benchmarks.BenchmarkOptions;
+import io.effectivelyonce.benchmarks.Report;
+import io.effectivelyonce.localstack.LocalStack;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.ToDoubleFunction;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Gives each sink, with one task and with four, a backlog and a server that is too slow for its defaults. All run at once. */
+@Command(name = "bench overload", description = "Measures how much of a slow server's capacity each sink uses, and how soon it recovers.")
+public final class OverloadBench implements Callable<Integer> {
+    static final int PARTITIONS = 4;
+
+    private enum Sink {
+        JDBC("jdbc", 120_000),
+        SEARCH("es", 400_000),
+        HTTP("http", 10_000);
+
+        private final String word;
+
+        /** Enough for the slow time, and for the successes that raise the limits again. */
+        private final int backlog;
+
+        Sink(String word, int backlog) {
+            this.word = word;
+            this.backlog = backlog;
+        }
+    }
+
+    @Mixin
+    private BenchmarkOptions options;
+
+    private OverloadBench() {}
+
+    /** Runs the command line. */
+    public static void main(String[] arguments) {
+        BenchmarkOptions.main(new OverloadBench(), arguments);
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        ExecutorService threads = Executors.newCachedThreadPool();
+        try (LocalStack stack = LocalStack.in(options.folder())
+                .postgres()
+                .kafka(kafka -> kafka.jvm("-Xmx512m"))
+                .connect(worker -> options.builds().get(0).install(worker.jvm("-Xmx1g"), "overload"))
+                .start()) {
+            Map<String, Future<Trial.Result>> running = new LinkedHashMap<>();
+            for (Sink sink : Sink.values()) {
+                for (int tasks : List.of(1, PARTITIONS)) {
+                    String name = sink.word + (tasks == 1 ? "" : "_four_tasks");
+                    if (options.takesPart(name)) {
+                        running.put(name, threads.submit(() -> run(stack, sink, name, tasks)));
+                    }
+                }
+            }
+            return options.tell(report(running));
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
+    private Trial.Result run(LocalStack stack, Sink sink, String name, int tasks) throws Exception {
+        try (SlowServer server = server(stack, sink, name)) {
+            Trial trial = new Trial(stack.connect(), name, tasks);
+            stack.kafka().createTopic(name, PARTITIONS);
+            long ceiling = trial.start(server);
+            stack.connect().rest().pause(name);
+            fill(stack, name, sink.backlog);
+            stack.connect().rest().resume(name);
+            return trial.run(server, ceiling, Duration.ofSeconds(options.quick() ? 40 : 180));
+        }
+    }
+
+    private static SlowServer server(LocalStack stack, Sink sink, String name) throws IOException, SQLException {
+        return switch (sink) {
+            case JDBC -> new SlowDatabase(stack, name);
+            case SEARCH -> SlowHttpServer.search();
+            case HTTP -> SlowHttpServer.service();
+        };
+    }
+
+    private static void fill(LocalStack stack, String topic, int records) throws ExecutionException, InterruptedException {
+        try (KafkaProducer<String, String> producer = new KafkaProducer<>(
+                Map.of(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, stack.kafka().bootstrapServers(), ProducerConfig.BATCH_SIZE_CONFIG, 1 << 18),
+                new StringSerializer(),
+                new StringSerializer())) {
+            Future<?> last = null;
+            for (int n = 0; n < records; n++) {
+                ProducerRecord<String, String> record = new ProducerRecord<>(topic, n % PARTITIONS, "k" + n, "{\"n\":" + n + "}");
+                record.headers().add("id", new UUID(1, n).toString().getBytes(StandardCharsets.UTF_8));
+                last = producer.send(record);
+            }
+            last.get();
+        }
+    }
+
+    private Report report(Map<String, Future<Trial.Result>> running) throws ExecutionException, InterruptedException {
+        Map<String, Trial.Result> results = new LinkedHashMap<>();
+        for (Map.Entry<String, Future<Trial.Result>> each : running.entrySet()) {
+            results.put(each.getKey(), each.getValue().get());
+        }
+        Report report = new Report("overload", options.quick() ? "quick" : "full", "goodputFromStart", table(results, Trial.Result::goodputFromStart));
+        report.table("recoverySeconds", table(results, Trial.Result::recoverySeconds));
+        results.forEach((name, result) -> report.ratio("goodput_" + name, result.goodput()));
+        return report;
+    }
+
+    private static Map<String, List<Double>> table(Map<String, Trial.Result> results, ToDoubleFunction<Trial.Result> figure) {
+        Map<String, List<Double>> table = new LinkedHashMap<>();
+        results.forEach((name, result) -> table.put(name, List.of(figure.applyAsDouble(result))));
+        return table;
+    }
+}
