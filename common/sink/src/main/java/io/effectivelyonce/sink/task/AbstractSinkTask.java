@@ -1,5 +1,7 @@
 package io.effectivelyonce.sink.task;
 
+import java.util.HashSet;
+import java.util.Set;
 import io.effectivelyonce.core.PluginVersion;
 import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.sink.DeadLetterConverter;
@@ -30,7 +32,8 @@ public abstract class AbstractSinkTask<E> extends SinkTask {
     public record Parts<E>(RecordConverter<E> converter, SinkWriter<E> writer, Limits limits) {}
 
     private final SinkOptions options;
-    private StartedSinkTask<E> started;
+    private final Set<TopicPartition> opened = new HashSet<>();
+private StartedSinkTask<E> started;
     private LostRecords lost;
     private Optional<TaskNotes> notes = Optional.empty();
 
@@ -77,12 +80,22 @@ public abstract class AbstractSinkTask<E> extends SinkTask {
 
     @Override
     public final void open(Collection<TopicPartition> partitions) {
-        lost.open(partitions);
+        opened.addAll(partitions);
+lost.open(partitions);
         started.open(partitions);
+    }
+
+    /** Connect doesn't call {@link #open} if the connector is paused while the consumer looks up the positions of its new partitions. */
+    private void openForgotten() {
+        Set<TopicPartition> assigned = context.assignment();
+        if (!opened.containsAll(assigned)) {
+            open(assigned.stream().filter(partition -> !opened.contains(partition)).toList());
+        }
     }
 
     @Override
     public final void put(Collection<SinkRecord> records) {
+        openForgotten();
         refreshIfRefused(() -> options.normalize(context.configs()));
         Map<TopicPartition, OffsetSpan> batch = OffsetSpan.of(records);
         lost.check(batch);
@@ -102,7 +115,8 @@ public abstract class AbstractSinkTask<E> extends SinkTask {
 
     @Override
     public final void close(Collection<TopicPartition> partitions) {
-        lost.close(partitions);
+        partitions.forEach(opened::remove);
+lost.close(partitions);
         notes.ifPresent(task -> task.close(partitions));
         started.close(partitions);
     }

@@ -1,5 +1,6 @@
 package io.effectivelyonce.sink.testing;
 
+import org.apache.kafka.common.TopicPartition;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -101,6 +102,17 @@ public abstract class AbstractSinkIT {
         SinkRecord valid = event(1, "Placed");
         valid.headers().addString("reference", "a");
         assertThat(write(valid, event(2, "Placed")).deadLetters()).hasSize(1);
+        assertThat(effectsIn(target)).isEqualTo(1);
+    }
+
+    @Test
+    void aPartitionThatConnectHasNotOpenedIsWrittenAndCommitted() {
+        try (SinkTaskHarness running = SinkTaskHarness.start(task, config)) {
+            SinkRecord record = event(1, "Placed");
+            running.assignWithoutOpen(new TopicPartition(record.topic(), record.kafkaPartition())).write(record);
+
+            assertThat(running.committable()).isEqualTo(record.kafkaOffset() + 1);
+        }
         assertThat(effectsIn(target)).isEqualTo(1);
     }
 

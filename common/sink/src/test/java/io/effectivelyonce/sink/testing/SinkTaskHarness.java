@@ -57,6 +57,13 @@ public final class SinkTaskHarness extends SinkTaskResults implements AutoClosea
         return this;
     }
 
+    /** Assigns partitions without telling the task, as Connect does if the connector is paused at that moment. */
+    public SinkTaskHarness assignWithoutOpen(TopicPartition... partitions) {
+        beginPoll();
+        consumer.assign(List.of(partitions));
+        return this;
+    }
+
     /** Revokes partitions in a rebalance: {@code preCommit} is called, the task closes the partitions, and their offsets are committed. */
     public void revoke(TopicPartition... partitions) {
         beginPoll();
