@@ -3,12 +3,15 @@ package io.effectivelyonce.http.delivery;
 import io.effectivelyonce.http.request.DeliveryRequest;
 import io.effectivelyonce.sink.ErrorTolerance;
 import io.effectivelyonce.sink.Outcome;
+import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.ResultQueue;
 import io.effectivelyonce.sink.WriteResult;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /** Passes outcomes to the task in batches. Used only by the delivery thread. */
@@ -17,7 +20,10 @@ final class DeliveryResults {
     private final ResultQueue<DeliveryRequest> queue;
     private final ErrorTolerance tolerance;
     private List<WriteResult<DeliveryRequest>> settled = new ArrayList<>();
-    private boolean stopped;
+    private boolean failed;
+
+    /** Where the task stops at a record. It ignores such a result once the assignment has ended. */
+    private final Set<PartitionAssignment> stopping = new HashSet<>();
 
     DeliveryResults(ResultQueue<DeliveryRequest> queue, ErrorTolerance tolerance) {
         this.queue = queue;
@@ -31,19 +37,22 @@ final class DeliveryResults {
     /** The record is invalid. If the task stops at it, nothing more may be sent. */
     void rejected(PendingRecord<DeliveryRequest> record, RecordException fault) {
         settled.add(new WriteResult.Rejected<>(record, fault));
-        stopped |= record.assignment().isActive() && tolerance.stopsAt(fault);
+        if (tolerance.stopsAt(fault)) {
+            stopping.add(record.assignment());
+        }
     }
 
     /** The task can't continue. */
     void fail(ConnectException why) {
-        stopped = true;
+        failed = true;
         flush(); // otherwise the outcomes would be lost with the task
         queue.fail(why);
     }
 
     /** Whether the task stops, so that nothing more may be sent. */
     boolean stopped() {
-        return stopped;
+        stopping.removeIf(assignment -> !assignment.isActive());
+        return failed || !stopping.isEmpty();
     }
 
     boolean isEmpty() {

@@ -114,7 +114,10 @@ class DeliveriesTest {
                 new HttpSinkConfig(config),
                 log,
                 sender,
-                new DeliveryResults(outcomes, ErrorTolerance.of(Map.of("errors.tolerance", "all"), context)),
+                new DeliveryResults(
+                        outcomes,
+                        ErrorTolerance.of(
+                                Map.of("errors.tolerance", options.getOrDefault("errors.tolerance", "all")), context)),
                 new DeliveryMetrics(TaskMetrics.of(context)),
                 () -> now);
         records.assign(PARTITION);
@@ -303,5 +306,20 @@ class DeliveriesTest {
 
         assertThat(results).filteredOn(RequestStatus.SENT::equals).hasSize(10);
         assertThat(results).containsOnlyOnce(RequestStatus.REJECTED);
+    }
+
+    @Test
+    void aRecordThatWouldStopTheTaskHoldsUpNothingOnceItsPartitionIsRevoked() {
+        start(1, Map.of("errors.tolerance", "none"));
+        answerAll(AttemptOutcome.INVALID, 422);
+        add(1);
+        assertThat(claims).isEmpty();
+
+        records.revoke(PARTITION);
+        deliveries.dropRevoked();
+        records.assign(PARTITION);
+        add(1);
+
+        assertThat(claims).hasSize(1);
     }
 }

@@ -1,7 +1,5 @@
 package io.effectivelyonce.sink.task;
 
-import java.util.HashSet;
-import java.util.Set;
 import io.effectivelyonce.core.PluginVersion;
 import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.sink.DeadLetterConverter;
@@ -14,8 +12,10 @@ import io.effectivelyonce.sink.StartedSinkTask;
 import io.effectivelyonce.sink.config.RedriveOptions;
 import io.effectivelyonce.sink.filter.EventFilter;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
@@ -33,7 +33,7 @@ public abstract class AbstractSinkTask<E> extends SinkTask {
 
     private final SinkOptions options;
     private final Set<TopicPartition> opened = new HashSet<>();
-private StartedSinkTask<E> started;
+    private StartedSinkTask<E> started;
     private LostRecords lost;
     private Optional<TaskNotes> notes = Optional.empty();
 
@@ -81,7 +81,7 @@ private StartedSinkTask<E> started;
     @Override
     public final void open(Collection<TopicPartition> partitions) {
         opened.addAll(partitions);
-lost.open(partitions);
+        lost.open(partitions);
         started.open(partitions);
     }
 
@@ -89,7 +89,9 @@ lost.open(partitions);
     private void openForgotten() {
         Set<TopicPartition> assigned = context.assignment();
         if (!opened.containsAll(assigned)) {
-            open(assigned.stream().filter(partition -> !opened.contains(partition)).toList());
+            open(assigned.stream()
+                    .filter(partition -> !opened.contains(partition))
+                    .toList());
         }
     }
 
@@ -116,7 +118,7 @@ lost.open(partitions);
     @Override
     public final void close(Collection<TopicPartition> partitions) {
         partitions.forEach(opened::remove);
-lost.close(partitions);
+        lost.close(partitions);
         notes.ifPresent(task -> task.close(partitions));
         started.close(partitions);
     }

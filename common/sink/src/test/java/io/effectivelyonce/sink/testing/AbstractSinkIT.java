@@ -1,6 +1,5 @@
 package io.effectivelyonce.sink.testing;
 
-import org.apache.kafka.common.TopicPartition;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,6 +19,7 @@ import java.util.ServiceLoader;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.ConfigKey;
 import org.apache.kafka.common.config.ConfigException;
@@ -109,7 +109,8 @@ public abstract class AbstractSinkIT {
     void aPartitionThatConnectHasNotOpenedIsWrittenAndCommitted() {
         try (SinkTaskHarness running = SinkTaskHarness.start(task, config)) {
             SinkRecord record = event(1, "Placed");
-            running.assignWithoutOpen(new TopicPartition(record.topic(), record.kafkaPartition())).write(record);
+            running.assignWithoutOpen(new TopicPartition(record.topic(), record.kafkaPartition()))
+                    .write(record);
 
             assertThat(running.committable()).isEqualTo(record.kafkaOffset() + 1);
         }

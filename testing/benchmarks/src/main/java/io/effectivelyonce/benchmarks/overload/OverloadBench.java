@@ -25,7 +25,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** Gives each sink, with one task and with four, a backlog and a server that is too slow for its defaults. All run at once. */
-@Command(name = "bench overload", description = "Measures how much of a slow server's capacity each sink uses, and how soon it recovers.")
+@Command(
+        name = "bench overload",
+        description = "Measures how much of a slow server's capacity each sink uses, and how soon it recovers.")
 public final class OverloadBench implements Callable<Integer> {
     static final int PARTITIONS = 4;
 
@@ -98,14 +100,20 @@ public final class OverloadBench implements Callable<Integer> {
         };
     }
 
-    private static void fill(LocalStack stack, String topic, int records) throws ExecutionException, InterruptedException {
+    private static void fill(LocalStack stack, String topic, int records)
+            throws ExecutionException, InterruptedException {
         try (KafkaProducer<String, String> producer = new KafkaProducer<>(
-                Map.of(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, stack.kafka().bootstrapServers(), ProducerConfig.BATCH_SIZE_CONFIG, 1 << 18),
+                Map.of(
+                        ProducerConfig.BOOTSTRAP_SERVERS_CONFIG,
+                        stack.kafka().bootstrapServers(),
+                        ProducerConfig.BATCH_SIZE_CONFIG,
+                        1 << 18),
                 new StringSerializer(),
                 new StringSerializer())) {
             Future<?> last = null;
             for (int n = 0; n < records; n++) {
-                ProducerRecord<String, String> record = new ProducerRecord<>(topic, n % PARTITIONS, "k" + n, "{\"n\":" + n + "}");
+                ProducerRecord<String, String> record =
+                        new ProducerRecord<>(topic, n % PARTITIONS, "k" + n, "{\"n\":" + n + "}");
                 record.headers().add("id", new UUID(1, n).toString().getBytes(StandardCharsets.UTF_8));
                 last = producer.send(record);
             }
@@ -118,13 +126,18 @@ public final class OverloadBench implements Callable<Integer> {
         for (Map.Entry<String, Future<Trial.Result>> each : running.entrySet()) {
             results.put(each.getKey(), each.getValue().get());
         }
-        Report report = new Report("overload", options.quick() ? "quick" : "full", "goodputFromStart", table(results, Trial.Result::goodputFromStart));
+        Report report = new Report(
+                "overload",
+                options.quick() ? "quick" : "full",
+                "goodputFromStart",
+                table(results, Trial.Result::goodputFromStart));
         report.table("recoverySeconds", table(results, Trial.Result::recoverySeconds));
         results.forEach((name, result) -> report.ratio("goodput_" + name, result.goodput()));
         return report;
     }
 
-    private static Map<String, List<Double>> table(Map<String, Trial.Result> results, ToDoubleFunction<Trial.Result> figure) {
+    private static Map<String, List<Double>> table(
+            Map<String, Trial.Result> results, ToDoubleFunction<Trial.Result> figure) {
         Map<String, List<Double>> table = new LinkedHashMap<>();
         results.forEach((name, result) -> table.put(name, List.of(figure.applyAsDouble(result))));
         return table;

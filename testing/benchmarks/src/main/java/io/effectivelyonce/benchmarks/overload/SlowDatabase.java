@@ -45,7 +45,9 @@ final class SlowDatabase implements SlowServer {
     /** Measured, because pg_sleep takes a little longer than it is told. */
     @Override
     public double capacity() throws SQLException {
-        return 1 / Double.parseDouble(database.rows("select coalesce(avg(seconds), 0.025) from events").get(0));
+        return 1
+                / Double.parseDouble(database.rows("select coalesce(avg(seconds), 0.025) from events")
+                        .get(0));
     }
 
     @Override

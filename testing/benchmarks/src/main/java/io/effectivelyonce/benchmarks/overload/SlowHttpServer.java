@@ -17,7 +17,8 @@ import java.util.function.Function;
 final class SlowHttpServer implements SlowServer {
     private static final int SHORTENED = 30;
 
-    private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 200);
+    private final HttpServer server =
+            HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 200);
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final double capacity;
     private final Function<String, Map<String, String>> options;
@@ -50,10 +51,14 @@ final class SlowHttpServer implements SlowServer {
         return new SlowHttpServer(
                 30,
                 url -> Map.of(
-                        "connector.class", "io.effectivelyonce.elasticsearch.VersionedElasticsearchSinkConnector",
-                        "connection.url", url,
-                        "version.from", "value.n",
-                        "read.timeout.ms", Integer.toString(60_000 / SHORTENED)));
+                        "connector.class",
+                        "io.effectivelyonce.elasticsearch.VersionedElasticsearchSinkConnector",
+                        "connection.url",
+                        url,
+                        "version.from",
+                        "value.n",
+                        "read.timeout.ms",
+                        Integer.toString(60_000 / SHORTENED)));
     }
 
     @Override
@@ -64,7 +69,8 @@ final class SlowHttpServer implements SlowServer {
     private void answer(HttpExchange exchange) throws IOException {
         try (exchange) {
             String request = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-            byte[] response = response(exchange.getRequestURI().getPath(), request).getBytes(StandardCharsets.UTF_8);
+            byte[] response =
+                    response(exchange.getRequestURI().getPath(), request).getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(200, response.length);
             exchange.getResponseBody().write(response);
         } catch (InterruptedException e) {
@@ -76,7 +82,8 @@ final class SlowHttpServer implements SlowServer {
         if (path.equals("/_bulk")) {
             int documents = (int) request.lines().count() / 2;
             TimeUnit.NANOSECONDS.sleep(enqueue(documents));
-            return "{\"errors\":false,\"items\":[" + String.join(",", Collections.nCopies(documents, "{\"index\":{\"status\":201}}")) + "]}";
+            return "{\"errors\":false,\"items\":["
+                    + String.join(",", Collections.nCopies(documents, "{\"index\":{\"status\":201}}")) + "]}";
         }
         if (path.equals("/mails")) {
             TimeUnit.NANOSECONDS.sleep(enqueue(1));

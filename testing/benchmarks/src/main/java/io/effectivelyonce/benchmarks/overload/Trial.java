@@ -36,15 +36,26 @@ final class Trial {
     long start(SlowServer server) throws Exception {
         Map<String, String> config = new HashMap<>(server.sinkOptions());
         config.putAll(Map.of(
-                "topics", name,
-                "tasks.max", Integer.toString(tasks),
-                "key.converter", "org.apache.kafka.connect.storage.StringConverter",
-                "value.converter", "io.effectivelyonce.sink.json.ExactJsonConverter"));
+                "topics",
+                name,
+                "tasks.max",
+                Integer.toString(tasks),
+                "key.converter",
+                "org.apache.kafka.connect.storage.StringConverter",
+                "value.converter",
+                "io.effectivelyonce.sink.json.ExactJsonConverter"));
         worker.rest().put(name, config);
-        await("all tasks have their partitions", () -> worker.metrics()
-                                .sum("kafka.connect:type=sink-task-metrics,connector=" + name + ",*", "partition-count")
-                        == OverloadBench.PARTITIONS
-                && worker.rest().status(name).findValuesAsText("state").stream().filter("RUNNING"::equals).count() == tasks + 1);
+        await(
+                "all tasks have their partitions",
+                () -> worker.metrics()
+                                        .sum(
+                                                "kafka.connect:type=sink-task-metrics,connector=" + name + ",*",
+                                                "partition-count")
+                                == OverloadBench.PARTITIONS
+                        && worker.rest().status(name).findValuesAsText("state").stream()
+                                        .filter("RUNNING"::equals)
+                                        .count()
+                                == tasks + 1);
         return limit();
     }
 
@@ -67,7 +78,8 @@ final class Trial {
         await("the limit is back at its ceiling", () -> limit() == ceiling);
         double recovery = secondsSince(fast);
         worker.rest().delete(name);
-        return new Result((double) (after - before) / seconds / capacity, (double) after / secondsFromStart / capacity, recovery);
+        return new Result(
+                (double) (after - before) / seconds / capacity, (double) after / secondsFromStart / capacity, recovery);
     }
 
     private long limit() throws IOException {
