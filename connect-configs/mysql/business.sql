@@ -1,4 +1,5 @@
--- The tables of the database business. Nothing here is unique per order, on purpose: only the claim keeps an effect from happening twice.
+-- The tables of the database business. Invoices, ledger and inventory have nothing that is unique per order, on purpose: only the claim
+-- keeps their effects from happening twice.
 -- The sinks create their own tables: processed_events, processed_offsets and deliveries.
 
 create table invoices (
@@ -23,8 +24,9 @@ create table inventory (
 ) engine InnoDB collate utf8mb4_bin;
 
 -- An effect outside of the database leaves the transaction as a row, and is captured by a connector of its own.
+-- The id comes from the order's event: if a failover loses the row, it is written again with the same id, and sends no second e-mail.
 create table email_outbox (
-    id            binary(16)   not null default (unhex(replace(uuid(), '-', ''))) primary key,
+    id            binary(16)   primary key,
     aggregatetype varchar(255) not null,
     aggregateid   varchar(255) not null,
     type          varchar(255) not null,

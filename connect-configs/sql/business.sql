@@ -1,5 +1,5 @@
--- What happens because an order was paid or cancelled. Nothing here is unique per order, on purpose: only the claim in
--- processed_events keeps an effect from happening twice.
+-- What happens because an order was paid or cancelled. Invoices, ledger and inventory have nothing that is unique per order,
+-- on purpose: only the claim in processed_events keeps their effects from happening twice.
 
 create table processed_events (
     consumer     text        not null,
@@ -38,20 +38,10 @@ create table inventory (
     movements bigint not null
 );
 
--- Ids that begin with the time keep indexes small. PostgreSQL has them from version 18 on; for older ones:
-do $$ begin
-  if to_regproc('uuidv7') is null then
-    create function uuidv7() returns uuid language sql volatile as $uuid$
-      -- the milliseconds in front, then the 7 in place of a random UUID's 4
-      select encode(set_bit(set_bit(overlay(uuid_send(gen_random_uuid())
-        placing substring(int8send((extract(epoch from clock_timestamp()) * 1000)::bigint) from 3) from 1 for 6), 52, 1), 53, 1), 'hex')::uuid
-    $uuid$;
-  end if;
-end $$;
-
 -- An effect outside of the database leaves the transaction as a row, and is captured by a connector of its own.
+-- The id comes from the order's event: if a failover loses the row, it is written again with the same id, and sends no second e-mail.
 create table email_outbox (
-    id            uuid         primary key default uuidv7(),
+    id            uuid         primary key,
     aggregatetype varchar(255) not null,
     aggregateid   varchar(255) not null,
     type          varchar(255) not null,

@@ -118,7 +118,6 @@ spec:
     dedupe.table.create: false
     offsets.table.create: false
     event.id.from: header.id
-    batch.order: statement
     statements: 'invoice,sale,reserve,email,reversal,release'
     statements.invoice.when.in: OrderPaid
     statements.invoice.sql: 'insert into invoices (order_id, customer, amount_cents) values (:orderId, :customer, :totalCents)'
@@ -135,7 +134,7 @@ spec:
     statements.release.order.by: item.sku
     statements.release.sql: 'insert into inventory (sku, reserved, movements) values (:item.sku, -(:item.quantity::bigint), 1) on conflict (sku) do update set reserved = inventory.reserved + excluded.reserved, movements = inventory.movements + 1'
     statements.email.when.in: OrderPaid
-    statements.email.sql: 'insert into email_outbox (aggregatetype, aggregateid, type, payload) values (''email'', :orderId, ''SendInvoice'', jsonb_build_object(''orderId'', :orderId::text, ''to'', :customer::text, ''amountCents'', :totalCents::bigint, ''lines'', :lines::jsonb))'
+    statements.email.sql: 'insert into email_outbox (id, aggregatetype, aggregateid, type, payload) values (:event.id, ''email'', :orderId, ''SendInvoice'', jsonb_build_object(''orderId'', :orderId::text, ''to'', :customer::text, ''amountCents'', :totalCents::bigint, ''lines'', :lines::jsonb)) on conflict (id) do nothing'
     errors.tolerance: all
     errors.deadletterqueue.topic.name: 'dead-letters.business'
     errors.deadletterqueue.topic.replication.factor: -1

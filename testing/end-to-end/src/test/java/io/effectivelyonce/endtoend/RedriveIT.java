@@ -73,7 +73,7 @@ class RedriveIT {
 
     private void register(String name, String topic, Map<String, String> more) throws Exception {
         Map<String, String> config = new HashMap<>(Checkout.find().config(Connector.SINK_BUSINESS));
-        config.keySet().removeIf(key -> key.startsWith("statements") || key.equals("batch.order"));
+        config.keySet().removeIf(key -> key.startsWith("statements"));
         config.putAll(Map.of(
                 "topics", topic,
                 "tasks.max", "1",

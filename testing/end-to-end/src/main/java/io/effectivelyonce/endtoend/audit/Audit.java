@@ -105,7 +105,7 @@ public final class Audit {
         }
         add(AuditSection.EFFECTS, InventoryAudit.audit(shop, business));
         add(AuditSection.EFFECTS, AuditQuery.EMAILS.audit(shop, business));
-        add(AuditSection.EFFECTS, topics.auditEmails());
+        add(AuditSection.EFFECTS, topics.auditEmails(environment.repeatsEmailCommands()));
     }
 
     /** The dead letters of all sinks except for the control, which rejects fewer records because it needs no event id. */

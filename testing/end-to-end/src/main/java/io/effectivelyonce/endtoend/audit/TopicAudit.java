@@ -1,5 +1,7 @@
 package io.effectivelyonce.endtoend.audit;
 
+import java.util.HashSet;
+import java.util.Set;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.effectivelyonce.endtoend.environment.EventHeaders;
@@ -42,10 +44,18 @@ final class TopicAudit {
                                 .toList());
     }
 
-    /** Checks the commands to send an e-mail, one for each order. */
-    AuditResult auditEmails() throws SQLException, IOException {
+    /**
+     * Checks the commands to send an e-mail, one for each order.
+     *
+     * @param mayRepeat whether a command may come again, with the same id and value
+     */
+    AuditResult auditEmails(boolean mayRepeat) throws SQLException, IOException {
         List<Fact> commands = new ArrayList<>();
+        Set<String> seen = new HashSet<>();
         for (ConsumerRecord<String, String> record : originals(Topic.EMAILS).toList()) {
+            if (mayRepeat && !seen.add(EventHeaders.eventId(record) + record.value())) {
+                continue;
+            }
             JsonNode command = json.readTree(record.value());
             commands.add(new Fact(
                     record.key(),

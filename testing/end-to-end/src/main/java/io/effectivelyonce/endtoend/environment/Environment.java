@@ -131,6 +131,20 @@ public final class Environment implements AutoCloseable {
         return faultPoints.isPresent();
     }
 
+    /** Whether a failover may have published commands to send an e-mail again. */
+    public boolean repeatsEmailCommands() {
+        return faultPoints.filter(FaultPoints::hasBusinessFailedOver).isPresent();
+    }
+
+    /** Lets a source that reads a replication slot take a new snapshot, as the runbook says for a failover. */
+    public void replaceLostSlot(Connector source) {
+        if (workers.rest().config(source.title()).has("slot.name")) {
+            workers.rest().stop(source.title());
+            workers.rest().resetOffsets(source.title());
+            workers.rest().requestResume(source.title());
+        }
+    }
+
     /** The Connect workers. */
     public Workers workers() {
         return workers;

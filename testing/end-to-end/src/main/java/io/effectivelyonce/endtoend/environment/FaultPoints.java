@@ -1,5 +1,6 @@
 package io.effectivelyonce.endtoend.environment;
 
+import io.effectivelyonce.localstack.database.Standby;
 import io.effectivelyonce.endtoend.proxy.DatabaseProxy;
 import io.effectivelyonce.endtoend.proxy.HttpProxy;
 import io.effectivelyonce.localstack.database.Database;
@@ -23,6 +24,7 @@ public final class FaultPoints implements AutoCloseable {
     private final SinkLogin sinkLogin;
     private final ProductIndex index;
     private final HangingTransactions transactions;
+    private volatile boolean businessFailsOver;
 
     FaultPoints(Pipeline pipeline, Admin admin) throws SQLException, IOException {
         businessServer = pipeline.businessServer();
@@ -61,6 +63,17 @@ public final class FaultPoints implements AutoCloseable {
     /** Shuts the business database down immediately, without a checkpoint, so that it recovers at its next start. */
     public void stopDatabaseImmediately() {
         businessServer.stopImmediately();
+    }
+
+    /** Starts a standby of the business database, for a failover. */
+    public Standby startBusinessStandby() throws SQLException, IOException {
+        businessFailsOver = true;
+        return businessServer.startStandby("standby-business");
+    }
+
+    /** Whether the business database has failed over, after which its outbox may be published again. */
+    public boolean hasBusinessFailedOver() {
+        return businessFailsOver;
     }
 
     /** Alters the tables that the JDBC sinks write to, each statement in its own transaction. */

@@ -51,8 +51,8 @@ class ReferenceSink {
                     event.text("customer"),
                     cents);
             run(
-                    "insert into email_outbox (aggregatetype, aggregateid, type, payload)"
-                            + " values ('email', ?, 'SendInvoice', jsonb_build_object('to', ?::text, 'amountCents', ?::bigint))",
+                    "insert into email_outbox (id, aggregatetype, aggregateid, type, payload)"
+                            + " values (gen_random_uuid(), 'email', ?, 'SendInvoice', jsonb_build_object('to', ?::text, 'amountCents', ?::bigint))",
                     order,
                     event.text("customer"),
                     cents);
