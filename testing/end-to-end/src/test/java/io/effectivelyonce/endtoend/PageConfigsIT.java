@@ -1,5 +1,8 @@
 package io.effectivelyonce.endtoend;
 
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -75,6 +78,46 @@ class PageConfigsIT {
 
         awaitRows(shop, "select quantity from stock", "6");
         awaitRows(shop, "select order_id from invoices order by 1", "o-1", "o-2");
+    }
+
+    @Test
+    void anOrderThatComesTwiceCountsOnceOnTheTopicOfTotals() throws Exception {
+        String page = "guides/kafka-to-kafka.md";
+        Database shop = database("page_totals", sql(page).get(0));
+        String topic = "orders-to-count";
+        pipeline.stack().kafka().createTopic(topic, 1);
+        String order = "{\"customer\": \"ann\", \"totalCents\": %d}";
+        Map.Entry<String, String> repeated = id();
+        send(topic, "ann", order.formatted(3980), repeated);
+        send(topic, "ann", order.formatted(3980), repeated);
+        send(topic, "ann", order.formatted(20), id());
+
+        for (PageConfig printed : PageConfig.of(page)) {
+            PageConfig config = printed.at(shop.jdbcUrl(), pipeline);
+            config.options().replace("topics", topic);
+            register(config);
+        }
+
+        awaitRows(shop, "select count(*) || ' of ' || count(published_at) from stats_outbox", "2 of 2");
+        assertThat(PageConfig.text(page)).contains("```text\n" + String.join("\n", values("order-stats", 2)) + "\n```");
+    }
+
+    /** The values of a topic with one partition, once it has at least this many. */
+    private List<String> values(String topic, int count) {
+        Map<String, Object> settings = Map.of(
+                "bootstrap.servers", pipeline.stack().kafka().bootstrapServers(),
+                "auto.offset.reset", "earliest",
+                "isolation.level", "read_committed");
+        List<String> values = new ArrayList<>();
+        try (KafkaConsumer<String, String> consumer =
+                new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+            consumer.assign(List.of(new TopicPartition(topic, 0)));
+            await().atMost(LIMIT).pollInSameThread().until(() -> {
+                consumer.poll(Duration.ofMillis(100)).forEach(record -> values.add(record.value()));
+                return values.size() >= count;
+            });
+        }
+        return values;
     }
 
     @Test
