@@ -4,6 +4,7 @@ import static org.apache.kafka.common.config.ConfigDef.Range.between;
 
 import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.core.config.OptionGroup;
+import io.effectivelyonce.jdbc.sharing.TransactionPerEvent;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 
@@ -43,7 +44,17 @@ public final class BatchOptions {
                         + " order or sorted by its order.by. That needs fewer round trips. It also prevents deadlocks"
                         + " between tasks if every statement that changes rows which events share has an order.by. Use it"
                         + " only if the effect of a statement doesn't depend on other statements of earlier events, as"
-                        + " when each statement writes to its own tables.");
+                        + " when each statement writes to its own tables. It is ignored if a statement reads what another left in the"
+                        + " session, as last_insert_id() and currval() do.");
+        group.add(
+                TransactionPerEvent.OPTION,
+                ConfigDef.Type.STRING,
+                "auto",
+                ChoiceValidator.of("auto", "always", "never"),
+                Importance.LOW,
+                "Whether each event gets a transaction of its own, which is many times slower than a batch. auto: if the catalog or the SQL"
+                        + " shows that events would notice a shared one, as with a deferred trigger or now() in a unique key; the log says"
+                        + " why. always: for such things that the sink can't see. never: if you know that they don't matter.");
         group.add(
                 WRITERS,
                 ConfigDef.Type.INT,

@@ -5,6 +5,7 @@ import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.event.EventTimeExtractor;
+import io.effectivelyonce.jdbc.sharing.TransactionPerEvent;
 import io.effectivelyonce.jdbc.sql.ParsedSql;
 import io.effectivelyonce.sink.RecordException.Reaction;
 import io.effectivelyonce.sink.config.RedriveOptions;
@@ -40,6 +41,7 @@ import org.apache.kafka.common.config.ConfigException;
  * @param onUnmatched what happens to a record that no statement matches; empty to ignore it
  * @param batchSize the maximum number of events in one transaction
  * @param runOrder the order in which the statements of a transaction run
+ * @param transactionPerEvent when an event gets a transaction of its own
  * @param writers how many connections write at the same time
  * @param linger how long an incomplete batch waits for more records
  * @param retry how long to retry, and at which intervals
@@ -61,6 +63,7 @@ public record JdbcSinkConfig(
         Optional<Reaction> onUnmatched,
         int batchSize,
         BatchOrder runOrder,
+        TransactionPerEvent transactionPerEvent,
         int writers,
         Duration linger,
         RetryConfig retry,
@@ -101,6 +104,7 @@ public record JdbcSinkConfig(
                 reaction(options.getString(StatementOptions.ON_UNMATCHED)),
                 options.getInt(BatchOptions.BATCH_SIZE),
                 BatchOrder.of(options.getString(BatchOptions.BATCH_ORDER)),
+                TransactionPerEvent.of(options.getString(TransactionPerEvent.OPTION)),
                 options.getInt(BatchOptions.WRITERS),
                 Duration.ofMillis(options.getLong(BatchOptions.LINGER)),
                 RetryConfig.of(options),

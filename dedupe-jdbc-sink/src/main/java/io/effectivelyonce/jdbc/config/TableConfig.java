@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc.config;
 
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.encoding.NamedValueEncoder;
+import io.effectivelyonce.jdbc.sharing.TransactionPerEvent;
 import io.effectivelyonce.sink.RecordException.Reaction;
 import io.effectivelyonce.sink.selector.Selector;
 import java.util.List;
@@ -24,6 +25,7 @@ import java.util.Set;
  * @param unavailable the placeholder for a value that the source connector did not receive; empty if there is none
  * @param topics the topics with which records reach the sink; empty if unknown
  * @param replica whether foreign keys and triggers are switched off, if the role may do that
+ * @param transactionPerEvent when an event gets a transaction of its own
  */
 public record TableConfig(
         InsertMode mode,
@@ -39,7 +41,8 @@ public record TableConfig(
         String unavailable,
         NamedValueEncoder encoder,
         List<String> topics,
-        boolean replica) {
+        boolean replica,
+        TransactionPerEvent transactionPerEvent) {
 
     /** What a record does to its row if it isn't a deletion. */
     public enum InsertMode {

@@ -7,6 +7,7 @@ import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.database.DriverSettingsValidator;
 import io.effectivelyonce.database.IdentifierSyntax;
 import io.effectivelyonce.database.TableName;
+import io.effectivelyonce.jdbc.sharing.TransactionPerEvent;
 import io.effectivelyonce.sink.selector.Selector;
 import java.util.List;
 import java.util.Locale;
@@ -242,7 +243,8 @@ public final class TableModeOptions {
                 options.getString(ValueOptions.UNAVAILABLE),
                 ValueOptions.encoder(options),
                 KnownTopics.in(config),
-                upper(options, REPLICATION_ROLE).equals("REPLICA"));
+                upper(options, REPLICATION_ROLE).equals("REPLICA"),
+                TransactionPerEvent.of(options.getString(TransactionPerEvent.OPTION)));
     }
 
     /** Maps topics to tables. */

@@ -5,9 +5,13 @@ import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.jdbc.offsets.PartitionStarts;
+import io.effectivelyonce.jdbc.row.RowChange;
+import io.effectivelyonce.jdbc.sharing.SharedState;
+import io.effectivelyonce.jdbc.statement.StatementRun;
 import io.effectivelyonce.sink.RecordException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Optional;
 
 /** A session on one connection. */
@@ -26,6 +30,16 @@ public abstract class JdbcSession implements WriteSession {
     @Override
     public Optional<String> progress() {
         return offsetsTable.flatMap(table -> lookUp(() -> table.sum(connection)));
+    }
+
+    @Override
+    public boolean needsOwnTransaction(Optional<RowChange> row, List<StatementRun> runs) {
+        return row.isPresent()
+                ? tables().orElseThrow().needsOwnTransaction(row.get())
+                : statements()
+                        .sharedState()
+                        .filter(SharedState::needsOwnTransaction)
+                        .isPresent();
     }
 
     protected interface Lookup<T> {

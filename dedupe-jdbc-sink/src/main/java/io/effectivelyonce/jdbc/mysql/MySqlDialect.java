@@ -72,7 +72,7 @@ public final class MySqlDialect implements Dialect {
 
     @Override
     public Statements describe(Connection connection) throws DatabaseException {
-        return new MySqlStatements(connection, config.statements(), running);
+        return new MySqlStatements(connection, config, running);
     }
 
     @Override

@@ -55,7 +55,7 @@ public final class PostgresDialect implements Dialect {
 
     @Override
     public Statements describe(Connection connection) throws DatabaseException {
-        return PreparedStatements.describe(connection, config.statements());
+        return PreparedStatements.describe(connection, config);
     }
 
     @Override

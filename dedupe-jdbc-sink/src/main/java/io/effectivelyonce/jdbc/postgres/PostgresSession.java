@@ -70,7 +70,7 @@ final class PostgresSession extends JdbcSession {
         super(connection, offsets);
         this.sharedConsumer = sharedConsumer;
         this.executor = connection.unwrap(BaseConnection.class).getQueryExecutor();
-        this.statements = PreparedStatements.describe(connection, config.statements());
+        this.statements = PreparedStatements.describe(connection, config);
         this.commitIfCurrent = statements.commitIfCurrent();
         this.tableConfig = config.table();
         this.tables = config.table().map(rows -> new TableWriter(PostgresTables.on(connection, others, rows)));

@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.statement;
 
+import io.effectivelyonce.jdbc.sharing.SharedState;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,6 +26,11 @@ public record StatementExplanation(String statement, Method method, boolean summ
         Method(String text) {
             this.text = text;
         }
+    }
+
+    /** The explanation for a statement whose executions nothing may combine. */
+    public StatementExplanation separated(SharedState shared) {
+        return new StatementExplanation(statement, Method.ROW_BY_ROW, false, List.of(shared.toString()));
     }
 
     public StatementExplanation with(List<String> moreLimits) {

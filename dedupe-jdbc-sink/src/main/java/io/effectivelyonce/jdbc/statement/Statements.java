@@ -2,7 +2,9 @@ package io.effectivelyonce.jdbc.statement;
 
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.jdbc.config.BatchOrder;
+import io.effectivelyonce.jdbc.sharing.SharedState;
 import java.util.List;
+import java.util.Optional;
 
 /** The configured statements on one connection, each accepted by the server. */
 public interface Statements {
@@ -12,6 +14,11 @@ public interface Statements {
      * @param alone whether they belong to one event; each is then sent as it was configured, which shows the one that failed
      */
     void run(List<StatementRun> inEventOrder, BatchOrder order, boolean alone) throws DatabaseException;
+
+    /** What keeps events from being written together; empty if nothing is known to. */
+    default Optional<SharedState> sharedState() {
+        return Optional.empty();
+    }
 
     /** Whether the tables are still those for which the statements were planned. */
     boolean isCurrent() throws DatabaseException;

@@ -5,14 +5,18 @@ import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.row.RowChange;
+import io.effectivelyonce.jdbc.sharing.SharedState;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.inspect.Effect;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /** Plans the write of a change as a task would, without writing, locking or altering anything. */
@@ -36,6 +40,18 @@ public final class RowPreview {
      */
     public Effect of(String action, RowChange change) throws SQLException, DatabaseException {
         TableDefinition table = definition(change);
+        Effect effect = planned(action, table, change);
+        access.connection().setAutoCommit(false);
+        Optional<String> alone = new SharedRows(access).read(change.table()).map(SharedState::toString);
+        access.connection().setAutoCommit(true);
+        return withNote(
+                effect,
+                Stream.of(Optional.of(effect.note()), alone, new InexactKeys(access).warning(table, change))
+                        .flatMap(Optional::stream)
+                        .collect(Collectors.joining(" ")));
+    }
+
+    private Effect planned(String action, TableDefinition table, RowChange change) throws SQLException {
         EncodedChange row = EncodedChange.of(0, change, table, config.encoder());
         boolean newer = isNewer(table, change);
         List<WritePlanner.Step> steps = new ArrayList<>();

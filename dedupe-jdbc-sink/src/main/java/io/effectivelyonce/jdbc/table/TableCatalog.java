@@ -1,7 +1,10 @@
 package io.effectivelyonce.jdbc.table;
 
 import io.effectivelyonce.database.TableName;
+import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.jdbc.sharing.SharedState;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -29,6 +32,12 @@ public interface TableCatalog {
 
     /** Whether the role has SELECT, INSERT, UPDATE or DELETE. */
     boolean isGranted(String privilege, TableName table) throws SQLException;
+
+    /**
+     * What the events of a batch would notice, if these statements stand for their writes to the table. Must be called between transactions;
+     * the caller rolls back.
+     */
+    List<SharedState> sharedState(TableName table, String writes, TableConfig config) throws SQLException;
 
     /** The statement after which a column tells all texts apart; empty if it does. */
     Optional<String> makingExact(TableDefinition table, String column) throws SQLException;

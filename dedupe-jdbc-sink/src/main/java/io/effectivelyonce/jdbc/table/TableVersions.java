@@ -16,12 +16,14 @@ final class TableVersions {
     private final Connection connection;
     private final TableCatalog catalog;
     private final TableDefinitions definitions;
+    private final SharedRows shared;
     private final Map<TableName, String> digests = new HashMap<>();
 
-    TableVersions(TableAccess access, TableDefinitions definitions) {
+    TableVersions(TableAccess access, TableDefinitions definitions, SharedRows shared) {
         this.connection = access.connection();
         this.catalog = access.catalog();
         this.definitions = definitions;
+        this.shared = shared;
     }
 
     boolean areKnown(List<RowChange> changes) {
@@ -39,6 +41,7 @@ final class TableVersions {
         for (Map.Entry<TableName, String> table : current.entrySet()) {
             if (!table.getValue().equals(digests.get(table.getKey()))) {
                 definitions.hasChangedSinceRead(table.getKey());
+                shared.read(table.getKey());
                 digests.put(table.getKey(), table.getValue());
             }
         }

@@ -34,6 +34,7 @@ public final class TableWriter {
     private final Optional<DeletedRowsTable> deletedRows;
 
     private final TableVersions versions;
+    private final SharedRows shared;
     private final Map<String, Integer> exclusiveFor = new HashMap<>();
     private int conflicts;
 
@@ -43,7 +44,8 @@ public final class TableWriter {
         this.definitions = new TableDefinitions(access);
         this.store = access.rows();
         this.deletedRows = access.deletedRows();
-        this.versions = new TableVersions(access, definitions);
+        this.shared = new SharedRows(access);
+        this.versions = new TableVersions(access, definitions, shared);
     }
 
     /**
@@ -93,6 +95,11 @@ public final class TableWriter {
         } catch (SQLException e) {
             throw SqlStateClassifier.ofStatement("checking that the tables fit", e);
         }
+    }
+
+    /** Whether the change must be alone in its transaction, as far as {@link #prepare} has found. */
+    public boolean needsOwnTransaction(RowChange change) {
+        return shared.needsOwnTransaction(change.table());
     }
 
     public TableDefinitions definitions() {

@@ -1,9 +1,13 @@
 package io.effectivelyonce.jdbc.guarantees;
 
+import io.effectivelyonce.jdbc.comparison.Case;
+import io.effectivelyonce.jdbc.comparison.Comparison;
 import io.effectivelyonce.localstack.MySqlExtension;
 import io.effectivelyonce.localstack.mysql.MySqlVersion;
+import java.util.List;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 @Tag("compatibility")
@@ -14,6 +18,17 @@ class MariaDbGuaranteesIT extends AbstractMySqlGuaranteesIT {
     @Override
     ServerUnderTest server() {
         return new ServerUnderTest(DATABASE, "mariadb");
+    }
+
+    @Test
+    void aSystemVersionedTableKeepsAVersionForEachEvent() {
+        new Comparison(DATABASE)
+                .check(new Case(List.of(
+                        "given: alter table stock add began bigint unsigned as row start, add ended bigint unsigned as row end,"
+                                + " add period for system_time (began, ended), add system versioning",
+                        "all: update stock set n = :n where k = :k",
+                        "read: select k, n from stock for system_time all order by k, n",
+                        "log: table stock is system-versioned")));
     }
 
     /** With this server, Oracle's driver drops the microseconds of its own types for times. */

@@ -8,6 +8,7 @@ import io.effectivelyonce.jdbc.config.TableConfig.InsertMode;
 import io.effectivelyonce.jdbc.config.TableConfig.KeyMode;
 import io.effectivelyonce.jdbc.encoding.NamedValueEncoder;
 import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
+import io.effectivelyonce.jdbc.sharing.TransactionPerEvent;
 import io.effectivelyonce.jdbc.table.RowWrite.Kind;
 import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
 import io.effectivelyonce.sink.RecordException;
@@ -55,7 +56,8 @@ class WritePlannerTest {
                         "",
                         new NamedValueEncoder(false),
                         List.of(),
-                        false),
+                        false,
+                        TransactionPerEvent.AUTO),
                 steps);
     }
 

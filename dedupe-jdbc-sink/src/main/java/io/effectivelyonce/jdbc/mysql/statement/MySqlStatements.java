@@ -4,8 +4,10 @@ import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.config.BatchOrder;
+import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.mysql.value.PacketLimit;
+import io.effectivelyonce.jdbc.sharing.SharedState;
 import io.effectivelyonce.jdbc.statement.RunOrder;
 import io.effectivelyonce.jdbc.statement.StatementExplanation;
 import io.effectivelyonce.jdbc.statement.StatementRun;
@@ -29,14 +31,15 @@ public final class MySqlStatements implements Statements {
     private final List<MySqlStatement> byPosition = new ArrayList<>();
     private final PacketLimit packets;
     private final RunningStatements running;
+    private final Optional<SharedState> shared;
 
-    public MySqlStatements(Connection connection, List<StatementConfig> statements, RunningStatements running)
+    public MySqlStatements(Connection connection, JdbcSinkConfig config, RunningStatements running)
             throws DatabaseException {
         this.running = running;
         String doing = "looking at the server";
         try {
             this.packets = PacketLimit.read(connection);
-            for (StatementConfig statement : statements) {
+            for (StatementConfig statement : config.statements()) {
                 doing = "statement '" + statement + "'";
                 Optional<String> problem = StatementCheck.problem(connection, statement);
                 if (problem.isPresent()) {
@@ -44,6 +47,15 @@ public final class MySqlStatements implements Statements {
                 }
                 byPosition.add(new MySqlStatement(connection, statement));
             }
+            doing = "looking at the tables of the statements";
+            this.shared = config.transactionPerEvent()
+                    .forStatements(MySqlReach.sharedState(
+                            connection,
+                            config.statements().stream()
+                                    .map(each -> MySqlReach.statement(
+                                            "statement '" + each + "'",
+                                            each.sql().driverText()))
+                                    .toList()));
         } catch (SQLException e) {
             throw SqlStateClassifier.beforeAnyRecord(doing, e);
         }
@@ -51,12 +63,13 @@ public final class MySqlStatements implements Statements {
 
     @Override
     public void run(List<StatementRun> inEventOrder, BatchOrder order, boolean alone) throws DatabaseException {
-        Iterator<List<StatementRun>> parts =
-                RunOrder.adjacent(RunOrder.arranged(order, inEventOrder)).iterator();
+        Iterator<List<StatementRun>> parts = RunOrder.adjacent(
+                        RunOrder.arranged(shared.isPresent() ? BatchOrder.EVENT : order, inEventOrder))
+                .iterator();
         try {
             while (parts.hasNext()) {
                 List<StatementRun> same = parts.next();
-                runAdjacent(same, alone, parts.hasNext());
+                runAdjacent(same, alone || shared.isPresent(), parts.hasNext());
             }
         } catch (RecordException e) {
             demandUnaltered(inEventOrder);
@@ -94,6 +107,11 @@ public final class MySqlStatements implements Statements {
     }
 
     @Override
+    public Optional<SharedState> sharedState() {
+        return shared;
+    }
+
+    @Override
     public boolean isCurrent() throws DatabaseException {
         return !anyAltered(byPosition);
     }
@@ -122,7 +140,10 @@ public final class MySqlStatements implements Statements {
                 ? List.of(
                         "In a batch with other statements it runs event by event, which is slow; if their order doesn't matter, set batch.order=statement.")
                 : List.of();
-        return byPosition.stream().map(each -> each.explanation().with(limits)).toList();
+        return byPosition.stream()
+                .map(each -> each.explanation().with(limits))
+                .map(each -> shared.map(each::separated).orElse(each))
+                .toList();
     }
 
     @Override

@@ -2,8 +2,11 @@ package io.effectivelyonce.jdbc.mysql.table;
 
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
+import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.jdbc.mysql.statement.MySqlReach;
 import io.effectivelyonce.jdbc.mysql.value.MySqlColumns;
 import io.effectivelyonce.jdbc.mysql.value.MySqlType;
+import io.effectivelyonce.jdbc.sharing.SharedState;
 import io.effectivelyonce.jdbc.table.TableCatalog;
 import io.effectivelyonce.jdbc.table.TableDefinition;
 import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
@@ -169,6 +172,11 @@ final class MySqlTableCatalog implements TableCatalog {
             default -> "UPDATE " + table.sql() + " SET " + String.join(" = ?, ", columns) + " = ?";
         };
         return MySqlCatalog.permits(connection, statement);
+    }
+
+    @Override
+    public List<SharedState> sharedState(TableName table, String writes, TableConfig config) throws SQLException {
+        return MySqlReach.sharedState(connection, List.of(MySqlReach.statement("table " + table, writes)));
     }
 
     @Override

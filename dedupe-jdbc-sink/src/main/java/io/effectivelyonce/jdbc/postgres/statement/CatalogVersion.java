@@ -32,6 +32,7 @@ public record CatalogVersion(Map<String, String> digests, List<String> functions
                     UNION ALL SELECT xmin FROM pg_constraint WHERE conrelid = id
                     UNION ALL SELECT xmin FROM pg_index WHERE indrelid = id
                     UNION ALL SELECT xmin FROM pg_trigger WHERE tgrelid = id
+                    UNION ALL SELECT (SELECT xmin FROM pg_proc WHERE oid = tgfoid) FROM pg_trigger WHERE tgrelid = id AND NOT tgisinternal
                     UNION ALL SELECT xmin FROM pg_publication_rel WHERE prrelid = id)) AS written
                 FROM unnest(ARRAY(WITH RECURSIVE family (member) AS (
                         SELECT named::oid UNION ALL SELECT inhrelid FROM pg_inherits JOIN family ON inhparent = member)

@@ -4,7 +4,10 @@ import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.config.BatchOrder;
+import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.StatementConfig;
+import io.effectivelyonce.jdbc.sharing.SharedState;
+import io.effectivelyonce.jdbc.sharing.SqlText;
 import io.effectivelyonce.jdbc.sql.TableStatement;
 import io.effectivelyonce.jdbc.statement.StatementExplanation;
 import io.effectivelyonce.jdbc.statement.StatementRun;
@@ -13,8 +16,11 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.postgresql.PGStatement;
 
@@ -24,12 +30,18 @@ public final class PreparedStatements implements Statements {
     private final List<StatementExecutor> byPosition;
     private final StatementGroups groups;
     private final CatalogVersion version;
+    private final Optional<SharedState> shared;
 
-    private PreparedStatements(Connection connection, List<StatementExecutor> byPosition, CatalogVersion version) {
+    private PreparedStatements(
+            Connection connection,
+            List<StatementExecutor> byPosition,
+            CatalogVersion version,
+            Optional<SharedState> shared) {
         this.connection = connection;
         this.byPosition = byPosition;
         this.groups = new StatementGroups(byPosition);
         this.version = version;
+        this.shared = shared;
     }
 
     /**
@@ -37,9 +49,9 @@ public final class PreparedStatements implements Statements {
      *
      * @throws DatabaseException if a statement is invalid or the server fails
      */
-    public static PreparedStatements describe(Connection connection, List<StatementConfig> statements)
-            throws DatabaseException {
-        CatalogVersion version = version(connection, statements);
+    public static PreparedStatements describe(Connection connection, JdbcSinkConfig config) throws DatabaseException {
+        List<StatementConfig> statements = config.statements();
+        Reached reached = reached(connection, statements);
         List<StatementExecutor> executors = new ArrayList<>();
         for (StatementConfig statement : statements) {
             try {
@@ -48,25 +60,46 @@ public final class PreparedStatements implements Statements {
                 throw SqlStateClassifier.beforeAnyRecord("statement '" + statement + "'", e);
             }
         }
-        return new PreparedStatements(connection, executors, version);
+        return new PreparedStatements(
+                connection,
+                executors,
+                reached.version(),
+                config.transactionPerEvent().forStatements(reached.reach().sharedState()));
     }
 
-    private static CatalogVersion version(Connection connection, List<StatementConfig> statements)
-            throws DatabaseException {
+    /** What the statements reach, and a version of the catalog in which they do. */
+    private record Reached(PostgresReach reach, CatalogVersion version) {}
+
+    private static Reached reached(Connection connection, List<StatementConfig> statements) throws DatabaseException {
         List<TableStatement> parsed = statements.stream()
                 .flatMap(each -> TableStatement.find(each.sql()).stream())
                 .toList();
+        List<SqlText> texts = statements.stream()
+                .map(each -> PostgresReach.statement(
+                        "statement '" + each + "'", each.sql().driverText()))
+                .toList();
         try {
-            return CatalogVersion.read(
-                    connection,
-                    parsed.stream().map(TableStatement::table).collect(Collectors.toSet()),
-                    parsed.stream()
-                            .map(CalledFunctions::of)
-                            .flatMap(Set::stream)
-                            .toList());
+            while (true) {
+                PostgresReach reach = PostgresReach.read(connection, texts);
+                Set<String> tables = new HashSet<>(reach.tables());
+                Set<String> functions = new TreeSet<>(reach.functions());
+                for (TableStatement statement : parsed) {
+                    functions.addAll(CalledFunctions.of(statement));
+                }
+                parsed.forEach(statement -> tables.add(statement.table()));
+                CatalogVersion version = CatalogVersion.read(connection, tables, List.copyOf(functions));
+                if (reach.isCurrent(connection)) {
+                    return new Reached(reach, version);
+                }
+            }
         } catch (SQLException e) {
             throw SqlStateClassifier.beforeAnyRecord("looking at the tables of the statements", e);
         }
+    }
+
+    @Override
+    public Optional<SharedState> sharedState() {
+        return shared;
     }
 
     @Override
@@ -92,6 +125,7 @@ public final class PreparedStatements implements Statements {
                                 order == BatchOrder.EVENT
                                         ? groups.limit(each).stream().toList()
                                         : List.of()))
+                .map(each -> shared.map(each::separated).orElse(each))
                 .toList();
     }
 
@@ -102,7 +136,7 @@ public final class PreparedStatements implements Statements {
 
     @Override
     public void run(List<StatementRun> inEventOrder, BatchOrder order, boolean alone) throws DatabaseException {
-        new StatementBatcher(this, order, alone).run(inEventOrder);
+        new StatementBatcher(this, shared.isPresent() ? BatchOrder.EVENT : order, alone).run(inEventOrder);
     }
 
     StatementGroups groups() {

@@ -46,6 +46,10 @@ final class StatementBatcher {
      */
     void run(List<StatementRun> inEventOrder) throws DatabaseException {
         try {
+            if (!alone && statements.sharedState().isPresent()) {
+                runGroup(RunOrder.adjacent(RunOrder.arranged(order, inEventOrder)));
+                return;
+            }
             List<List<StatementRun>> groups = alone || order == BatchOrder.STATEMENT
                     ? RunOrder.adjacent(RunOrder.arranged(order, inEventOrder))
                     : statements.groups().of(inEventOrder).stream()
@@ -69,7 +73,7 @@ final class StatementBatcher {
                 flush();
                 running = executor;
                 // a single event runs as it was configured, so that its failure is its own
-                executor.run(same, alone);
+                executor.run(same, alone || statements.sharedState().isPresent());
             } else {
                 for (StatementRun run : same) {
                     add(executor, run);

@@ -84,10 +84,15 @@ public final class CopyRules {
         login = Sql.text(connection, "SELECT quote_ident(session_user)").orElseThrow();
         off = Catalog.isTrue(connection, isReplica);
         if (config.replica() && !off) {
-            Sql.run(connection, TRY_REPLICA);
+            trySwitchingOff(connection);
             switchesOff = Catalog.isTrue(connection, isReplica);
             off = switchesOff;
         }
+    }
+
+    /** Switches triggers and foreign keys off for the current transaction, if the role may. */
+    static void trySwitchingOff(Connection connection) throws SQLException {
+        Sql.run(connection, TRY_REPLICA);
     }
 
     private void readActive(Connection connection) throws SQLException {

@@ -2,9 +2,12 @@ package io.effectivelyonce.jdbc.postgres.table;
 
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
+import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
 import io.effectivelyonce.jdbc.postgres.statement.CatalogVersion;
+import io.effectivelyonce.jdbc.postgres.statement.PostgresReach;
 import io.effectivelyonce.jdbc.postgres.statement.RowOrder;
+import io.effectivelyonce.jdbc.sharing.SharedState;
 import io.effectivelyonce.jdbc.table.TableCatalog;
 import io.effectivelyonce.jdbc.table.TableDefinition;
 import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
@@ -112,6 +115,15 @@ final class TableDefinitionReader implements TableCatalog {
     public boolean isGranted(String privilege, TableName table) throws SQLException {
         String function = privilege.equals("DELETE") ? "has_table_privilege" : "has_any_column_privilege";
         return Catalog.isTrue(connection, "SELECT " + function + "(to_regclass(?), ?)", table.sql(), privilege);
+    }
+
+    @Override
+    public List<SharedState> sharedState(TableName table, String writes, TableConfig config) throws SQLException {
+        if (config.replica()) {
+            CopyRules.trySwitchingOff(connection);
+        }
+        return PostgresReach.read(connection, List.of(PostgresReach.statement("table " + table, writes)))
+                .sharedState();
     }
 
     @Override

@@ -18,7 +18,9 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.postgresql.PGConnection;
 
 /** Seeded events leave the same rows and dead letters in large batches as with a transaction for each. {@code -Dseed} tries others. */
 class CombinedStatementsIT {
@@ -74,6 +76,21 @@ class CombinedStatementsIT {
             task.awaitOutcomes();
         }
         assertThat(postgres.rows("SELECT sum(moves) FROM stock")).containsExactly(Integer.toString(BATCH));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"auto, 20", "never, 1"})
+    void eachEventSendsItsNotificationUnlessBatchesAreDemanded(String option, int notifications) throws SQLException {
+        try (SinkTaskHarness task =
+                        start(20, "all: select pg_notify('changed', '')", "set: transaction.per.event=" + option);
+                Connection listener = postgres.connection();
+                Statement statement = listener.createStatement()) {
+            statement.execute("LISTEN changed");
+            task.write(events(20));
+            statement.execute("NOTIFY changed, 'end'");
+
+            assertThat(listener.unwrap(PGConnection.class).getNotifications()).hasSize(notifications + 1);
+        }
     }
 
     @Test

@@ -1,9 +1,9 @@
 package io.effectivelyonce.endtoend.environment;
 
-import io.effectivelyonce.localstack.database.Standby;
 import io.effectivelyonce.endtoend.proxy.DatabaseProxy;
 import io.effectivelyonce.endtoend.proxy.HttpProxy;
 import io.effectivelyonce.localstack.database.Database;
+import io.effectivelyonce.localstack.database.Standby;
 import io.effectivelyonce.localstack.postgres.PostgresServer;
 import java.io.IOException;
 import java.sql.SQLException;
