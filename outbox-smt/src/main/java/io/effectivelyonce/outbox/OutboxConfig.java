@@ -1,5 +1,6 @@
 package io.effectivelyonce.outbox;
 
+import io.effectivelyonce.outbox.json.JsonShape;
 import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.outbox.config.BehaviorOptions;
 import io.effectivelyonce.outbox.config.CrossOptionValidator;
@@ -153,7 +154,8 @@ final class OutboxConfig {
                         new JsonSchemaBuilder(
                                 choice(OutboxOptions.JSON_NULL, JsonSchemaBuilder.NullField.class),
                                 choice(OutboxOptions.JSON_EMPTY_ARRAY, JsonSchemaBuilder.EmptyArray.class)),
-                        choice(OutboxOptions.FIELD_NAMES, FieldNameAdjuster.class)));
+                        choice(OutboxOptions.FIELD_NAMES, FieldNameAdjuster.class),
+ choice(OutboxOptions.JSON_MIXED_NUMBERS, JsonShape.MixedNumbers.class)));
             case SCHEMALESS -> new PayloadConverter(new SchemalessJsonExpansion());
         };
     }

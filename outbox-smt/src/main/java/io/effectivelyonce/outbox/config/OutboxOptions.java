@@ -1,5 +1,6 @@
 package io.effectivelyonce.outbox.config;
 
+import io.effectivelyonce.outbox.json.JsonShape;
 import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.outbox.json.FieldNameAdjuster;
 import io.effectivelyonce.outbox.json.JsonExpansion;
@@ -29,6 +30,7 @@ public final class OutboxOptions {
     public static final String EXPAND = "table.expand.json.payload";
     public static final String JSON_NULL = "table.json.payload.null.behavior";
     public static final String JSON_EMPTY_ARRAY = "table.json.payload.empty.array.behavior";
+    public static final String JSON_MIXED_NUMBERS = "table.json.payload.mixed.numbers.behavior";
     public static final String FIELD_NAMES = "field.name.adjustment.mode";
 
     public static final String EXPANSION_FORM = "table.expand.json.payload.form";
@@ -83,11 +85,15 @@ public final class OutboxOptions {
                         "id",
                         Importance.LOW,
                         "Column with the event id. It becomes the header 'id', with its own type.")
-                .name(
+                .add(
                         EVENT_KEY,
+                        ConfigDef.Type.STRING,
                         "aggregateid",
+                        new ConfigDef.NonNullValidator(),
                         Importance.LOW,
-                        "Column that becomes the record key, with its own type.")
+                        "Column that becomes the record key, with its own type. A field of a JSON column, such as"
+                                + " payload.orderId, becomes a key of text; a row without that field is invalid. Empty gives"
+                                + " records without a key, which keep no order across partitions.")
                 .name(
                         EVENT_TYPE,
                         "type",
@@ -178,6 +184,13 @@ public final class OutboxOptions {
                         Importance.LOW,
                         "What happens to a JSON field that is an empty array. ignore: it is left out."
                                 + " optional_string: it is kept as an array of that type.")
+                .choice(
+                        JSON_MIXED_NUMBERS,
+                        JsonShape.MixedNumbers.TEXT,
+                        Importance.LOW,
+                        "What happens if the numbers of a JSON array, or of one field in its objects, need different types, as 10"
+                                + " and 2.5 do. text: the payload isn't expanded. widen: all get the widest type; the payload"
+                                + " stays text only if that would round a whole number.")
                 .choice(
                         FIELD_NAMES,
                         FieldNameAdjuster.NONE,

@@ -51,7 +51,7 @@ public record CloudEventsHeaders(String source, String contentType) implements H
         text(headers, ID, event.id());
         text(headers, SOURCE, source);
         text(headers, TYPE, row.text(row.names().type()));
-        Object subject = row.stored(row.names().key());
+        Object subject = row.storedKey();
         EventIdReader.textOf(subject).filter(text -> !text.isEmpty()).ifPresent(text -> text(headers, SUBJECT, text));
         if (event.timestamp() != null) {
             text(headers, TIME, Instant.ofEpochMilli(event.timestamp()).toString());

@@ -11,6 +11,12 @@ import org.apache.kafka.connect.data.Schema;
  * differ, no schema fits.
  */
 public sealed interface JsonShape {
+    /** What happens if the numbers of an array need different types. */
+    public enum MixedNumbers {
+        TEXT,
+        WIDEN
+    }
+
     /** A null, which may have any type. */
     public record Unknown() implements JsonShape {}
 
@@ -37,7 +43,7 @@ public sealed interface JsonShape {
         }
     }
 
-    public static JsonShape of(JsonNode node, FieldNameAdjuster names) {
+    public static JsonShape of(JsonNode node, FieldNameAdjuster names, MixedNumbers mixed) {
         return switch (node.getNodeType()) {
             case STRING -> {
                 UnusableJsonException.requireWhole(node.textValue());
@@ -45,14 +51,14 @@ public sealed interface JsonShape {
             }
             case BOOLEAN -> new Scalar(Schema.OPTIONAL_BOOLEAN_SCHEMA);
             case NUMBER -> new Scalar(number(node));
-            case ARRAY -> array(node, names);
-            case OBJECT -> fields(node, names);
+            case ARRAY -> array(node, names, mixed);
+            case OBJECT -> fields(node, names, mixed);
             default -> new Unknown();
         };
     }
 
     /** Merges two shapes. */
-    default JsonShape and(JsonShape other) {
+    default JsonShape and(JsonShape other, MixedNumbers mixed) {
         if (this instanceof Unknown || equals(other)) {
             return other;
         }
@@ -60,15 +66,29 @@ public sealed interface JsonShape {
             return this;
         }
         if (this instanceof Array mine && other instanceof Array theirs) {
-            return new Array(mine.element.and(theirs.element), mine.empty && theirs.empty);
+            return new Array(mine.element.and(theirs.element, mixed), mine.empty && theirs.empty);
         }
         if (this instanceof Fields mine && other instanceof Fields theirs) {
             Map<String, JsonShape> all = new LinkedHashMap<>();
             mine.members.forEach(member -> all.put(member.name, member.shape));
-            theirs.members.forEach(member -> all.merge(member.name, member.shape, JsonShape::and));
+            theirs.members.forEach(member -> all.merge(member.name, member.shape, (one, two) -> one.and(two, mixed)));
             return Fields.of(all);
         }
+        if (width(this) > 0 && width(other) > 0) {
+            if (mixed == MixedNumbers.TEXT) {
+                throw new UnusableJsonException("the numbers of an array have different types; set"
+                        + " table.json.payload.mixed.numbers.behavior=widen");
+            }
+            return width(this) > width(other) ? this : other;
+        }
         throw new UnusableJsonException("the elements of an array have different types");
+    }
+
+    /** The rank of a number's type; 0 for anything else. */
+    private static int width(JsonShape shape) {
+        return shape instanceof Scalar scalar
+                ? List.of(Schema.Type.INT32, Schema.Type.INT64, Schema.Type.FLOAT64).indexOf(scalar.schema().type()) + 1
+                : 0;
     }
 
     private static Schema number(JsonNode node) {
@@ -84,15 +104,15 @@ public sealed interface JsonShape {
         return Schema.OPTIONAL_FLOAT64_SCHEMA;
     }
 
-    private static JsonShape array(JsonNode node, FieldNameAdjuster names) {
+    private static JsonShape array(JsonNode node, FieldNameAdjuster names, MixedNumbers mixed) {
         JsonShape element = new Unknown();
         for (JsonNode child : node) {
-            element = element.and(of(child, names));
+            element = element.and(of(child, names, mixed), mixed);
         }
         return new Array(element, node.isEmpty());
     }
 
-    private static JsonShape fields(JsonNode node, FieldNameAdjuster names) {
+    private static JsonShape fields(JsonNode node, FieldNameAdjuster names, MixedNumbers mixed) {
         Map<String, JsonShape> fields = new LinkedHashMap<>();
         node.properties().forEach(field -> {
             UnusableJsonException.requireWhole(field.getKey());
@@ -100,7 +120,7 @@ public sealed interface JsonShape {
             if (name.isEmpty()) {
                 throw new UnusableJsonException("a field has no name");
             }
-            if (fields.put(name, of(field.getValue(), names)) != null) {
+            if (fields.put(name, of(field.getValue(), names, mixed)) != null) {
                 throw new UnusableJsonException("two fields of an object have the same adjusted name");
             }
         });

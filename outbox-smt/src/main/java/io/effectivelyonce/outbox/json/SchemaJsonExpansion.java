@@ -1,5 +1,6 @@
 package io.effectivelyonce.outbox.json;
 
+import java.math.BigDecimal;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.ArrayList;
@@ -16,12 +17,14 @@ import org.apache.kafka.connect.data.Struct;
 public final class SchemaJsonExpansion implements JsonExpansion {
     private final JsonSchemaBuilder schemas;
     private final FieldNameAdjuster names;
+    private final JsonShape.MixedNumbers mixedNumbers;
     private final ObjectMapper json = JsonExpansion.strict();
     private final KnownShapeParser knownShapes;
 
-    public SchemaJsonExpansion(JsonSchemaBuilder schemas, FieldNameAdjuster names) {
+    public SchemaJsonExpansion(JsonSchemaBuilder schemas, FieldNameAdjuster names, JsonShape.MixedNumbers mixedNumbers) {
         this.schemas = schemas;
         this.names = names;
+        this.mixedNumbers = mixedNumbers;
         this.knownShapes = new KnownShapeParser(names);
     }
 
@@ -33,7 +36,7 @@ public final class SchemaJsonExpansion implements JsonExpansion {
 
     private SchemaAndValue expandWhole(String name, String text) {
         JsonNode document = JsonExpansion.parse(json, text);
-        JsonShape shape = JsonShape.of(document, names);
+        JsonShape shape = JsonShape.of(document, names, mixedNumbers);
         Schema schema = schemas.of(name, shape);
         knownShapes.remember(name, text, shape, schema);
         return new SchemaAndValue(schema, value(document, schema));
@@ -48,10 +51,18 @@ public final class SchemaJsonExpansion implements JsonExpansion {
             case BOOLEAN -> node.booleanValue();
             case INT32 -> node.intValue();
             case INT64 -> node.longValue();
-            case FLOAT64 -> node.doubleValue();
+            case FLOAT64 -> float64(node);
             case ARRAY -> list(node, schema.valueSchema());
             default -> struct(node, schema);
         };
+    }
+
+    private static double float64(JsonNode node) {
+        double number = node.doubleValue();
+        if (node.isLong() && new BigDecimal(number).compareTo(node.decimalValue()) != 0) {
+            throw new UnusableJsonException("a whole number would be rounded to the type of the fractions beside it");
+        }
+        return number;
     }
 
     private List<Object> list(JsonNode node, Schema elementSchema) {

@@ -10,7 +10,9 @@ public record OutboxColumns(String id, String key, String type, String payload, 
     }
 
     private boolean areInExceptRoute(Schema row) {
-        return Stream.of(id, key, payload).allMatch(column -> row.field(column) != null);
+        boolean keyIsNoColumn = key.isEmpty() || key.contains(".");
+        return Stream.of(id, payload).allMatch(column -> row.field(column) != null)
+                && (keyIsNoColumn || row.field(key) != null);
     }
 
     /** The names per database: in Oracle, names that the user has not configured are in upper case. */

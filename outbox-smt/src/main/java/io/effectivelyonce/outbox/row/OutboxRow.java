@@ -72,7 +72,12 @@ public final class OutboxRow {
     }
 
     public SchemaAndValue key() {
-        return column(names.key());
+        return has(names.key()) ? column(names.key()) : KeyReader.of(this, names.key());
+    }
+
+    /** The key without the default of its column. */
+    public Object storedKey() {
+        return has(names.key()) ? stored(names.key()) : key().value();
     }
 
     public SchemaAndValue payload() {

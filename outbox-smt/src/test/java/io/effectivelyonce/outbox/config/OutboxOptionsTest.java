@@ -37,7 +37,7 @@ class OutboxOptionsTest {
                 "behavior.on.invalid.row           | shrug      | fail, drop, quarantine",
                 "quarantine.topic                  | a/b        | U+002F",
                 "table.include.list | ( | not a valid regular expression",
-                "table.field.event.key             | ''         | non-empty",
+                "table.field.event.payload         | ''         | non-empty",
                 "event.id.header                   | id         | name of another header",
                 "tracing.span.context.field        | ''         | non-empty",
                 "message.prefix.include.list | ( | not a valid regular expression",

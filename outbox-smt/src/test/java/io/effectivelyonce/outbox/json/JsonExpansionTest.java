@@ -65,6 +65,21 @@ class JsonExpansionTest {
     }
 
     @Test
+    void theNumbersOfAnArrayWidenIfAskedAndIfNoneIsRounded() {
+        String[] widen = {"table.json.payload.mixed.numbers.behavior", "widen"};
+        String text = "{\"lines\":[{\"price\":10},{\"price\":2.5}],\"ids\":[[1],[3000000000]]}";
+        String rounded = "{\"a\":[9007199254740993,0.5]}";
+
+        assertThat(struct(text, widen).<Struct>getArray("lines"))
+                .map(line -> line.get("price"))
+                .containsExactly(10.0, 2.5);
+        assertThat(struct(text, widen).getArray("ids")).isEqualTo(List.of(List.of(1L), List.of(3_000_000_000L)));
+        assertThat(expand(rounded, widen).value()).isEqualTo(rounded);
+        assertThat(expand("{\"a\":[1,\"x\"]}", widen).value()).isInstanceOf(String.class);
+        assertThat(expand(text).value()).isEqualTo(text);
+    }
+
+    @Test
     void anEmptyArrayTakesItsTypeFromItsSiblings() {
         Struct value = struct("{\"groups\":[{\"ids\":[]},{\"ids\":[7]}],\"grid\":[[],[1]]}");
 

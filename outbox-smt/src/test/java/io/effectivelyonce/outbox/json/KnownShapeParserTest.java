@@ -41,7 +41,7 @@ class KnownShapeParserTest {
     }
 
     private static JsonExpansion expansion(FieldNameAdjuster names, NullField nulls, EmptyArray empty) {
-        return new SchemaJsonExpansion(new JsonSchemaBuilder(nulls, empty), names);
+        return new SchemaJsonExpansion(new JsonSchemaBuilder(nulls, empty), names, JsonShape.MixedNumbers.WIDEN);
     }
 
     /** The text with another value or character, or another document. */

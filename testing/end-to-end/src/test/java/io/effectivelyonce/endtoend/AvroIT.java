@@ -68,7 +68,8 @@ class AvroIT {
                 "order",
                 "o1",
                 1,
-                "{\"orderId\": \"o1\", \"cents\": 4900, \"lines\": [{\"sku\": \"lamp\", \"quantity\": 2}]}");
+                "{\"orderId\": \"o1\", \"cents\": 4900, \"lines\": [{\"sku\": \"lamp\", \"quantity\": 2, \"price\": 10},"
+                        + " {\"sku\": \"bulb\", \"quantity\": 4, \"price\": 2.5}]}");
         announce(
                 "order",
                 "o2",
@@ -96,7 +97,7 @@ class AvroIT {
         topic("avro.event.product").awaitReadBy("avro-products");
         assertThat(invoices()).containsExactly("o1 4900", "o2 0");
         assertThat(pipeline.business().rows("select sku, quantity from avro_reserved order by 1"))
-                .containsExactly("desk 1", "lamp 2");
+                .containsExactly("bulb 4", "desk 1", "lamp 2");
         assertThat(lamp().path("version").asLong()).isEqualTo(2);
     }
 
