@@ -79,6 +79,7 @@ nav:
       - operating/by-rest.md
       - operating/jdbc-outages.md
       - operating/claims.md
+      - operating/polled-outbox.md
       - operating/performance.md
       - operating/slow-server.md
   - Runbook:

@@ -1,6 +1,5 @@
 package io.effectivelyonce.outbox;
 
-import io.effectivelyonce.outbox.json.JsonShape;
 import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.outbox.config.BehaviorOptions;
 import io.effectivelyonce.outbox.config.CrossOptionValidator;
@@ -21,6 +20,7 @@ import io.effectivelyonce.outbox.header.TraceContextHeaders;
 import io.effectivelyonce.outbox.json.FieldNameAdjuster;
 import io.effectivelyonce.outbox.json.JsonExpansion;
 import io.effectivelyonce.outbox.json.JsonSchemaBuilder;
+import io.effectivelyonce.outbox.json.JsonShape;
 import io.effectivelyonce.outbox.json.SchemaJsonExpansion;
 import io.effectivelyonce.outbox.json.SchemalessJsonExpansion;
 import io.effectivelyonce.outbox.message.LogicalMessageOutbox;
@@ -155,7 +155,7 @@ final class OutboxConfig {
                                 choice(OutboxOptions.JSON_NULL, JsonSchemaBuilder.NullField.class),
                                 choice(OutboxOptions.JSON_EMPTY_ARRAY, JsonSchemaBuilder.EmptyArray.class)),
                         choice(OutboxOptions.FIELD_NAMES, FieldNameAdjuster.class),
- choice(OutboxOptions.JSON_MIXED_NUMBERS, JsonShape.MixedNumbers.class)));
+                        choice(OutboxOptions.JSON_MIXED_NUMBERS, JsonShape.MixedNumbers.class)));
             case SCHEMALESS -> new PayloadConverter(new SchemalessJsonExpansion());
         };
     }

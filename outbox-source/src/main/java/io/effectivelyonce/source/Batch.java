@@ -1,6 +1,7 @@
 package io.effectivelyonce.source;
 
 import io.effectivelyonce.core.TimedWait;
+import io.effectivelyonce.source.table.ReadRows;
 import io.effectivelyonce.source.table.Row;
 import java.time.Duration;
 import java.util.BitSet;
@@ -15,6 +16,7 @@ import org.apache.kafka.connect.source.SourceRecord;
 final class Batch {
     private final String id = UUID.randomUUID().toString();
     private final List<Row> rows;
+    private final ReadRows read;
     private final BitSet confirmed = new BitSet();
     private final BitSet dropped = new BitSet();
     private final String[] topics;
@@ -23,8 +25,12 @@ final class Batch {
     /** Null when {@link #dropped} has changed. */
     private String droppedText;
 
-    Batch(List<Row> rows) {
+    /** Set if Kafka has given a record no offset, so that nobody knows whether it has the record. */
+    private volatile boolean unacknowledged;
+
+    Batch(List<String> digestColumns, List<Row> rows) {
         this.rows = rows;
+        this.read = new ReadRows(digestColumns, rows.stream().map(Row::id).toList());
         this.topics = new String[rows.size()];
     }
 
@@ -36,8 +42,20 @@ final class Batch {
         return rows.size();
     }
 
-    List<List<String>> keys() {
-        return rows.stream().map(Row::key).toList();
+    ReadRows rows() {
+        return read;
+    }
+
+    long bytes() {
+        return rows.stream().mapToLong(Row::bytes).sum();
+    }
+
+    void unacknowledged() {
+        unacknowledged = true;
+    }
+
+    boolean isUnacknowledged() {
+        return unacknowledged;
     }
 
     List<SourceRecord> records(ChangeEvents events) {
@@ -74,12 +92,15 @@ final class Batch {
         }
     }
 
-    /** The keys of the records that are in Kafka, up to the first unconfirmed one. */
-    synchronized List<List<String>> sentKeys() {
-        return IntStream.range(0, confirmed())
-                .filter(i -> !dropped.get(i))
-                .mapToObj(i -> rows.get(i).key())
-                .toList();
+    /** The rows whose records are in Kafka, up to the first unconfirmed one. */
+    synchronized ReadRows sent() {
+        int end = confirmed();
+        return read.only(i -> i < end && !dropped.get(i));
+    }
+
+    /** Whether Connect has given the producer a record, and not dropped all. */
+    synchronized boolean hasSentAny() {
+        return passed > 0;
     }
 
     synchronized void confirmAll() {
@@ -104,16 +125,20 @@ final class Batch {
      * are named, oldest first, because in a transaction a later record holds up the earlier ones.
      */
     synchronized Optional<String> describeUnconfirmed() {
-        List<String> waiting = IntStream.range(0, size())
-                .filter(i -> !confirmed.get(i) && topics[i] != null)
-                .mapToObj(i -> topics[i])
-                .distinct()
-                .toList();
+        List<String> waiting = unconfirmedTopics();
         List<Row> rest = rows.subList(confirmed(), size());
         return rest.stream()
                 .max(Comparator.comparingLong(Row::bytes))
                 .map(largest -> rest.size() + " rows for the topics " + waiting + ": the first has key "
                         + rest.get(0).key() + ", the largest key " + largest.key() + " and " + largest.bytes()
                         + " bytes");
+    }
+
+    synchronized List<String> unconfirmedTopics() {
+        return IntStream.range(0, size())
+                .filter(i -> !confirmed.get(i) && topics[i] != null)
+                .mapToObj(i -> topics[i])
+                .distinct()
+                .toList();
     }
 }

@@ -1,12 +1,11 @@
 package io.effectivelyonce.source;
 
+import io.effectivelyonce.source.table.ReadRows;
 import java.util.BitSet;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /**
  * A source offset: Kafka has this number of the first rows of a batch, except the dropped ones. It counts rows, because a stop can commit
@@ -33,13 +32,10 @@ record BatchOffset(String batch, int rows, String dropped) {
         return HexFormat.of().formatHex(dropped.toByteArray());
     }
 
-    /** Of the keys of the batch, those whose records are in Kafka. */
-    List<List<String>> sent(List<List<String>> keys) {
+    /** Of the rows of the batch, those whose records are in Kafka. */
+    ReadRows sent(ReadRows batch) {
         BitSet unsent = BitSet.valueOf(HexFormat.of().parseHex(dropped));
-        return IntStream.range(0, Math.min(rows, keys.size()))
-                .filter(i -> !unsent.get(i))
-                .mapToObj(keys::get)
-                .toList();
+        return batch.only(i -> i < rows && !unsent.get(i));
     }
 
     Map<String, Object> toMap() {

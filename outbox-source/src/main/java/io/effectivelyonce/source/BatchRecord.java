@@ -1,6 +1,7 @@
 package io.effectivelyonce.source;
 
 import java.util.Map;
+import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.source.SourceRecord;
 
@@ -31,7 +32,12 @@ final class BatchRecord extends TrackedRecord {
         return batch.sending(index).toMap();
     }
 
-    void confirm(boolean sent) {
-        batch.confirm(index, sent);
+    /** @param metadata null if the record was dropped */
+    void confirm(RecordMetadata metadata) {
+        if (metadata != null && !metadata.hasOffset()) {
+            batch.unacknowledged();
+        } else {
+            batch.confirm(index, metadata != null);
+        }
     }
 }

@@ -2,6 +2,7 @@ package io.effectivelyonce.source;
 
 import io.effectivelyonce.source.table.Outbox;
 import io.effectivelyonce.source.table.OutboxTable;
+import java.util.Map;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
@@ -47,11 +48,19 @@ final class ChangeEvents {
     }
 
     SourceRecord of(Struct row, Batch batch, int index) {
-        Struct change = new Struct(envelope)
+        return new BatchRecord(batch, index, topic, change(row));
+    }
+
+    /** The record of a row that belongs to no batch. */
+    SourceRecord of(Struct row) {
+        return new SourceRecord(BatchOffset.PARTITION, Map.of(), topic, envelope, change(row));
+    }
+
+    private Struct change(Struct row) {
+        return new Struct(envelope)
                 .put("after", row)
                 .put("source", source)
                 .put("op", "c")
                 .put("ts_ms", System.currentTimeMillis());
-        return new BatchRecord(batch, index, topic, change);
     }
 }

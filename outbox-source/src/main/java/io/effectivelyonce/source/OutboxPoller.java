@@ -12,6 +12,7 @@ import io.effectivelyonce.source.config.SourceOptions;
 import io.effectivelyonce.source.table.Row;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -23,6 +24,9 @@ final class OutboxPoller {
     private static final Logger LOG = LoggerFactory.getLogger(OutboxPoller.class);
     private static final int SMALLEST_LIMIT = 128;
 
+    /** The limit while the size of the rows is unknown. */
+    private static final int FIRST_LIMIT = 16;
+
     private final SourceConfig config;
     private final ConnectionFactory connections;
     private final Optional<BatchOffset> committed;
@@ -31,6 +35,10 @@ final class OutboxPoller {
     private final SourceMetrics metrics;
     private OutboxSession session;
     private boolean recovered;
+    private boolean firstTask;
+    private long fitting = FIRST_LIMIT;
+    private volatile Instant polledAt = Instant.now();
+    private volatile Optional<String> failing = Optional.empty();
     private long dueAt = System.nanoTime();
 
     OutboxPoller(
@@ -44,6 +52,20 @@ final class OutboxPoller {
         this.metrics = new SourceMetrics(shown, outage);
     }
 
+    SourceMetrics metrics() {
+        return metrics;
+    }
+
+    /** The end of the last poll that has worked. Thread-safe. */
+    Instant polledAt() {
+        return polledAt;
+    }
+
+    /** Why polls fail; empty if the last one has worked. Thread-safe. */
+    Optional<String> failing() {
+        return failing;
+    }
+
     /** Returns whether the next poll is due. */
     boolean awaitDue(Duration atMost) throws InterruptedException {
         long left = dueAt - System.nanoTime();
@@ -55,10 +77,18 @@ final class OutboxPoller {
     Optional<OutboxSession.Poll> poll(Batch confirmed) {
         long began = System.nanoTime();
         // The server converts every row that is asked for, also those for which the batch has no bytes left.
-        int limit = Math.min(config.batchSize(), Math.max(SMALLEST_LIMIT, 2 * confirmed.size()));
+        int limit =
+                (int) Math.min(Math.min(config.batchSize(), fitting), Math.max(SMALLEST_LIMIT, 2 * confirmed.size()));
         try {
             OutboxSession.Poll poll = session().poll(confirmed, limit);
             outage.end();
+            polledAt = Instant.now();
+            failing = Optional.empty();
+            if (poll.batch().size() > 0) {
+                fitting = (long) config.batchBytes()
+                        * poll.batch().size()
+                        / Math.max(1, poll.batch().bytes());
+            }
             metrics.polled(confirmed.size(), poll, Duration.ofNanos(System.nanoTime() - began));
             dueAt = poll.full() ? began : began + config.interval().toNanos();
             poll.first().ifPresent(this::checkSize);
@@ -78,9 +108,10 @@ final class OutboxPoller {
         }
         if (session == null) {
             session = new OutboxSession(connections.open(), config);
+            firstTask |= session.own();
         }
         if (!recovered) {
-            session.recover(committed);
+            session.recover(committed, firstTask);
             recovered = true;
         }
         return session;
@@ -107,7 +138,19 @@ final class OutboxPoller {
         if (!recovered && failure.kind() == DatabaseException.Kind.CONFIGURATION) {
             throw new ConnectException(reason);
         }
+        failing = Optional.of(reason);
         dueAt = System.nanoTime() + outage.failed(failure.sqlState(), reason).toNanos();
+    }
+
+    /** Asks the connector to restart the task, and returns whether the database has taken the request. */
+    boolean requestRestart() {
+        try {
+            session().requestRestart();
+            return true;
+        } catch (SQLException | ConnectException e) {
+            disconnect();
+            return false;
+        }
     }
 
     /** Marks what is confirmed if the database is connected, and disconnects. */
@@ -120,6 +163,8 @@ final class OutboxPoller {
             LOG.warn(
                     "{}; the next task marks or repeats it",
                     SqlStateClassifier.ofStatement("Marking the last batch", e).getMessage());
+        } catch (ConnectException e) {
+            LOG.warn("The last batch stays unmarked: {}", e.getMessage());
         } finally {
             disconnect();
         }

@@ -1,18 +1,20 @@
 package io.effectivelyonce.source;
 
-import io.effectivelyonce.core.RepeatedWarning;
 import io.effectivelyonce.source.config.SourceConfig;
+import io.effectivelyonce.source.table.Advice;
 import io.effectivelyonce.source.table.Dialect;
 import io.effectivelyonce.source.table.Grants;
 import io.effectivelyonce.source.table.Outbox;
+import io.effectivelyonce.source.table.ReadRows;
 import io.effectivelyonce.source.table.Row;
 import io.effectivelyonce.source.table.StateTables;
+import io.effectivelyonce.source.table.StateTables.Note;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,39 +36,51 @@ final class OutboxSession implements AutoCloseable {
 
     private final Connection connection;
     private final SourceConfig config;
-    private final RepeatedWarning otherRelay = new RepeatedWarning(InstantSource.system());
+    private final Marking marking;
     private final Dialect dialect;
     private Outbox outbox;
     private StateTables state;
     private ChangeEvents events;
     private long describedAt;
+    private long primaryCheckedAt = System.nanoTime();
     private long usedAt = System.nanoTime();
 
     OutboxSession(Connection connection, SourceConfig config) {
         this.connection = connection;
         this.config = config;
         this.dialect = Dialects.of(config);
+        this.marking = new Marking(connection, dialect, config);
     }
 
-    /** Takes the outbox, and marks the rows that an earlier task has published but not marked. */
-    void recover(Optional<BatchOffset> committed) throws SQLException {
+    /** Takes the outbox. Each session does, because the server may be a standby that never got the source's own rows. */
+    boolean own() throws SQLException {
         describe();
         state.create(connection);
         dialect.begin(connection);
-        state.own(connection);
-        // also without rows, so that a role that can't mark fails before it publishes
-        outbox.mark(
-                connection,
-                committed.isPresent()
-                        ? committed
-                                .get()
-                                .sent(state.keys(connection, committed.get().batch()))
-                        : List.of());
+        boolean first = state.own(connection);
+        connection.commit();
+        return first;
+    }
+
+    /** Marks the rows that an earlier task has published but not marked, and logs what this one will do. */
+    void recover(Optional<BatchOffset> committed, boolean firstTask) throws SQLException {
+        begin();
         if (committed.isPresent()) {
-            state.remove(connection, committed.get().batch());
+            String batch = committed.get().batch();
+            marking.mark(outbox, batch, committed.get().sent(state.rows(connection, batch)), true);
+        } else {
+            // so that a role that can't mark fails before it publishes
+            outbox.marker().mark(connection, ReadRows.NONE);
         }
         state.removeAbandoned(connection);
-        outbox.advice(connection).forEach(LOG::warn);
+        for (Note note : Note.values()) {
+            state.write(connection, note, List.of());
+        }
+        connection.commit();
+        begin();
+        Advice advice = new Advice(outbox, config);
+        advice.plan(connection).ifPresent(firstTask ? LOG::warn : LOG::info);
+        advice.warnings(connection).forEach(LOG::warn);
         connection.commit();
     }
 
@@ -96,15 +110,19 @@ final class OutboxSession implements AutoCloseable {
     /** Marks a confirmed batch and reads the next, in one transaction. */
     Poll poll(Batch confirmed, int limit) throws SQLException {
         begin();
+        if (confirmed.size() > 0 || System.nanoTime() - primaryCheckedAt > IDLE.toNanos()) {
+            dialect.requirePrimary(connection);
+            primaryCheckedAt = System.nanoTime();
+        }
         if (confirmed.size() > 0) {
-            mark(confirmed.keys());
-            state.remove(connection, confirmed.id());
+            marking.mark(outbox, confirmed.id(), confirmed.rows(), true);
         }
         List<Row> rows = outbox.read(connection, events.rowSchema(), limit);
         Batch next = new Batch(
+                outbox.digestColumns(),
                 rows.stream().takeWhile(row -> row.values().isPresent()).toList());
         if (next.size() > 0) {
-            state.add(connection, next.id(), next.keys());
+            state.add(connection, next.id(), next.rows());
         }
         connection.commit();
         return new Poll(
@@ -117,22 +135,17 @@ final class OutboxSession implements AutoCloseable {
     /** Marks what Kafka has of the last batch. Dropped rows are left to the next task: a stop also ends the retries of a converter. */
     void finish(Batch last) throws SQLException {
         begin();
-        if (last.isConfirmed()) {
-            state.remove(connection, last.id());
-        }
-        mark(last.sentKeys());
+        dialect.requirePrimary(connection);
+        // Connect commits the offsets of unacknowledged records too, and by those the next task would mark their rows.
+        marking.mark(outbox, last.id(), last.sent(), last.isConfirmed() || last.isUnacknowledged());
         connection.commit();
     }
 
-    private void mark(List<List<String>> keys) throws SQLException {
-        int marked = outbox.mark(connection, keys);
-        if (marked < keys.size() && otherRelay.isDue("")) {
-            LOG.warn(
-                    "{} published rows of {} were already marked or deleted. If this is repeated, stop the other relay"
-                            + " that reads the table, or the trigger that prevents the mark.",
-                    keys.size() - marked,
-                    outbox.table().name());
-        }
+    /** Asks the connector to restart the task. */
+    void requestRestart() throws SQLException {
+        begin();
+        state.write(connection, Note.RESTART, List.of(UUID.randomUUID().toString()));
+        connection.commit();
     }
 
     Optional<String> missingGrants(SQLException failure) {

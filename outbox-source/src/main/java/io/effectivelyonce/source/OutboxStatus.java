@@ -1,11 +1,5 @@
 package io.effectivelyonce.source;
 
-import io.effectivelyonce.core.connector.ServerCheck;
-import io.effectivelyonce.database.ConnectionFactory;
-import io.effectivelyonce.source.config.SourceConfig;
-import io.effectivelyonce.source.table.Dialect;
-import io.effectivelyonce.source.table.Outbox;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -21,18 +15,8 @@ import java.util.Optional;
 public record OutboxStatus(String table, long unpublished, Optional<Duration> oldest, List<String> advice) {
     /** Asks the database of a connector's configuration, and changes nothing. */
     public static OutboxStatus read(Map<String, String> props) throws SQLException {
-        SourceConfig config = SourceConfig.of(props);
-        try (Connection connection =
-                ConnectionFactory.connectThroughPooler(config.connection().within(ServerCheck.LIMIT_SECONDS))) {
-            Dialect dialect = Dialects.of(config);
-            dialect.begin(connection);
-            Outbox outbox = dialect.describe(connection, config);
-            Outbox.Backlog backlog = outbox.backlog(connection);
-            return new OutboxStatus(
-                    outbox.table().name().toString(),
-                    backlog.rows(),
-                    backlog.oldestMs().stream().mapToObj(Duration::ofMillis).findFirst(),
-                    outbox.advice(connection));
+        try (OutboxInspector inspector = OutboxInspector.open(props)) {
+            return inspector.status();
         }
     }
 

@@ -1,34 +1,42 @@
 package io.effectivelyonce.source;
 
-import io.effectivelyonce.core.config.OptionText;
 import io.effectivelyonce.core.connector.ServerCheck;
 import io.effectivelyonce.database.DatabaseCheck;
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.FailureCause;
+import io.effectivelyonce.database.Sql;
+import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.source.config.OptionException;
+import io.effectivelyonce.source.config.RouterOptions;
 import io.effectivelyonce.source.config.SourceConfig;
 import io.effectivelyonce.source.config.SourceOptions;
+import io.effectivelyonce.source.table.Advice;
 import io.effectivelyonce.source.table.Column;
 import io.effectivelyonce.source.table.Grants;
 import io.effectivelyonce.source.table.Outbox;
 import io.effectivelyonce.source.table.OutboxTable;
+import io.effectivelyonce.source.table.ReadRows;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.kafka.common.config.Config;
 import org.apache.kafka.common.config.ConfigValue;
 import org.apache.kafka.connect.data.Schema;
 
 /** Checks a configuration against the database. It runs the task's own statements for no rows, and rolls them back. */
 final class OutboxValidator {
-    private final Map<String, String> props;
+    private static final Duration COUNTING = Duration.ofSeconds(2);
+
     private final SourceConfig config;
     private final DatabaseCheck database;
     private volatile List<String> advice = List.of();
 
     private OutboxValidator(Map<String, String> props) {
-        this.props = props;
         this.config = SourceConfig.of(props);
         this.database = new DatabaseCheck(config.connection());
     }
@@ -73,28 +81,58 @@ final class OutboxValidator {
         if (hidden.isPresent()) {
             return hidden;
         }
+        OutboxTable<?> table = outbox.table();
+        String name = table.name().sql();
+        if (config.condition().isPresent()) {
+            tryOption(
+                    connection,
+                    SourceOptions.CONDITION,
+                    "SELECT 1 FROM " + name + " WHERE " + table.rows().pending() + " LIMIT 0");
+        }
+        if (config.assignments().isPresent()) {
+            tryOption(
+                    connection,
+                    SourceOptions.ASSIGNMENTS,
+                    "UPDATE " + name + " SET " + table.rows().marking() + " WHERE false");
+        }
         outbox.read(connection, new ChangeEvents(config.name(), outbox).rowSchema(), 0);
-        outbox.mark(connection, List.of());
+        outbox.marker().mark(connection, ReadRows.NONE);
         if (config.deletesLater()) {
             outbox.deleteExpired(connection, 0);
         }
-        advice = outbox.advice(connection);
-        return outbox.state().problem(connection).or(() -> transformProblem(outbox.table()));
+        Dialects.of(config).limitStatements(connection, COUNTING);
+        Advice known = new Advice(outbox, config);
+        advice = Stream.concat(known.plan(connection).stream(), known.warnings(connection).stream())
+                .toList();
+        return outbox.state()
+                .problem(connection)
+                .or(() -> config.router().flatMap(router -> transformProblem(table, router)));
     }
 
-    /** With a wrong column every row would go to the quarantine, and be marked. Only the first transform sees the table's own columns. */
-    private Optional<String> transformProblem(OutboxTable<?> table) {
-        String prefix = "transforms." + OptionText.list(props, "transforms").get(0) + ".";
-        if (!OptionText.text(props, prefix + "type").endsWith("OutboxEventRouter")) {
-            return Optional.empty();
-        }
+    /** Blames the option for what the server says of its SQL. No row is read, so the message has no values. */
+    private void tryOption(Connection connection, String option, String statement) throws SQLException {
         try {
-            requireTextOrMode(column(table, prefix + "table.field.event.id", "id"), prefix);
-            requireTextOrMode(column(table, prefix + "table.field.event.key", "aggregateid"), prefix);
-            if (props.getOrDefault(prefix + "route.topic.replacement", "$").contains("$")) {
-                column(table, prefix + "route.by.field", "aggregatetype");
+            Sql.execute(connection, statement);
+        } catch (SQLException e) {
+            DatabaseException failure =
+                    SqlStateClassifier.beforeAnyRecord(config.connection().kind(), "trying it", e);
+            if (failure.kind() != DatabaseException.Kind.CONFIGURATION
+                    || failure.reason() == FailureCause.NO_PRIVILEGE) {
+                throw e;
             }
-            return Optional.of(column(table, prefix + "table.field.event.payload", "payload"))
+            throw new OptionException(option, failure.getMessage());
+        }
+    }
+
+    /** With a wrong column every row would go to the quarantine, and be marked. */
+    private static Optional<String> transformProblem(OutboxTable<?> table, RouterOptions router) {
+        try {
+            requireTextOrMode(column(table, router, RouterOptions.ID), router);
+            checkKey(table, router);
+            if (router.options().getOrDefault("route.topic.replacement", "$").contains("$")) {
+                column(table, router, RouterOptions.ROUTE);
+            }
+            return Optional.of(column(table, router, RouterOptions.PAYLOAD))
                     .filter(Column::isLargeObject)
                     .map(payload -> "column " + payload.name()
                             + " has only the number of a large object; remove @Lob and make the column text or jsonb");
@@ -103,19 +141,33 @@ final class OutboxValidator {
         }
     }
 
-    /** The usual converters make bytes unreadable, and that shows only when the rows are marked already. */
-    private void requireTextOrMode(Column column, String prefix) {
-        String option = prefix + "binary.id.handling.mode";
-        if (column.schema().type() == Schema.Type.BYTES && !props.containsKey(option)) {
+    private static void checkKey(OutboxTable<?> table, RouterOptions router) {
+        String key = router.column(RouterOptions.KEY);
+        Optional<? extends Column> column = table.column(key);
+        column.ifPresent(found -> requireTextOrMode(found, router));
+        if (column.isEmpty()
+                && !key.isEmpty()
+                && table.column(key.split("\\.", 2)[0]).isEmpty()) {
             throw new OptionException(
-                    option,
+                    router.prefix() + RouterOptions.KEY,
+                    "the table has no column " + key + "; name one of " + String.join(", ", table.names())
+                            + ", or a field of a JSON column, such as " + router.column(RouterOptions.PAYLOAD)
+                            + ".orderId. Empty gives records without a key, and so without an order");
+        }
+    }
+
+    /** The usual converters make bytes unreadable, and that shows only when the rows are marked already. */
+    private static void requireTextOrMode(Column column, RouterOptions router) {
+        String option = "binary.id.handling.mode";
+        if (column.schema().type() == Schema.Type.BYTES && !router.options().containsKey(option)) {
+            throw new OptionException(
+                    router.prefix() + option,
                     "column " + column.name()
                             + " is binary; choose text, which makes 16 bytes a UUID, or bytes if your converters take them");
         }
     }
 
-    private Column column(OutboxTable<?> table, String option, String byDefault) {
-        return OutboxTable.find(
-                table.columns(), option, props.getOrDefault(option, byDefault).trim());
+    private static Column column(OutboxTable<?> table, RouterOptions router, String option) {
+        return OutboxTable.find(table.columns(), router.prefix() + option, router.column(option));
     }
 }

@@ -1,6 +1,7 @@
 package io.effectivelyonce.source;
 
 import io.effectivelyonce.core.PluginVersion;
+import io.effectivelyonce.core.TaskThread;
 import io.effectivelyonce.source.config.SourceOptions;
 import java.util.HashMap;
 import java.util.List;
@@ -11,10 +12,15 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.connector.Task;
 import org.apache.kafka.connect.source.ExactlyOnceSupport;
 import org.apache.kafka.connect.source.SourceConnector;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Publishes the unmarked rows of an outbox table as change events for outbox-smt, and marks each row when Kafka has it. */
 public final class PollingOutboxSourceConnector extends SourceConnector {
-    private Map<String, String> taskConfig = Map.of();
+    private static final Logger LOG = LoggerFactory.getLogger(PollingOutboxSourceConnector.class);
+
+    private volatile Map<String, String> taskConfig = Map.of();
+    private TaskThread restarter;
 
     @Override
     public String version() {
@@ -38,8 +44,24 @@ public final class PollingOutboxSourceConnector extends SourceConnector {
 
     @Override
     public void start(Map<String, String> configured) {
-        taskConfig = new HashMap<>(configured);
-        taskConfig.values().removeIf(Objects::isNull);
+        Map<String, String> given = new HashMap<>(configured);
+        given.values().removeIf(Objects::isNull);
+        taskConfig = given;
+        restarter = new TaskThread(
+                "outbox-source-restarter",
+                () -> TaskRestarter.run(given, this::restartTask),
+                end -> LOG.debug("The restarter has ended", end));
+        restarter.start();
+    }
+
+    /** Connect restarts a task, also a failed one, when its configuration changes. */
+    private void restartTask(String request) {
+        Map<String, String> changed = new HashMap<>(taskConfig);
+        if (!request.equals(changed.put(SourceOptions.RESTART, request))) {
+            LOG.info("Restarting the task, so that its producer registers its transactional id again");
+            taskConfig = changed;
+            context.requestTaskReconfiguration();
+        }
     }
 
     @Override
@@ -55,6 +77,8 @@ public final class PollingOutboxSourceConnector extends SourceConnector {
 
     @Override
     public void stop() {
-        taskConfig = Map.of();
+        if (restarter != null) {
+            restarter.interrupt();
+        }
     }
 }

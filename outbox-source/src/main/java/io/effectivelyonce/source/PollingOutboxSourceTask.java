@@ -8,12 +8,14 @@ import io.effectivelyonce.database.RefreshableConnectionConfig;
 import io.effectivelyonce.source.config.SourceConfig;
 import io.effectivelyonce.source.config.SourceOptions;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.source.SourceTask;
 import org.slf4j.Logger;
@@ -29,7 +31,8 @@ public final class PollingOutboxSourceTask extends SourceTask {
     private static final Duration STOP_WAIT = Duration.ofSeconds(1);
     private static final Duration LATE = Duration.ofSeconds(30);
 
-    private volatile Batch batch = new Batch(List.of());
+    private final ProducerSilence silence;
+    private volatile Batch batch = new Batch(List.of(), List.of());
     private volatile Thread pollingThread;
     private volatile boolean transactionEnded;
     private volatile long sentAt;
@@ -38,6 +41,15 @@ public final class PollingOutboxSourceTask extends SourceTask {
     private TaskMetrics metrics;
     private OutboxCleaner cleaner;
     private OutboxPoller poller;
+
+    public PollingOutboxSourceTask() {
+        this(InstantSource.system());
+    }
+
+    /** @param clock measures how long the producer has been silent */
+    PollingOutboxSourceTask(InstantSource clock) {
+        this.silence = new ProducerSilence(clock);
+    }
 
     @Override
     public String version() {
@@ -55,7 +67,8 @@ public final class PollingOutboxSourceTask extends SourceTask {
         cleaner = new OutboxCleaner(config, connections);
         poller = new OutboxPoller(config, connections, committed, metrics);
         metrics.waiting().add(this::lateSince);
-        watcher = new TaskThread("outbox-source-watcher", this::watch, end -> LOG.debug("The watcher has ended", end));
+        watcher = new TaskThread(
+                "outbox-source-watcher", () -> watch(config), end -> LOG.debug("The watcher has ended", end));
         watcher.start();
     }
 
@@ -74,12 +87,24 @@ public final class PollingOutboxSourceTask extends SourceTask {
         cleaner.startOnce();
         sentAt = System.currentTimeMillis();
         batch = poll.get().batch();
-        return batch.size() == 0 ? null : poll.get().records();
+        if (batch.size() > 0) {
+            silence.sending();
+            return poll.get().records();
+        }
+        if (silence.becomesTooLong() && poller.requestRestart()) {
+            silence.restartRequested();
+        }
+        return null;
     }
 
     private boolean awaitConfirmed() throws InterruptedException {
+        if (batch.isUnacknowledged()) {
+            throw new ConnectException("Kafka gave the records no offsets, so it may not have them, and their rows stay"
+                    + " unmarked. The worker has producer.acks=0; set producer.override.acks=all on this connector");
+        }
         if (transactionEnded) {
             batch.confirmAll();
+            silence.transactionEnded(batch.hasSentAny());
             transactionEnded = false;
         }
         return batch.awaitConfirmed(LONGEST_WAIT);
@@ -92,14 +117,27 @@ public final class PollingOutboxSourceTask extends SourceTask {
     }
 
     /** Has its own thread: the task's may be blocked in the producer, and with exactly-once support Connect calls the task on no other. */
-    private void watch() throws InterruptedException {
+    private void watch(SourceConfig config) throws InterruptedException {
         RepeatedWarning late = new RepeatedWarning(InstantSource.system());
-        while (true) {
-            TimeUnit.SECONDS.sleep(1);
-            if (lateSince() != 0 && late.isDue("")) {
-                warnOfUnconfirmed();
+        try (StallWatcher stalls = new StallWatcher(config, connections, poller.metrics())) {
+            while (true) {
+                TimeUnit.SECONDS.sleep(1);
+                if (lateSince() != 0 && late.isDue("")) {
+                    warnOfUnconfirmed();
+                }
+                stalls.check(poller.polledAt(), stall());
             }
         }
+    }
+
+    private Optional<Stall> stall() {
+        Instant since = poller.polledAt();
+        Batch sent = batch;
+        return poller.failing()
+                .map(reason -> new Stall(since, reason, List.of()))
+                .or(() -> sent.describeUnconfirmed()
+                        .filter(rows -> !transactionEnded)
+                        .map(rows -> new Stall(since, "Kafka has not confirmed " + rows, sent.unconfirmedTopics())));
     }
 
     private void warnOfUnconfirmed() {
@@ -117,7 +155,7 @@ public final class PollingOutboxSourceTask extends SourceTask {
      */
     @Override
     public void commitRecord(SourceRecord record, RecordMetadata metadata) {
-        ((BatchRecord) record).confirm(metadata != null);
+        ((BatchRecord) record).confirm(metadata);
     }
 
     /**
@@ -146,6 +184,11 @@ public final class PollingOutboxSourceTask extends SourceTask {
             Thread.currentThread().interrupt();
         }
         warnOfUnconfirmed();
+        if (!batch.isConfirmed() && silence.mayExplainFailure() && poller.requestRestart()) {
+            LOG.info(
+                    "The brokers may have forgotten the transactional id of the silent producer. If the task has failed,"
+                            + " the connector restarts it once.");
+        }
         poller.stop(batch);
     }
 }

@@ -11,13 +11,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The metrics of the source. The task's thread writes them, and any thread reads them. */
+/** The metrics of the source. Thread-safe. */
 final class SourceMetrics {
     private static final Metric AGE = Metric.of(
             "oldest-unpublished-age-ms",
-            "The age of the first unpublished row, in milliseconds; 0 if the last poll found none. It is taken from"
-                    + " order.column or created_at if one is a timestamptz (timestamp in MySQL), and is otherwise the time since the task"
-                    + " last read to the end of the table.");
+            "How long the first row that is due has waited, in milliseconds; 0 if there is none. It also rises while the task is"
+                    + " paused or held up. It is taken from due.column, and from order.column or created_at if one is a timestamptz"
+                    + " (timestamp in MySQL). Without those, or while the database doesn't answer, it is the time since the task"
+                    + " last saw the end of the table.");
     private static final Metric PUBLISHED = Metric.of(
             "rows-published-total", "Rows that were marked or deleted, including those that a transform dropped.");
     private static final Metric DURATION = Metric.of(
@@ -29,6 +30,7 @@ final class SourceMetrics {
     private volatile Optional<Instant> oldest = Optional.empty();
     private volatile double pollMillis;
     private Instant endReached = Instant.now();
+    private Instant lookedAt = Instant.EPOCH;
 
     SourceMetrics(TaskMetrics metrics, Outage outage) {
         metrics.show(
@@ -40,16 +42,32 @@ final class SourceMetrics {
         metrics.waiting().add(outage::since);
     }
 
-    void polled(int marked, OutboxSession.Poll poll, Duration took) {
+    synchronized void polled(int marked, OutboxSession.Poll poll, Duration took) {
         Instant now = Instant.now();
         published.addAndGet(marked);
         pollMillis = took.toNanos() / 1e6;
-        oldest = poll.first()
-                .map(Row::ageMs)
-                .map(age ->
-                        age.isPresent() ? now.minusMillis(Math.min(age.getAsLong(), now.toEpochMilli())) : endReached);
+        looked(now, poll.first());
         if (!poll.full()) {
             endReached = now;
         }
+    }
+
+    /** Takes note of the first waiting row at a time, unless a later look is known. */
+    synchronized void looked(Instant at, Optional<Row> first) {
+        if (at.isBefore(lookedAt) && Instant.now().isAfter(lookedAt)) {
+            return;
+        }
+        lookedAt = at;
+        if (first.isEmpty()) {
+            endReached = at;
+        }
+        oldest = first.map(Row::ageMs)
+                .map(age ->
+                        age.isPresent() ? at.minusMillis(Math.min(age.getAsLong(), at.toEpochMilli())) : endReached);
+    }
+
+    /** Rows may have come since the last look. */
+    synchronized void lookFailed() {
+        oldest = oldest.or(() -> Optional.of(endReached));
     }
 }

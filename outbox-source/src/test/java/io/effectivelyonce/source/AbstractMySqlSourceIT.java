@@ -46,6 +46,26 @@ abstract class AbstractMySqlSourceIT extends AbstractSourceIT {
         return "x'" + digits + "'";
     }
 
+    @Override
+    String triggerThatUndoesTheMark() {
+        return "create trigger undo_mark before update on outbox_event for each row"
+                + " set new.published_at = null, new.aggregate_id = uuid()";
+    }
+
+    @Test
+    void aBacklogOfLargeRowsIsReadAboutOnce() throws Exception {
+        database.run("create index unpublished on outbox_event (published_at, created_at)");
+        for (int i = 0; i < 60; i++) {
+            database.run("insert into outbox_event (type, payload) values ('a', json_quote(repeat('x', 700000)))");
+        }
+        long before = rowsRead();
+        try (SourceHarness source = start()) {
+            assertThat(source.drain()).hasSize(60);
+        }
+        // a few steps for each row, its mark and the source's own tables; looking ahead would add 30 for each
+        assertThat(rowsRead() - before).isLessThan(60 * 15);
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             binary(16)      | x'ff275c00'            | x'fe275c00'

@@ -1,6 +1,5 @@
 package io.effectivelyonce.source;
 
-import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -14,6 +13,7 @@ import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.source.config.SourceConfig;
 import io.effectivelyonce.source.table.Outbox;
 import io.effectivelyonce.source.table.Row;
+import io.effectivelyonce.source.table.RowState;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -21,16 +21,16 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apache.kafka.common.config.ConfigValue;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -40,11 +40,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the source guarantees on every database. Each test has an outbox as JPA would make it. */
 @Timeout(120)
-abstract class AbstractSourceIT {
-    final DatabaseExtension database;
-
+abstract class AbstractSourceIT extends SourceFixture {
     AbstractSourceIT(DatabaseExtension database) {
-        this.database = database;
+        super(database);
     }
 
     /** The type of a column that numbers the rows. */
@@ -197,7 +195,8 @@ abstract class AbstractSourceIT {
             Outbox outbox = Dialects.of(config).describe(source, config);
             List<Row> rows = outbox.read(source, new ChangeEvents("relay", outbox).rowSchema(), 10);
             assertThat(outbox.deleteExpired(source, 10)).isEqualTo(2);
-            assertThat(outbox.mark(source, new Batch(rows).keys())).isEqualTo(3);
+            assertThat(outbox.marker().mark(source, new Batch(outbox.digestColumns(), rows).rows()))
+                    .isEqualTo(3);
 
             Sql.execute(application, "insert into outbox_event (type) values ('meanwhile')");
             application.commit();
@@ -241,6 +240,105 @@ abstract class AbstractSourceIT {
                     .hasMessageFindingMatch("01234567.+abcdef] .+ has 10.. bytes, more than batch.max.bytes");
         }
         assertThat(unpublished()).containsExactly("e", "ü".repeat(500));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-1", "0"})
+    void aRowThatIsNoLongerAsItWasReadIsPublishedAgainAlsoAfterACrash(String retention) throws Exception {
+        Map<String, String> config = SourceHarness.config(database, "published.retention.ms", retention);
+        for (boolean crash : List.of(false, true)) {
+            database.run("delete from outbox_event; insert into outbox_event (id, type) values ("
+                    + idLiteral("1".repeat(32)) + ", 'moved')");
+            insert("same", "updated", "rewritten");
+            try (SourceHarness first = new SourceHarness(config, Map.of())) {
+                first.confirm(first.poll());
+                database.run("update outbox_event set id = " + idLiteral("2".repeat(32)) + " where type = 'moved';"
+                        + " insert into outbox_event (id, type) values (" + idLiteral("1".repeat(32)) + ", 'new');"
+                        + " update outbox_event set aggregate_id = '' where type = 'updated';"
+                        + " update outbox_event set type = type where type = 'rewritten';"
+                        + " alter table outbox_event add added_" + crash + " int default 1");
+                try (SourceHarness next = new SourceHarness(config, first.offset(BatchOffset.PARTITION))) {
+                    assertThat((crash ? next : first).drain()).containsExactlyInAnyOrder("moved", "new", "updated");
+                }
+            }
+            assertThat(unpublished()).isEmpty();
+        }
+    }
+
+    /** A trigger that keeps every row of the outbox unmarked. */
+    abstract String triggerThatUndoesTheMark();
+
+    @Test
+    void aMarkThatDoesNotWorkStopsTheTaskAndItsSuccessorRepeatsNothing() throws Exception {
+        insert("a", "b");
+        database.run(triggerThatUndoesTheMark());
+        Map<String, Object> offset;
+        try (SourceHarness source = start()) {
+            assertThat(source.confirm(source.poll())).containsExactly("a", "b");
+            assertThatThrownBy(source::poll).hasMessageContainingAll("still wait after SET", "Remove the trigger");
+            offset = source.offset(BatchOffset.PARTITION);
+        }
+        try (SourceHarness next = new SourceHarness(SourceHarness.config(database), offset)) {
+            assertThatThrownBy(next::poll).hasMessageContaining("still wait");
+        }
+    }
+
+    @Test
+    void recordsWithoutOffsetsMarkNoRowNotEvenByTheirCommittedSourceOffset() throws Exception {
+        insert("a");
+        Map<String, Object> offset;
+        try (SourceHarness source = start()) {
+            SourceRecord record = source.poll().get(0);
+            source.store(record);
+            source.task.commitRecord(record, new RecordMetadata(new TopicPartition("t", 0), -1, 0, -1, 0, 0));
+            assertThatThrownBy(source::poll).hasMessageContaining("producer.override.acks=all");
+            offset = source.offset(BatchOffset.PARTITION);
+        }
+        try (SourceHarness next = new SourceHarness(SourceHarness.config(database), offset)) {
+            assertThat(next.drain()).containsExactly("a");
+        }
+    }
+
+    @Test
+    void theAgeRisesWhileTheTaskIsPausedAndALockedRowIsNotedUntilItIsFree() throws Exception {
+        try (SourceHarness source = start();
+                OutboxInspector inspector = OutboxInspector.open(SourceHarness.config(database));
+                Connection other = database.connection()) {
+            source.drain();
+            database.run("insert into outbox_event (type, created_at) values ('a', now() - interval '1' hour)");
+            await().atMost(Duration.ofSeconds(50)).until(() -> source.metric("oldest-unpublished-age-ms") > 3_599_000);
+            assertThat(inspector.stall()).isEmpty();
+
+            source.confirm(source.poll());
+            other.setAutoCommit(false);
+            Sql.run(other, "select * from outbox_event for update");
+            source.poll();
+            await().atMost(Duration.ofSeconds(50)).until(() -> inspector.stall().isPresent());
+            assertThat(inspector.stall().orElseThrow().reason()).containsIgnoringCase("lock");
+
+            other.rollback();
+            await().pollInSameThread()
+                    .atMost(Duration.ofSeconds(50))
+                    .until(() -> source.poll().isEmpty() && inspector.stall().isEmpty());
+            assertThat(unpublished()).isEmpty();
+        }
+    }
+
+    @Test
+    void theInspectorPagesThroughAllRowsAndFindsThemByTheirIds() throws Exception {
+        insert(IntStream.range(0, 450).mapToObj(Integer::toString).toArray(String[]::new));
+        database.run("insert into outbox_event (id, type, published_at) values (" + idLiteral("ab".repeat(16))
+                + ", 'old', now())");
+        List<OutboxInspector.Entry> all = new ArrayList<>();
+        List<OutboxInspector.Entry> chosen = new ArrayList<>();
+        String id = "abababab-abab-abab-abab-abababababab";
+        try (OutboxInspector inspector = OutboxInspector.open(SourceHarness.config(database))) {
+            inspector.forEach(all::add);
+            inspector.withIds(List.of(id.toUpperCase(Locale.ROOT), "no uuid"), chosen::add);
+        }
+        assertThat(all).map(OutboxInspector.Entry::id).hasSize(451).doesNotHaveDuplicates();
+        assertThat(all).filteredOn(row -> row.state() == RowState.WAITING).hasSize(450);
+        assertThat(chosen).map(row -> row.id() + " " + row.state()).containsExactly(id + " MARKED");
     }
 
     @Test
@@ -378,48 +476,5 @@ abstract class AbstractSourceIT {
             source.drain();
             await().until(() -> log.text().contains("run GRANT DELETE ON"));
         }
-    }
-
-    final List<String> advice(String... options) {
-        return new PollingOutboxSourceConnector()
-                .validate(SourceHarness.config(database, options)).configValues().stream()
-                        .flatMap(value -> value.recommendedValues().stream())
-                        .flatMap(text -> Pattern.compile("Run: (.+?)(, which|$)")
-                                .matcher(text.toString())
-                                .results())
-                        .map(found -> found.group(1))
-                        .toList();
-    }
-
-    final String tableProblem(String... options) {
-        return problems(options).get("table.name");
-    }
-
-    final Map<String, String> problems(String... options) {
-        return new PollingOutboxSourceConnector()
-                .validate(SourceHarness.config(database, options)).configValues().stream()
-                        .filter(value -> !value.errorMessages().isEmpty())
-                        .collect(
-                                Collectors.toMap(ConfigValue::name, value -> String.join("; ", value.errorMessages())));
-    }
-
-    final SourceHarness start(String... options) {
-        return new SourceHarness(SourceHarness.config(database, options), Map.of());
-    }
-
-    /** The URL of a proxy, which can read the traffic. */
-    String url(int port) {
-        return database.server().jdbcUrl(port, database.name());
-    }
-
-    /** Inserts rows in one transaction, each with its own statement. */
-    final void insert(String... types) {
-        database.run(Stream.of(types)
-                .map(type -> "insert into outbox_event (type) values ('" + type + "');")
-                .collect(joining("", "begin;", "commit")));
-    }
-
-    final List<String> unpublished() {
-        return database.rows("select type from outbox_event where published_at is null order by type");
     }
 }

@@ -2,6 +2,7 @@ package io.effectivelyonce.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.ConnectionFactory;
@@ -12,9 +13,12 @@ import io.effectivelyonce.source.config.SourceConfig;
 import io.effectivelyonce.source.postgres.PostgresDialect;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.junit.jupiter.api.Test;
@@ -43,6 +47,122 @@ class PostgresSourceIT extends AbstractSourceIT {
     @Override
     String idLiteral(String digits) {
         return "'" + digits + "'";
+    }
+
+    @Override
+    String triggerThatUndoesTheMark() {
+        return """
+                create function skip() returns trigger language plpgsql as 'begin return null; end';
+                create trigger skip before update on outbox_event for each row execute function skip()""";
+    }
+
+    @Test
+    void aTriggerThatUpdatesARowInsteadOfDeletingItStopsTheTask() throws Exception {
+        insert("a");
+        postgres.run("""
+                create function keep() returns trigger language plpgsql as
+                  'begin update outbox_event set aggregate_id = random() where id = old.id; return null; end';
+                create trigger keep before delete on outbox_event for each row execute function keep()""");
+        try (SourceHarness source = start("published.retention.ms", "0")) {
+            source.confirm(source.poll());
+            assertThatThrownBy(source::poll).hasMessageContaining("still wait after their DELETE");
+        }
+    }
+
+    @Test
+    void aBacklogOfLargeRowsIsFetchedAboutOnce() throws Exception {
+        postgres.run("""
+                alter table outbox_event alter payload set storage external;
+                create index on outbox_event (created_at) where published_at is null;
+                insert into outbox_event (type, payload, created_at)
+                select 'a', to_jsonb(repeat('x', 700000)), clock_timestamp() from generate_series(1, 80)""");
+        try (SourceHarness source = start()) {
+            assertThat(source.drain()).hasSize(80);
+        }
+        // a session reports its counts when it ends; the index of the large values is scanned once for each insert and
+        // each fetch
+        await().atMost(Duration.ofSeconds(50))
+                .until(() ->
+                        postgres.count("pg_stat_user_tables where relname = 'outbox_event' and n_tup_upd = 80") == 1
+                                && postgres.count(
+                                                "pg_stat_activity where application_name like 'outbox-source%' and datname = current_database()")
+                                        == 0);
+        long scans = Long.parseLong(postgres.rows(
+                        "select idx_scan from pg_stat_all_tables where relid = (select reltoastrelid from pg_class where relname = 'outbox_event')")
+                .get(0));
+        assertThat(scans - 80).isBetween(80L, 100L);
+    }
+
+    @Test
+    void tiesInACoarseTimeKeepTheOrderOfTheirTransactions() throws Exception {
+        postgres.run("alter table outbox_event alter created_at set default '2026-01-01'");
+        insert("a", "b", "c");
+        insert("d");
+        insert("e", "f");
+        try (SourceHarness source = start()) {
+            assertThat(source.drain()).containsExactly("a", "b", "c", "d", "e", "f");
+        }
+    }
+
+    @Test
+    void rowsOfOneTransactionKeepTheirOrderAcrossSavepoints() throws Exception {
+        postgres.run("""
+                alter table outbox_event alter created_at set default '2026-01-01 00:00:00.000001';
+                begin; insert into outbox_event (type) values ('a');
+                savepoint inner_work; insert into outbox_event (type) values ('b'); release inner_work;
+                insert into outbox_event (type) values ('c'); commit""");
+        try (SourceHarness source = start()) {
+            assertThat(source.drain()).containsExactly("a", "b", "c");
+        }
+    }
+
+    @Test
+    void droppingAColumnRepeatsNoRowOfTheBatchInFlight() throws Exception {
+        insert("a");
+        try (SourceHarness source = start()) {
+            source.confirm(source.poll());
+            postgres.run("alter table outbox_event drop payload");
+            assertThat(source.drain()).isEmpty();
+            assertThat(source.drain()).isEmpty();
+        }
+        assertThat(unpublished()).isEmpty();
+    }
+
+    @Test
+    void aPartitionAndItsParentCannotHaveDifferentConnectors() throws Exception {
+        postgres.run("drop table outbox_event; " + TABLE + " partition by hash (id); create schema other;"
+                + " create table other.part partition of outbox_event for values with (modulus 1, remainder 0)");
+        String[] partition = {"name", "second", "table.name", "other.part"};
+        try (SourceHarness parent = start()) {
+            parent.drain();
+        }
+        assertThat(tableProblem(partition))
+                .contains("connector relay publishes outbox_event, which shares rows with part");
+        try (SourceHarness second = start(partition)) {
+            assertThatThrownBy(second::poll).hasMessageContaining("shares rows");
+        }
+        postgres.run(tableProblem(partition).replaceFirst(".*run: ", ""));
+        try (SourceHarness second = start(partition)) {
+            second.drain();
+        }
+        assertThat(tableProblem()).contains("connector second publishes part");
+    }
+
+    @Test
+    void aTransactionalTaskAsksForARestartAfterADayOfSilenceAndItsSuccessorDoesNot() throws Exception {
+        AtomicReference<Instant> now = new AtomicReference<>(Instant.now());
+        try (SourceHarness source = new SourceHarness(SourceHarness.config(postgres), Map.of(), now::get)) {
+            for (int hours : new int[] {0, 23, 2}) {
+                now.set(now.get().plus(Duration.ofHours(hours)));
+                source.poll();
+                source.task.commit();
+                assertThat(postgres.count("outbox_source_batches")).isEqualTo(hours == 2 ? 1 : 0);
+            }
+        }
+        try (SourceHarness next = start()) {
+            next.drain();
+        }
+        assertThat(postgres.count("outbox_source_batches")).isZero();
     }
 
     @Test

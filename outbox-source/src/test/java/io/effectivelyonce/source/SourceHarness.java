@@ -1,7 +1,11 @@
 package io.effectivelyonce.source;
 
+import static org.awaitility.Awaitility.await;
+
 import io.effectivelyonce.localstack.DatabaseExtension;
 import io.effectivelyonce.sink.testing.FakePluginMetrics;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -19,13 +23,19 @@ import org.apache.kafka.connect.storage.OffsetStorageReader;
 
 /** Runs the task as Connect does. Events are told apart by their column {@code type}. */
 final class SourceHarness implements SourceTaskContext, OffsetStorageReader, AutoCloseable {
-    final PollingOutboxSourceTask task = new PollingOutboxSourceTask();
+    final PollingOutboxSourceTask task;
 
     private final FakePluginMetrics metrics = new FakePluginMetrics();
     private final Map<String, String> config;
     private Map<String, Object> offset;
+    private String label = "type";
 
     SourceHarness(Map<String, String> config, Map<String, ?> offset) {
+        this(config, offset, InstantSource.system());
+    }
+
+    SourceHarness(Map<String, String> config, Map<String, ?> offset, InstantSource clock) {
+        this.task = new PollingOutboxSourceTask(clock);
         this.config = config;
         this.offset = Map.copyOf(offset);
         task.initialize(this);
@@ -60,6 +70,20 @@ final class SourceHarness implements SourceTaskContext, OffsetStorageReader, Aut
         return config;
     }
 
+    /** Tells events apart by another column. */
+    SourceHarness labelledBy(String column) {
+        label = column;
+        return this;
+    }
+
+    /** Polls until there are records, as after an outage. */
+    List<SourceRecord> awaitRecords() {
+        return await().pollInSameThread()
+                .pollInterval(Duration.ofMillis(10))
+                .atMost(Duration.ofSeconds(60))
+                .until(this::poll, records -> !records.isEmpty());
+    }
+
     List<SourceRecord> poll() throws InterruptedException {
         return Objects.requireNonNullElse(task.poll(), List.of());
     }
@@ -76,7 +100,7 @@ final class SourceHarness implements SourceTaskContext, OffsetStorageReader, Aut
             task.commitRecord(record, new RecordMetadata(new TopicPartition(record.topic(), 0), 0, 0, 0, 0, 0));
         }
         return records.stream()
-                .map(record -> ((Struct) record.value()).getStruct("after").getString("type"))
+                .map(record -> ((Struct) record.value()).getStruct("after").getString(label))
                 .toList();
     }
 

@@ -79,7 +79,7 @@ public final class MySqlSessions {
     }
 
     /** An administrator could write to a replica in spite of this setting, so the server's own refusal is not enough. */
-    static boolean isReadOnly(Connection connection) throws SQLException {
+    public static boolean isReadOnly(Connection connection) throws SQLException {
         return !value(connection, "concat(@@read_only, @@innodb_read_only)").matches("(0|OFF)+");
     }
 

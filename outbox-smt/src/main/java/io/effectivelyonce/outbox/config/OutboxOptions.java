@@ -1,10 +1,10 @@
 package io.effectivelyonce.outbox.config;
 
-import io.effectivelyonce.outbox.json.JsonShape;
 import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.outbox.json.FieldNameAdjuster;
 import io.effectivelyonce.outbox.json.JsonExpansion;
 import io.effectivelyonce.outbox.json.JsonSchemaBuilder;
+import io.effectivelyonce.outbox.json.JsonShape;
 import io.effectivelyonce.outbox.row.MissingColumnBehavior;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.config.ConfigDef;

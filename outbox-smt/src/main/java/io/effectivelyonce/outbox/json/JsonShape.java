@@ -87,7 +87,9 @@ public sealed interface JsonShape {
     /** The rank of a number's type; 0 for anything else. */
     private static int width(JsonShape shape) {
         return shape instanceof Scalar scalar
-                ? List.of(Schema.Type.INT32, Schema.Type.INT64, Schema.Type.FLOAT64).indexOf(scalar.schema().type()) + 1
+                ? List.of(Schema.Type.INT32, Schema.Type.INT64, Schema.Type.FLOAT64)
+                                .indexOf(scalar.schema().type())
+                        + 1
                 : 0;
     }
 

@@ -1,8 +1,8 @@
 package io.effectivelyonce.outbox.json;
 
-import java.math.BigDecimal;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.connect.data.Field;
@@ -21,7 +21,8 @@ public final class SchemaJsonExpansion implements JsonExpansion {
     private final ObjectMapper json = JsonExpansion.strict();
     private final KnownShapeParser knownShapes;
 
-    public SchemaJsonExpansion(JsonSchemaBuilder schemas, FieldNameAdjuster names, JsonShape.MixedNumbers mixedNumbers) {
+    public SchemaJsonExpansion(
+            JsonSchemaBuilder schemas, FieldNameAdjuster names, JsonShape.MixedNumbers mixedNumbers) {
         this.schemas = schemas;
         this.names = names;
         this.mixedNumbers = mixedNumbers;

@@ -4,6 +4,7 @@ import io.effectivelyonce.core.RetryConfig;
 import io.effectivelyonce.core.config.ForeignOptions;
 import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.core.config.OptionText;
+import io.effectivelyonce.core.config.ParsingValidator;
 import io.effectivelyonce.core.connector.ConnectorOptions;
 import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.database.TableName;
@@ -20,10 +21,16 @@ public final class SourceOptions extends ConnectorOptions {
     public static final String TABLE = "table.name";
     public static final String ORDER = "order.column";
     public static final String PUBLISHED = "published.column";
+    public static final String CONDITION = "pending.condition";
+    public static final String ASSIGNMENTS = "published.assignments";
+    public static final String DUE = "due.column";
     public static final String RETENTION = "published.retention.ms";
     public static final String INTERVAL = "poll.interval.ms";
     public static final String BATCH_SIZE = "batch.size";
     public static final String BATCH_BYTES = "batch.max.bytes";
+
+    /** In a task's configuration: a value that the connector changes to make Connect restart the task. */
+    public static final String RESTART = "task.restart.id";
 
     public static final SourceOptions INSTANCE = new SourceOptions();
 
@@ -50,7 +57,7 @@ public final class SourceOptions extends ConnectorOptions {
                 .refused("transaction.boundary", "each batch must be committed before the next is read", "poll")
                 .refused("producer.override.acks", "a row may be marked only when all replicas have it", "all", "-1")
                 .refused("mode", "this source keeps no cursor, but reads the rows without a mark in " + PUBLISHED)
-                .refused("query", "name the outbox in " + TABLE)
+                .refused("query", "name the outbox in " + TABLE + ", and choose its rows with " + CONDITION)
                 .refused("database.*", "use connection.url, connection.user and connection.password")
                 .ignored("the transform chooses the topics", "topic.prefix")
                 .ignored("this source doesn't use replication", "slot.*", "publication.*", "snapshot.*", "heartbeat.*");
@@ -79,8 +86,32 @@ public final class SourceOptions extends ConnectorOptions {
                 null,
                 Importance.HIGH,
                 "The column that marks a published row: a timestamp that is null before, or a boolean. A marked row is"
-                        + " never published. Empty if the table has no such column, which requires " + RETENTION
-                        + "=0.");
+                        + " never published. A table needs no such column if " + CONDITION
+                        + " is set; otherwise it can be empty only with " + RETENTION + "=0.");
+        group.add(
+                CONDITION,
+                ConfigDef.Type.STRING,
+                null,
+                ParsingValidator.of("a condition in SQL", SqlFragment::parse),
+                Importance.HIGH,
+                "Which rows are to be published, such as status = 'pending' and attempts < 5. They must also have no mark in "
+                        + PUBLISHED + ", if the table has that column. Other rows are left alone.");
+        group.add(
+                ASSIGNMENTS,
+                ConfigDef.Type.STRING,
+                null,
+                ParsingValidator.of("what follows SET in an UPDATE", SqlFragment::parse),
+                Importance.HIGH,
+                "How a published row is marked, such as status = 'sent', updated_at = now(). " + PUBLISHED
+                        + " is set as well, if the table has it. The session's time zone is UTC.");
+        group.add(
+                DUE,
+                ConfigDef.Type.STRING,
+                null,
+                null,
+                Importance.MEDIUM,
+                "A timestamp before which a row isn't published; null means at once. Later rows overtake a row that isn't"
+                        + " due, also those of its aggregate. A timestamp without time zone is read as UTC.");
         group.add(
                 RETENTION,
                 ConfigDef.Type.LONG,
@@ -133,16 +164,26 @@ public final class SourceOptions extends ConnectorOptions {
     @Override
     protected boolean reads(String key) {
         return key.startsWith(DatabaseOptions.PREFIX)
+                || key.equals(RESTART)
                 || key.matches("topic\\.creation\\..+|exactly\\.once\\.support|offsets\\.storage\\.topic");
     }
 
     @Override
     protected Map<String, String> problems(Map<String, String> props) {
         Map<String, String> problems = new LinkedHashMap<>(DatabaseOptions.problems(props, driverProperties(props)));
-        if ("".equals(props.get(PUBLISHED)) && !"0".equals(props.get(RETENTION))) {
+        boolean deletes = "0".equals(props.get(RETENTION));
+        if ("".equals(props.get(PUBLISHED))
+                && !deletes
+                && OptionText.text(props, CONDITION).isEmpty()) {
             problems.put(
                     PUBLISHED,
-                    "is empty, so rows can't be marked; name a column, or delete them with " + RETENTION + "=0");
+                    "is empty, so rows can't be marked; name a column, or for a status set " + CONDITION + " and "
+                            + ASSIGNMENTS + ". Only if the table keeps no sent rows, publish and delete all with "
+                            + RETENTION + "=0");
+        }
+        if (deletes && !OptionText.text(props, ASSIGNMENTS).isEmpty()) {
+            problems.put(
+                    ASSIGNMENTS, "would never run, because " + RETENTION + "=0 deletes the rows; remove one of them");
         }
         if (OptionText.list(props, "transforms").isEmpty()) {
             problems.put(

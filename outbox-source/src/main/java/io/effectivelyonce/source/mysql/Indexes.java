@@ -2,7 +2,6 @@ package io.effectivelyonce.source.mysql;
 
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
-import io.effectivelyonce.source.table.Column;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -36,14 +35,17 @@ record Indexes(Map<String, List<String>> columns) {
         return columns.getOrDefault("PRIMARY", List.of());
     }
 
-    /** The name of an index that begins with these columns. InnoDB ends every index with the primary key. */
-    Optional<String> beginningWith(List<MySqlColumn> first) {
-        List<String> wanted = first.stream().map(Column::name).toList();
+    /** The name of an index that begins with the first columns, in any order, and then the others. InnoDB ends each with the primary key. */
+    Optional<String> beginningWith(List<String> first, List<String> following) {
+        int length = first.size() + following.size();
         return columns.keySet().stream()
-                .filter(name -> Stream.concat(columns.get(name).stream(), primaryKey().stream())
-                        .limit(wanted.size())
-                        .toList()
-                        .equals(wanted))
+                .filter(name -> {
+                    List<String> parts = Stream.concat(columns.get(name).stream(), primaryKey().stream())
+                            .toList();
+                    return parts.size() >= length
+                            && parts.subList(0, first.size()).containsAll(first)
+                            && parts.subList(first.size(), length).equals(following);
+                })
                 .findFirst();
     }
 }

@@ -11,6 +11,7 @@ import java.time.LocalDateTime;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.HexFormat;
+import java.util.Optional;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.errors.ConnectException;
 
@@ -19,8 +20,16 @@ import org.apache.kafka.connect.errors.ConnectException;
  * times and of {@code tinyint(1)}.
  *
  * @param declared its type as SQL
+ * @param virtual whether it is computed when it is read, in MariaDB possibly from the time
  */
-record MySqlColumn(String name, String declared, MySqlType type, boolean nullable, boolean inKey, boolean autoIncrement)
+record MySqlColumn(
+        String name,
+        String declared,
+        MySqlType type,
+        boolean nullable,
+        boolean inKey,
+        boolean isSerial,
+        boolean virtual)
         implements Column {
     private static final LocalDateTime EPOCH = LocalDate.EPOCH.atStartOfDay();
 
@@ -49,8 +58,55 @@ record MySqlColumn(String name, String declared, MySqlType type, boolean nullabl
         return (nullable ? type.schema().optional() : type.schema()).build();
     }
 
-    /** The expression whose result {@link #read} and {@link #keyText} take. */
-    String selected() {
+    @Override
+    public String isUnmarked() {
+        if (isBoolean()) {
+            return nullable ? "(%1$s = 0 OR %1$s IS NULL)".formatted(sql()) : sql() + " = 0";
+        }
+        return sql() + " IS NULL";
+    }
+
+    @Override
+    public String marking() {
+        return sql() + (isBoolean() ? " = 1" : " = now(6)");
+    }
+
+    @Override
+    public String isDue() {
+        return "(" + (nullable ? sql() + " IS NULL OR " : "") + sql() + " <= now(6))";
+    }
+
+    @Override
+    public String ageMs() {
+        return "timestampdiff(MICROSECOND, " + sql() + ", now(6)) / 1000";
+    }
+
+    /** The column as a part of an index, which takes only the beginning of a long text. */
+    String indexed() {
+        return sql() + (declared.matches("\\w*(text|blob).*|varchar\\(([3-9]\\d\\d|\\d{4,})\\).*") ? "(191)" : "");
+    }
+
+    @Override
+    public String selectedAsKey() {
+        return selected();
+    }
+
+    @Override
+    public String keyParameter() {
+        return "?";
+    }
+
+    @Override
+    public Optional<String> keyTextOf(String shown) {
+        return switch (type) {
+            case BYTES -> Column.digitsOf(shown);
+            case INT8, INT16, INT32, INT64, DECIMAL -> Optional.of(shown).filter(n -> n.matches("-?\\d{1,65}"));
+            default -> Optional.of(shown);
+        };
+    }
+
+    @Override
+    public String selected() {
         return switch (type) {
             case TEXT, JSON, BYTES -> sql();
             case BIT -> sql() + " + 0";
@@ -64,12 +120,14 @@ record MySqlColumn(String name, String declared, MySqlType type, boolean nullabl
         return !declared.matches("(float|double|bit).*");
     }
 
-    String keyText(ResultSet row, int index) throws SQLException {
+    @Override
+    public String keyText(ResultSet row, int index) throws SQLException {
         return type == MySqlType.BYTES ? HexFormat.of().formatHex(row.getBytes(index)) : row.getString(index);
     }
 
     /** Numbers are not bound as text, which the server may compare as doubles: a neighbouring row would be marked too. */
-    Object keyArgument(String text) {
+    @Override
+    public Object keyArgument(String text) {
         return switch (type) {
             case BYTES -> HexFormat.of().parseHex(text);
             case INT8, INT16, INT32, INT64, DECIMAL -> new BigDecimal(text);

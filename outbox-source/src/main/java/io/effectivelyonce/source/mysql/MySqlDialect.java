@@ -23,6 +23,8 @@ import java.util.Optional;
 
 /** Outboxes in MySQL and MariaDB. */
 public final class MySqlDialect implements Dialect {
+    private static final int READ_ONLY = 1290;
+    private static final Duration STATEMENT = Duration.ofSeconds(60);
     private static final Duration LOCK_WAIT = Duration.ofSeconds(3);
 
     /** The transaction of a frozen worker would hold up an ALTER TABLE, behind which all inserts wait. */
@@ -37,12 +39,25 @@ public final class MySqlDialect implements Dialect {
     public void begin(Connection connection) throws SQLException {
         if (connection.getAutoCommit()) {
             MySqlSessions.limit(connection, LOCK_WAIT, IDLE);
-            Sql.execute(
-                    connection,
-                    MySqlSessions.isMariaDb(connection)
-                            ? "SET max_statement_time = 60"
-                            : "SET max_execution_time = 60000");
+            limitStatements(connection, STATEMENT);
             connection.setAutoCommit(false);
+        }
+    }
+
+    @Override
+    public void limitStatements(Connection connection, Duration limit) throws SQLException {
+        Sql.execute(
+                connection,
+                MySqlSessions.isMariaDb(connection)
+                        ? "SET max_statement_time = " + limit.toSeconds()
+                        : "SET max_execution_time = " + limit.toMillis());
+    }
+
+    /** The server's own refusal is not enough: an administrator may write in spite of the setting. */
+    @Override
+    public void requirePrimary(Connection connection) throws SQLException {
+        if (MySqlSessions.isReadOnly(connection)) {
+            throw new SQLException("the server accepts no writes", "HY000", READ_ONLY);
         }
     }
 
@@ -83,7 +98,8 @@ public final class MySqlDialect implements Dialect {
                 MySqlType.of(declared),
                 row.getString("Null").equals("YES"),
                 indexes.primaryKey().contains(name),
-                row.getString("Extra").contains("auto_increment"));
+                row.getString("Extra").contains("auto_increment"),
+                row.getString("Extra").contains("VIRTUAL"));
     }
 
     private static Optional<String> keyProblem(OutboxTable<MySqlColumn> table) {

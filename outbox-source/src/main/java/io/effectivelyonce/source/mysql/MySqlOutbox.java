@@ -1,17 +1,16 @@
 package io.effectivelyonce.source.mysql;
 
-import static java.util.stream.Collectors.joining;
-
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.source.config.SourceConfig;
 import io.effectivelyonce.source.table.Column;
 import io.effectivelyonce.source.table.Outbox;
 import io.effectivelyonce.source.table.OutboxTable;
 import io.effectivelyonce.source.table.Row;
+import io.effectivelyonce.source.table.RowMarker;
 import io.effectivelyonce.source.table.StateTables;
+import io.effectivelyonce.source.table.TableAdvice;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.connect.data.Schema;
@@ -55,72 +54,33 @@ final class MySqlOutbox implements Outbox {
     }
 
     @Override
-    public int mark(Connection connection, List<List<String>> keys) throws SQLException {
-        return change(
-                connection, (config.deletesAtOnce() ? delete() : update()) + " WHERE " + reader.unpublished(), keys);
+    public List<String> digestColumns() {
+        return MySqlReader.digestColumns(table).stream().map(Column::name).toList();
+    }
+
+    @Override
+    public RowMarker marker() {
+        return new MySqlMarker(table, config.deletesAtOnce());
+    }
+
+    @Override
+    public String expired() {
+        return table.rows().mark().orElseThrow().sql() + " < now(6) - INTERVAL " + config.retentionMs() * 1000
+                + " MICROSECOND";
     }
 
     @Override
     public int deleteExpired(Connection connection, int limit) throws SQLException {
-        String expired = " WHERE " + table.mark().orElseThrow().sql() + " < now(6) - INTERVAL "
-                + config.retentionMs() * 1000 + " MICROSECOND";
-        String query = "SELECT " + key.selected() + " FROM " + table.name().sql() + expired + " LIMIT ?";
-        return change(connection, delete() + expired, Sql.query(connection, query, key::read, limit));
-    }
-
-    private String update() {
-        Column mark = table.mark().orElseThrow();
-        return "UPDATE " + key.from() + " SET " + mark.sql() + (mark.isBoolean() ? " = 1" : " = now(6)");
-    }
-
-    /** Only this form of DELETE takes an index hint. */
-    private String delete() {
-        return "DELETE " + table.name().sql() + " FROM " + key.from();
-    }
-
-    private int change(Connection connection, String statement, List<List<String>> keys) throws SQLException {
-        if (keys.isEmpty()) {
-            return Sql.execute(connection, statement + " AND false");
-        }
-        int changed = 0;
-        for (PrimaryKey.Condition portion : key.conditions(keys)) {
-            changed += Sql.execute(
-                    connection,
-                    statement + " AND " + portion.sql(),
-                    portion.arguments().toArray());
-        }
-        return changed;
+        String query =
+                "SELECT " + table.keySelected() + " FROM " + table.name().sql() + " WHERE " + expired() + " LIMIT ?";
+        return PrimaryKey.change(
+                connection,
+                key.delete() + " WHERE " + expired() + " AND ",
+                key.conditions(Sql.query(connection, query, table::readKey, limit)));
     }
 
     @Override
-    public Backlog backlog(Connection connection) throws SQLException {
-        return reader.backlog(connection);
-    }
-
-    @Override
-    public List<String> advice(Connection connection) {
-        List<String> advice = new ArrayList<>();
-        if (!table.order().autoIncrement()) {
-            advice.add("Column " + table.order().name()
-                    + " has no AUTO_INCREMENT, so events of one aggregate may be published out of order. "
-                    + orderRemedy());
-        }
-        List<MySqlColumn> index = MySqlReader.indexColumns(table);
-        if (indexes.beginningWith(index).isEmpty()) {
-            advice.add("Each poll may read all of " + table.name() + ". Run: ALTER TABLE "
-                    + table.name().sql() + " ADD INDEX "
-                    + index.stream().map(Column::sql).collect(joining(", ", "(", ")")));
-        }
-        return advice;
-    }
-
-    private String orderRemedy() {
-        return table.columns().stream()
-                .filter(MySqlColumn::autoIncrement)
-                .findFirst()
-                .map(column -> "Set order.column=" + column.name())
-                .orElse("Run: ALTER TABLE " + table.name().sql()
-                        + " ADD seq bigint NOT NULL AUTO_INCREMENT UNIQUE, which locks the table and numbers"
-                        + " its rows by their keys, when none is unpublished, and set order.column=seq");
+    public TableAdvice advice() {
+        return new MySqlAdvice(table, indexes, config.deletesLater());
     }
 }

@@ -4,8 +4,8 @@ import static java.util.stream.Collectors.joining;
 
 import io.effectivelyonce.database.IdentifierSyntax;
 import io.effectivelyonce.database.Sql;
-import io.effectivelyonce.source.table.Outbox;
 import io.effectivelyonce.source.table.OutboxTable;
+import io.effectivelyonce.source.table.ReadRows;
 import io.effectivelyonce.source.table.Row;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -15,8 +15,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 
@@ -28,7 +26,6 @@ final class MySqlReader {
     private final OutboxTable<MySqlColumn> table;
     private final PrimaryKey key;
     private final int maxBytes;
-    private final String fromUnpublished;
     private final String sizesQuery;
 
     MySqlReader(OutboxTable<MySqlColumn> table, Indexes indexes, int maxBytes) {
@@ -36,45 +33,24 @@ final class MySqlReader {
         this.key = new PrimaryKey(table);
         this.maxBytes = maxBytes;
         // with a backlog the optimizer may prefer an index of the order alone, and pass all marked rows
-        String index = indexes.beginningWith(indexColumns(table))
-                .map(name -> " FORCE INDEX (" + IdentifierSyntax.MYSQL.quoted(name) + ")")
+        Optional<String> index = PollIndex.of(table).in(indexes);
+        String hint = index.map(name -> " FORCE INDEX (" + IdentifierSyntax.MYSQL.quoted(name) + ")")
                 .orElse("");
-        this.fromUnpublished = " FROM " + table.name().sql() + index + " WHERE " + unpublished();
+        // without an index the rows are sorted anyway; with one, ties follow the primary key
+        String ties = table.serial()
+                .filter(serial -> index.isEmpty())
+                .map(serial -> ", " + serial.sql())
+                .orElse("");
         String bytes = table.columns().stream()
                 .map(column -> "coalesce(octet_length(" + column.sql() + "), 0)")
                 .collect(joining(" + "));
-        this.sizesQuery = "SELECT " + key.selected() + ", " + bytes + ", " + ageMs() + fromUnpublished + " ORDER BY "
-                + table.order().sql() + " LIMIT ?";
+        this.sizesQuery = "SELECT " + table.keySelected() + ", " + bytes + ", " + table.ageMs() + " FROM "
+                + table.name().sql() + hint + " WHERE " + table.rows().waiting() + " ORDER BY "
+                + table.order().sql() + ties + " LIMIT ?";
     }
 
-    /** The columns of the index with which a poll reads only the rows that it returns. */
-    static List<MySqlColumn> indexColumns(OutboxTable<MySqlColumn> table) {
-        return Stream.concat(table.mark().stream(), Stream.of(table.order())).toList();
-    }
-
-    /** The condition for unpublished rows. */
-    String unpublished() {
-        return table.mark()
-                .map(mark -> {
-                    if (mark.isBoolean()) {
-                        return mark.nullable()
-                                ? "(%1$s = 0 OR %1$s IS NULL)".formatted(mark.sql())
-                                : mark.sql() + " = 0";
-                    }
-                    return mark.sql() + " IS NULL";
-                })
-                .orElse("true");
-    }
-
-    private String ageMs() {
-        return table.created()
-                .map(column -> "timestampdiff(MICROSECOND, " + column.sql() + ", now(6)) / 1000")
-                .orElse("NULL");
-    }
-
-    Outbox.Backlog backlog(Connection connection) throws SQLException {
-        return Sql.query(connection, "SELECT count(*), max(" + ageMs() + ")" + fromUnpublished, Outbox.Backlog::read)
-                .get(0);
+    static List<MySqlColumn> digestColumns(OutboxTable<MySqlColumn> table) {
+        return table.columns().stream().filter(column -> !column.virtual()).toList();
     }
 
     List<Row> read(Connection connection, Schema schema, int limit) throws SQLException {
@@ -92,27 +68,40 @@ final class MySqlReader {
     }
 
     private Row withoutValues(ResultSet row) throws SQLException {
-        return new Row(key.read(row), row.getLong(key.size() + 1), Row.readAge(row, key.size() + 2), Optional.empty());
+        return new Row(
+                new ReadRows.Id(table.readKey(row), "", ""),
+                row.getLong(key.size() + 1),
+                Row.readAge(row, key.size() + 2),
+                Optional.empty());
     }
 
     /** Leaves out rows that were marked or deleted meanwhile. */
     private List<Row> withValues(Connection connection, Schema schema, List<Row> rows) throws SQLException {
-        Map<List<String>, Struct> values = new HashMap<>();
+        record Content(List<String> key, String digest, Struct values) {}
+        String query = "SELECT " + table.keySelected() + ", " + MySqlMarker.digest(digestColumns(table)) + ", "
+                + table.columns().stream().map(MySqlColumn::selected).collect(joining(", ")) + " FROM " + key.from()
+                + " WHERE " + table.rows().waiting() + " AND ";
+        Map<List<String>, Content> contents = new HashMap<>();
         for (PrimaryKey.Condition keys :
                 key.conditions(rows.stream().map(Row::key).toList())) {
-            String query = "SELECT " + key.selected() + ", "
-                    + table.columns().stream().map(MySqlColumn::selected).collect(joining(", ")) + " FROM " + key.from()
-                    + " WHERE " + unpublished() + " AND " + keys.sql();
             Sql.query(
                             connection,
-                            query,
-                            row -> Map.entry(key.read(row), table.values(schema, row, key.size() + 1)),
+                            query + keys.sql(),
+                            row -> new Content(
+                                    table.readKey(row),
+                                    row.getString(key.size() + 1),
+                                    table.values(schema, row, key.size() + 2)),
                             keys.arguments().toArray())
-                    .forEach(row -> values.put(row.getKey(), row.getValue()));
+                    .forEach(content -> contents.put(content.key(), content));
         }
-        return rows.stream()
-                .filter(row -> values.containsKey(row.key()))
-                .map(row -> new Row(row.key(), row.bytes(), row.ageMs(), Optional.of(values.get(row.key()))))
-                .collect(Collectors.toCollection(ArrayList::new));
+        List<Row> complete = new ArrayList<>();
+        for (Row row : rows) {
+            Content content = contents.get(row.key());
+            if (content != null) {
+                ReadRows.Id id = new ReadRows.Id(row.key(), content.digest(), "");
+                complete.add(new Row(id, row.bytes(), row.ageMs(), Optional.of(content.values())));
+            }
+        }
+        return complete;
     }
 }

@@ -34,17 +34,17 @@ final class MySqlStateTables extends StateTables {
     }
 
     @Override
-    protected void insertOwner(Connection connection) throws SQLException {
+    protected int insertOwner(Connection connection) throws SQLException {
         // of two connectors that start at the same time one gets a duplicate key, and finds the other at its next
         // attempt
         String insert =
                 "INSERT INTO %1$s (outbox, connector) SELECT ?, ? FROM DUAL WHERE NOT EXISTS (SELECT 1 FROM %1$s WHERE outbox = ?)";
-        Sql.execute(connection, insert.formatted(owners.sql()), outbox, connector, outbox);
+        return Sql.execute(connection, insert.formatted(owners.sql()), outbox, connector, outbox);
     }
 
     @Override
-    protected String outboxLiteral(Connection connection) throws SQLException {
-        return Sql.query(connection, "SELECT quote(?)", row -> row.getString(1), outbox)
+    protected String literal(Connection connection, String text) throws SQLException {
+        return Sql.query(connection, "SELECT quote(?)", row -> row.getString(1), text)
                 .get(0);
     }
 

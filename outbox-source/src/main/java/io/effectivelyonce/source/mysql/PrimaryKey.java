@@ -2,14 +2,16 @@ package io.effectivelyonce.source.mysql;
 
 import static java.util.stream.Collectors.joining;
 
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.source.table.OutboxTable;
-import java.sql.ResultSet;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Finds rows by their keys. A statement that scanned the table instead would wait for the application's open inserts. */
 final class PrimaryKey {
@@ -17,7 +19,13 @@ final class PrimaryKey {
     private static final int PORTION = 500;
 
     /** A condition in SQL, and the values of its parameters. */
-    record Condition(String sql, List<Object> arguments) {}
+    record Condition(String sql, List<Object> arguments) {
+        Condition and(String other, List<?> more) {
+            return new Condition(
+                    sql + " AND " + other,
+                    Stream.<Object>concat(arguments.stream(), more.stream()).toList());
+        }
+    }
 
     private final TableName table;
     private final List<MySqlColumn> columns;
@@ -36,27 +44,33 @@ final class PrimaryKey {
         return columns.size();
     }
 
-    String selected() {
-        return columns.stream().map(MySqlColumn::selected).collect(joining(", "));
+    /** The beginning of a DELETE, in the only form that takes an index hint. */
+    String delete() {
+        return "DELETE " + table.sql() + " FROM " + from();
     }
 
-    /** Reads a result that begins with {@link #selected}. */
-    List<String> read(ResultSet row) throws SQLException {
-        List<String> key = new ArrayList<>(size());
-        for (int i = 0; i < size(); i++) {
-            key.add(columns.get(i).keyText(row, i + 1));
+    /** Runs a statement that lacks only its last condition for each portion, and returns the number of rows. It runs once for none. */
+    static int change(Connection connection, String statement, List<Condition> portions) throws SQLException {
+        int changed = portions.isEmpty() ? Sql.execute(connection, statement + "false") : 0;
+        for (Condition portion : portions) {
+            changed += Sql.execute(
+                    connection, statement + portion.sql(), portion.arguments().toArray());
         }
-        return key;
+        return changed;
+    }
+
+    static <T> List<List<T>> portions(List<T> all) {
+        return IntStream.iterate(0, from -> from < all.size(), from -> from + PORTION)
+                .mapToObj(from -> all.subList(from, Math.min(all.size(), from + PORTION)))
+                .toList();
     }
 
     /** Conditions that together match the rows with these keys. */
     List<Condition> conditions(List<List<String>> keys) {
-        return IntStream.iterate(0, from -> from < keys.size(), from -> from + PORTION)
-                .mapToObj(from -> condition(keys.subList(from, Math.min(keys.size(), from + PORTION))))
-                .toList();
+        return portions(keys).stream().map(this::condition).toList();
     }
 
-    private Condition condition(List<List<String>> keys) {
+    Condition condition(List<List<String>> keys) {
         String one = columns.stream().map(column -> column.sql() + " = ?").collect(joining(" AND "));
         String sql = size() == 1
                 ? columns.get(0).sql() + " IN (" + String.join(", ", Collections.nCopies(keys.size(), "?")) + ")"

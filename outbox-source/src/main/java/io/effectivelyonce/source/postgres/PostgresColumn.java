@@ -4,12 +4,14 @@ import static io.effectivelyonce.source.table.Column.named;
 
 import io.effectivelyonce.postgres.SqlIdentifier;
 import io.effectivelyonce.source.table.Column;
+import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.temporal.ChronoUnit;
+import java.util.Optional;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 
@@ -21,7 +23,8 @@ import org.apache.kafka.connect.data.SchemaBuilder;
  * @param modifier the digits of a timestamp's fraction; -1 if not declared
  * @param inKey whether it is part of the primary key
  */
-record PostgresColumn(String name, String type, String declared, int modifier, boolean nullable, boolean inKey)
+record PostgresColumn(
+        String name, String type, String declared, int modifier, boolean nullable, boolean inKey, boolean isSerial)
         implements Column {
     @Override
     public String sql() {
@@ -48,8 +51,74 @@ record PostgresColumn(String name, String type, String declared, int modifier, b
         return type.equals("oid");
     }
 
-    /** The expression whose result {@link #read} takes. */
-    String selected() {
+    @Override
+    public String selectedAsKey() {
+        return sql() + "::text";
+    }
+
+    @Override
+    public String keyText(ResultSet row, int index) throws SQLException {
+        return row.getString(index);
+    }
+
+    /** A cast to the declared type would cut a longer text to its length. */
+    @Override
+    public String keyParameter() {
+        return "?::text::" + (type.equals("bpchar") || type.equals("varchar") ? type : declared);
+    }
+
+    @Override
+    public Object keyArgument(String text) {
+        return text;
+    }
+
+    @Override
+    public Optional<String> keyTextOf(String shown) {
+        return switch (type) {
+            case "uuid" -> Column.digitsOf(shown).filter(digits -> digits.length() == 32);
+            case "bytea" -> Column.digitsOf(shown).map(digits -> "\\x" + digits);
+            case "int2" -> wholeNumber(shown, Short.SIZE);
+            case "int4" -> wholeNumber(shown, Integer.SIZE);
+            case "int8" -> wholeNumber(shown, Long.SIZE);
+            case "numeric" -> wholeNumber(shown, Integer.MAX_VALUE);
+            default -> Optional.of(shown);
+        };
+    }
+
+    private static Optional<String> wholeNumber(String text, int bits) {
+        return Optional.of(text).filter(n -> n.matches("-?\\d{1,65}") && new BigInteger(n).bitLength() < bits);
+    }
+
+    @Override
+    public String isUnmarked() {
+        if (isBoolean()) {
+            return nullable ? sql() + " IS NOT TRUE" : "NOT " + sql();
+        }
+        return sql() + " IS NULL";
+    }
+
+    @Override
+    public String marking() {
+        return sql() + (isBoolean() ? " = true" : " = now()");
+    }
+
+    @Override
+    public String isDue() {
+        return "(" + dueTime() + " <= now())";
+    }
+
+    /** An index can answer a comparison of this expression, but no condition with OR. */
+    String dueTime() {
+        return nullable ? "coalesce(" + sql() + ", '-infinity')" : sql();
+    }
+
+    @Override
+    public String ageMs() {
+        return "1000 * (date_part('epoch', now()) - date_part('epoch', " + sql() + "))";
+    }
+
+    @Override
+    public String selected() {
         if (isInstant()) {
             String fraction = modifier == 0 ? "" : ".FF" + (modifier < 0 ? 6 : modifier);
             return "coalesce(to_char(%1$s, 'YYYY-MM-DD\"T\"HH24:MI:SS%2$s\"Z\"'), %1$s::text)"

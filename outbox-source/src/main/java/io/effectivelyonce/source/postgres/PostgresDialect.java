@@ -2,12 +2,16 @@ package io.effectivelyonce.source.postgres;
 
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
+import io.effectivelyonce.postgres.Catalog;
+import io.effectivelyonce.source.config.OptionException;
 import io.effectivelyonce.source.config.SourceConfig;
+import io.effectivelyonce.source.config.SourceOptions;
 import io.effectivelyonce.source.table.Dialect;
 import io.effectivelyonce.source.table.Outbox;
 import io.effectivelyonce.source.table.OutboxTable;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,11 +34,19 @@ public final class PostgresDialect implements Dialect {
     private static final String NAME = """
             SELECT nspname, relname FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
             WHERE c.oid = ?::text::regclass""";
+    private static final String OTHER_SPELLING = """
+            SELECT format('%I.%I', nspname, relname) FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
+            WHERE to_regclass(?) IS NULL AND relkind IN ('r', 'p') AND lower(relname) = lower(?)
+              AND coalesce(lower(nspname) = lower(?::text), nspname = ANY (current_schemas(false)))""";
+    private static final String READ_ONLY =
+            "SELECT pg_is_in_recovery() OR current_setting('transaction_read_only')::boolean";
     private static final String COLUMNS = """
             SELECT attname, coalesce(base.typname, t.typname), format_type(atttypid, atttypmod),
               greatest(atttypmod, t.typtypmod), NOT attnotnull,
-              EXISTS (SELECT FROM pg_constraint WHERE conrelid = attrelid AND contype = 'p' AND attnum = ANY (conkey))
+              EXISTS (SELECT FROM pg_constraint WHERE conrelid = attrelid AND contype = 'p' AND attnum = ANY (conkey)),
+              attidentity <> '' OR coalesce(pg_get_expr(adbin, adrelid), '') LIKE 'nextval(%'
             FROM pg_attribute JOIN pg_type t ON t.oid = atttypid LEFT JOIN pg_type base ON base.oid = t.typbasetype
+              LEFT JOIN pg_attrdef ON adrelid = attrelid AND adnum = attnum
             WHERE attrelid = ?::text::regclass AND attnum > 0 AND NOT attisdropped ORDER BY attnum""";
 
     @Override
@@ -44,7 +56,37 @@ public final class PostgresDialect implements Dialect {
     }
 
     @Override
+    public void limitStatements(Connection connection, Duration limit) throws SQLException {
+        Sql.run(connection, "SET LOCAL statement_timeout = " + limit.toMillis());
+    }
+
+    @Override
+    public void requirePrimary(Connection connection) throws SQLException {
+        if (Catalog.isTrue(connection, READ_ONLY)) {
+            throw new SQLException("the server accepts no writes", "25006");
+        }
+    }
+
+    /** Names without quotes are folded to lower case, but Prisma and Entity Framework create tables with capitals. */
+    private static void refuseOtherSpelling(Connection connection, TableName table) throws SQLException {
+        List<String> parts = table.parts();
+        Optional<String> meant = Sql.text(
+                connection,
+                OTHER_SPELLING,
+                table.sql(),
+                parts.get(parts.size() - 1),
+                parts.size() == 2 ? parts.get(0) : null);
+        if (meant.isPresent()) {
+            throw new OptionException(
+                    SourceOptions.TABLE,
+                    "there is no such table as " + table + ". Capitals need double quotes; set " + SourceOptions.TABLE
+                            + "=" + meant.get());
+        }
+    }
+
+    @Override
     public Outbox describe(Connection connection, SourceConfig config) throws SQLException {
+        refuseOtherSpelling(connection, config.table());
         TableName name = Sql.query(
                         connection,
                         NAME,
@@ -60,7 +102,8 @@ public final class PostgresDialect implements Dialect {
                         row.getString(3),
                         row.getInt(4),
                         row.getBoolean(5),
-                        row.getBoolean(6)),
+                        row.getBoolean(6),
+                        row.getBoolean(7)),
                 name.sql());
         return new PostgresOutbox(connection.getCatalog(), OutboxTable.of(name, columns, config), config);
     }

@@ -4,42 +4,90 @@ import static java.util.stream.Collectors.joining;
 
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.source.table.OutboxTable;
+import io.effectivelyonce.source.table.ReadRows;
+import io.effectivelyonce.source.table.RowMarker;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Marks or deletes rows by their primary keys. */
-final class PostgresMarker {
-    private final int keyColumns;
-    private final String statement;
+/** Finds rows by their primary keys. CASE and coalesce hide other conditions from the planner, which would scan the index of the backlog. */
+final class PostgresMarker implements RowMarker {
+    private static final String AS_READ =
+            "CASE WHEN xmin::text IN (SELECT unnest(?::text[])) THEN true ELSE %s IN (SELECT unnest(?::text[])) END";
+
+    private final OutboxTable<PostgresColumn> table;
+    private final String change;
+    private final String selectKeys;
+    private final String hasKey;
 
     PostgresMarker(OutboxTable<PostgresColumn> table, boolean deletes) {
-        this.keyColumns = table.key().size();
-        // coalesce hides the condition from the planner, which would otherwise scan the index of the whole backlog
-        this.statement = (deletes ? "DELETE FROM " + table.name().sql() : update(table)) + " WHERE " + hasKey(table)
-                + " AND coalesce(" + PostgresReader.unpublished(table) + ", false)";
-    }
-
-    private static String update(OutboxTable<PostgresColumn> table) {
-        PostgresColumn mark = table.mark().orElseThrow();
-        return "UPDATE " + table.name().sql() + " SET " + mark.sql() + (mark.isBoolean() ? " = true" : " = now()");
-    }
-
-    private static String hasKey(OutboxTable<PostgresColumn> table) {
+        String name = table.name().sql();
+        this.table = table;
+        this.change = deletes
+                ? "DELETE FROM " + name
+                : "UPDATE " + name + " SET " + table.rows().marking();
+        this.selectKeys = "SELECT " + table.keySelected() + " FROM " + name;
         String arrays = table.key().stream()
                 .map(column -> "?::text[]::" + column.declared() + "[]")
                 .collect(joining(", "));
-        return table.key().size() == 1
-                ? table.keySql() + " = ANY (" + arrays + ")"
-                : "(" + table.keySql() + ") IN (SELECT * FROM unnest(" + arrays + "))";
+        this.hasKey = table.key().size() == 1
+                ? " WHERE " + table.keySql() + " = ANY (" + arrays + ") AND "
+                : " WHERE (" + table.keySql() + ") IN (SELECT * FROM unnest(" + arrays + ")) AND ";
     }
 
-    /** Returns how many of the rows were still unmarked. */
-    int mark(Connection connection, List<List<String>> keys) throws SQLException {
-        Object[] arrays = IntStream.range(0, keyColumns)
-                .mapToObj(column -> keys.stream().map(key -> key.get(column)).toArray(String[]::new))
+    /** An expression for the digest of a row, from those of its values. A null adds nothing, and each position has its own seed. */
+    static String digest(List<String> values) {
+        return IntStream.range(0, values.size())
+                .mapToObj(i ->
+                        "coalesce(hashtextextended((" + values.get(i) + ")::text COLLATE \"C\", " + (i + 1) + "), 0)")
+                .collect(joining(" # ", "to_hex(", ")"));
+    }
+
+    @Override
+    public int mark(Connection connection, ReadRows rows) throws SQLException {
+        return Sql.execute(connection, change + hasKey + isAsRead(rows), arguments(rows));
+    }
+
+    @Override
+    public List<List<String>> unchanged(Connection connection, ReadRows rows) throws SQLException {
+        return Sql.query(connection, selectKeys + hasKey + isAsRead(rows), table::readKey, arguments(rows));
+    }
+
+    @Override
+    public List<List<String>> pending(Connection connection, List<List<String>> keys) throws SQLException {
+        return Sql.query(
+                connection,
+                selectKeys + hasKey + isPending(),
+                table::readKey,
+                arrays(keys).toArray());
+    }
+
+    private String isPending() {
+        return "coalesce(" + table.rows().pending() + ", false)";
+    }
+
+    private String isAsRead(ReadRows rows) {
+        if (!rows.hasDigests()) {
+            return isPending();
+        }
+        return AS_READ.formatted(table.columns(rows.columns())
+                .map(columns ->
+                        digest(columns.stream().map(PostgresColumn::selected).toList()))
+                .orElse("NULL::text"));
+    }
+
+    private Object[] arguments(ReadRows rows) {
+        Stream<String[]> identities = Stream.of(
+                rows.ids().stream().map(ReadRows.Id::version).distinct().toArray(String[]::new),
+                rows.ids().stream().map(ReadRows.Id::digest).toArray(String[]::new));
+        return Stream.concat(arrays(rows.keys()), rows.hasDigests() ? identities : Stream.empty())
                 .toArray();
-        return Sql.execute(connection, statement, arrays);
+    }
+
+    private Stream<String[]> arrays(List<List<String>> keys) {
+        return IntStream.range(0, table.key().size())
+                .mapToObj(column -> keys.stream().map(key -> key.get(column)).toArray(String[]::new));
     }
 }

@@ -6,7 +6,9 @@ import io.effectivelyonce.source.config.SourceConfig;
 import io.effectivelyonce.source.table.Outbox;
 import io.effectivelyonce.source.table.OutboxTable;
 import io.effectivelyonce.source.table.Row;
+import io.effectivelyonce.source.table.RowMarker;
 import io.effectivelyonce.source.table.StateTables;
+import io.effectivelyonce.source.table.TableAdvice;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -15,8 +17,8 @@ import org.apache.kafka.connect.data.Schema;
 
 /** An outbox in PostgreSQL. */
 final class PostgresOutbox implements Outbox {
-    private static final String DELETE = "DELETE FROM %1$s WHERE (%2$s) IN"
-            + " (SELECT %2$s FROM %1$s WHERE %3$s < now() - ? * interval '1 millisecond' LIMIT ? FOR UPDATE SKIP LOCKED)";
+    private static final String DELETE =
+            "DELETE FROM %1$s WHERE (%2$s) IN" + " (SELECT %2$s FROM %1$s WHERE %3$s LIMIT ? FOR UPDATE SKIP LOCKED)";
 
     private final String database;
     private final OutboxTable<PostgresColumn> table;
@@ -53,27 +55,19 @@ final class PostgresOutbox implements Outbox {
     }
 
     @Override
-    public int mark(Connection connection, List<List<String>> keys) throws SQLException {
-        return marker.mark(connection, keys);
+    public RowMarker marker() {
+        return marker;
+    }
+
+    @Override
+    public String expired() {
+        return table.rows().mark().orElseThrow().sql() + " < now() - " + config.retentionMs()
+                + " * interval '1 millisecond'";
     }
 
     @Override
     public int deleteExpired(Connection connection, int limit) throws SQLException {
-        return Sql.execute(
-                connection,
-                DELETE.formatted(
-                        table.name().sql(),
-                        table.keySql(),
-                        table.mark().orElseThrow().sql()),
-                config.retentionMs(),
-                limit);
-    }
-
-    @Override
-    public Backlog backlog(Connection connection) throws SQLException {
-        String query = "SELECT count(*), max(" + PostgresReader.ageMs(table) + ") FROM "
-                + table.name().sql() + " WHERE " + PostgresReader.unpublished(table);
-        return Sql.query(connection, query, Backlog::read).get(0);
+        return Sql.execute(connection, DELETE.formatted(table.name().sql(), table.keySql(), expired()), limit);
     }
 
     @Override
@@ -87,7 +81,7 @@ final class PostgresOutbox implements Outbox {
     }
 
     @Override
-    public List<String> advice(Connection connection) throws SQLException {
-        return PostgresAdvice.of(connection, table, config);
+    public TableAdvice advice() {
+        return new PostgresAdvice(table, config);
     }
 }

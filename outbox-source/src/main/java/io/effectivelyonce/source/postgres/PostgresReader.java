@@ -2,6 +2,7 @@ package io.effectivelyonce.source.postgres;
 
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.source.table.OutboxTable;
+import io.effectivelyonce.source.table.ReadRows;
 import io.effectivelyonce.source.table.Row;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -12,53 +13,81 @@ import java.util.Optional;
 import java.util.StringJoiner;
 import org.apache.kafka.connect.data.Schema;
 
-/** Reads the first unpublished rows with one statement. */
+/** Reads the first waiting rows with one statement. */
 final class PostgresReader {
     /** The server adds up the sizes, and sends only the key of the first row that doesn't fit. OFFSET 0 makes it convert each value once. */
     private static final String QUERY = """
-            SELECT total, bytes, age, %1$s FROM (
+            SELECT %1$s FROM (
               SELECT *, %2$s AS bytes, sum((%2$s)::float8) OVER (ORDER BY %3$s ROWS UNBOUNDED PRECEDING) AS total FROM (
-                SELECT %3$s, %4$s FROM (SELECT %5$s, * FROM %6$s WHERE %7$s ORDER BY %3$s LIMIT ?) unpublished OFFSET 0
+                SELECT %3$s, __version, %4$s FROM (
+                  SELECT %5$s, xmin::text AS __version, * FROM %6$s WHERE %7$s ORDER BY %3$s LIMIT ?) unpublished OFFSET 0
               ) converted
             ) measured WHERE total - bytes <= %8$s ORDER BY %3$s""";
 
-    private static final int FIRST_KEY = 4;
-
     private final OutboxTable<PostgresColumn> table;
     private final int maxBytes;
-    private final int keyColumns;
     private final String query;
 
     PostgresReader(OutboxTable<PostgresColumn> table, int maxBytes) {
         this.table = table;
         this.maxBytes = maxBytes;
-        this.keyColumns = table.key().size();
         this.query = query();
     }
 
+    /**
+     * The expressions that give the order. Ties go by a serial column, or else by transaction, statement and place. A time with microseconds
+     * is shared only within a transaction, whose savepoints have ids of their own.
+     */
+    static List<String> sortKeys(OutboxTable<PostgresColumn> table) {
+        String order = table.order().sql();
+        if (table.order().isSerial() || table.key().equals(List.of(table.order()))) {
+            return List.of(order);
+        }
+        String transaction = table.order().isTimestamp()
+                ? "CASE WHEN date_trunc('milliseconds', %1$s) = %1$s THEN -age(xmin) END".formatted(order)
+                : "-age(xmin)";
+        return table.serial()
+                .map(serial -> List.of(order, serial.sql()))
+                .orElse(List.of(order, transaction, "cmin::text::bigint", "ctid"));
+    }
+
     private String query() {
-        StringJoiner converted = new StringJoiner(", ").add(ageMs(table) + " AS age");
+        StringJoiner converted = new StringJoiner(", ").add(table.ageMs() + " AS age");
         StringJoiner results = new StringJoiner(", ");
-        StringJoiner bytes = new StringJoiner(" + ");
-        for (int i = 0; i < keyColumns; i++) {
-            converted.add(table.key().get(i).sql() + "::text AS k" + i);
+        for (int i = 0; i < table.key().size(); i++) {
+            converted.add(table.key().get(i).selectedAsKey() + " AS k" + i);
             results.add("k" + i);
         }
-        for (int i = 0; i < table.columns().size(); i++) {
-            PostgresColumn column = table.columns().get(i);
-            converted.add(column.selected() + " AS c" + i);
-            bytes.add(column.bytesOf("c" + i));
-            results.add("CASE WHEN total <= " + maxBytes + " THEN c" + i + " END");
+        StringJoiner bytes = new StringJoiner(" + ");
+        List<String> values = new ArrayList<>();
+        for (PostgresColumn column : table.columns()) {
+            String value = "c" + values.size();
+            converted.add(column.selected() + " AS " + value);
+            bytes.add(column.bytesOf(value));
+            values.add(value);
         }
-        String order = "__order";
-        String sortKeys = table.order().sql() + " AS __order";
-        if (table.order().isTimestamp()) {
-            // Rows of one transaction share now(). The number of the inserting statement keeps them in order.
-            order += ", __statement, __place";
-            sortKeys += ", cmin::text::bigint AS __statement, ctid AS __place";
+        results.add("bytes, age, __version").add(ifItFits(PostgresMarker.digest(values)));
+        values.forEach(value -> results.add(ifItFits(value)));
+        StringJoiner order = new StringJoiner(", ");
+        StringJoiner sorted = new StringJoiner(", ");
+        List<String> sortKeys = sortKeys(table);
+        for (int i = 0; i < sortKeys.size(); i++) {
+            order.add("__order" + i);
+            sorted.add(sortKeys.get(i) + " AS __order" + i);
         }
         return QUERY.formatted(
-                results, bytes, order, converted, sortKeys, table.name().sql(), unpublished(table), maxBytes);
+                results,
+                bytes,
+                order,
+                converted,
+                sorted,
+                table.name().sql(),
+                table.rows().waiting(),
+                maxBytes);
+    }
+
+    private String ifItFits(String value) {
+        return "CASE WHEN total <= " + maxBytes + " THEN " + value + " END";
     }
 
     List<Row> read(Connection connection, Schema schema, int limit) throws SQLException {
@@ -66,35 +95,13 @@ final class PostgresReader {
     }
 
     private Row row(ResultSet row, Schema schema) throws SQLException {
-        List<String> key = new ArrayList<>(keyColumns);
-        for (int i = 0; i < keyColumns; i++) {
-            key.add(row.getString(FIRST_KEY + i));
-        }
+        List<String> key = table.readKey(row);
+        int at = key.size();
+        String digest = row.getString(at + 4);
         return new Row(
-                key,
-                row.getLong(2),
-                Row.readAge(row, 3),
-                row.getDouble(1) <= maxBytes
-                        ? Optional.of(table.values(schema, row, FIRST_KEY + keyColumns))
-                        : Optional.empty());
-    }
-
-    /** The condition for unpublished rows, as a partial index would have it. */
-    static String unpublished(OutboxTable<?> table) {
-        return table.mark()
-                .map(column -> {
-                    if (column.isBoolean()) {
-                        return column.nullable() ? column.sql() + " IS NOT TRUE" : "NOT " + column.sql();
-                    }
-                    return column.sql() + " IS NULL";
-                })
-                .orElse("true");
-    }
-
-    /** An expression for the age of a row in milliseconds, by the server's clock; null if no column tells it. */
-    static String ageMs(OutboxTable<?> table) {
-        return table.created()
-                .map(column -> "1000 * (date_part('epoch', now()) - date_part('epoch', " + column.sql() + "))")
-                .orElse("NULL::float8");
+                new ReadRows.Id(key, digest == null ? "" : digest, row.getString(at + 3)),
+                row.getLong(at + 1),
+                Row.readAge(row, at + 2),
+                digest == null ? Optional.empty() : Optional.of(table.values(schema, row, at + 5)));
     }
 }

@@ -1,6 +1,7 @@
 package io.effectivelyonce.source.postgres;
 
 import io.effectivelyonce.database.Sql;
+import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.source.config.SourceConfig;
 import io.effectivelyonce.source.table.OutboxTable;
 import io.effectivelyonce.source.table.StateTables;
@@ -13,8 +14,34 @@ import java.util.stream.Stream;
 
 /** The source's tables in PostgreSQL. The keys of a batch are an array of two dimensions. */
 final class PostgresStateTables extends StateTables {
+    /** The partitions and parents of a table, at any distance, in schemas whose owners the role can read. */
+    private static final String RELATIVES = """
+            WITH RECURSIVE below (oid) AS (
+              SELECT ?::text::regclass::oid UNION SELECT inhrelid FROM pg_inherits JOIN below ON inhparent = below.oid
+            ), above (oid) AS (
+              SELECT ?::text::regclass::oid UNION SELECT inhparent FROM pg_inherits JOIN above ON inhrelid = above.oid)
+            SELECT nspname, c.relname FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
+              JOIN pg_class owners ON owners.relnamespace = n.oid AND owners.relname = ?
+            WHERE c.oid IN (TABLE below UNION TABLE above) AND c.oid <> ?::text::regclass
+              AND has_schema_privilege(n.oid, 'USAGE') AND has_table_privilege(owners.oid, 'SELECT')""";
+
+    private final String name;
+
     PostgresStateTables(OutboxTable<?> table, SourceConfig config) {
         super(table, config);
+        this.name = table.name().sql();
+    }
+
+    @Override
+    protected List<TableName> overlapping(Connection connection) throws SQLException {
+        return Sql.query(
+                connection,
+                RELATIVES,
+                row -> new TableName(List.of(row.getString(1), row.getString(2))),
+                name,
+                name,
+                owners.parts().get(1),
+                name);
     }
 
     @Override
@@ -26,8 +53,8 @@ final class PostgresStateTables extends StateTables {
     }
 
     @Override
-    protected void insertOwner(Connection connection) throws SQLException {
-        Sql.execute(
+    protected int insertOwner(Connection connection) throws SQLException {
+        return Sql.execute(
                 connection,
                 "INSERT INTO " + owners.sql() + " (outbox, connector) VALUES (?, ?) ON CONFLICT DO NOTHING",
                 outbox,
@@ -35,8 +62,8 @@ final class PostgresStateTables extends StateTables {
     }
 
     @Override
-    protected String outboxLiteral(Connection connection) throws SQLException {
-        return Sql.query(connection, "SELECT quote_literal(?::text)", row -> row.getString(1), outbox)
+    protected String literal(Connection connection, String text) throws SQLException {
+        return Sql.query(connection, "SELECT quote_literal(?::text)", row -> row.getString(1), text)
                 .get(0);
     }
 

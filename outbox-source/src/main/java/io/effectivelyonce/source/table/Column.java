@@ -2,6 +2,8 @@ package io.effectivelyonce.source.table;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.Locale;
+import java.util.Optional;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 
@@ -29,9 +31,47 @@ public interface Column {
         return false;
     }
 
+    /** Whether the database fills it with rising numbers. */
+    boolean isSerial();
+
     Schema schema();
 
+    /** The expression whose result {@link #read} takes. */
+    String selected();
+
+    /** The expression whose result {@link #keyText} takes. */
+    String selectedAsKey();
+
+    /** A text by which the value is found again. */
+    String keyText(ResultSet row, int index) throws SQLException;
+
+    /** The parameter in SQL that takes a {@link #keyArgument}. */
+    String keyParameter();
+
+    Object keyArgument(String text);
+
+    /** The text of a key for a value as an event shows it; empty if the column can't have that value. */
+    Optional<String> keyTextOf(String shown);
+
+    /** For a mark: the condition that it isn't set, as an index would have it. */
+    String isUnmarked();
+
+    /** For a mark: the assignment that sets it. */
+    String marking();
+
+    /** For a timestamp: the condition that it is null or has come. It is never null itself. */
+    String isDue();
+
+    /** For a timestamp: an expression for the milliseconds since then, by the server's clock. */
+    String ageMs();
+
     Object read(ResultSet row, int index) throws SQLException;
+
+    /** The hexadecimal digits of a binary id that is shown as a UUID or as such digits. */
+    static Optional<String> digitsOf(String shown) {
+        return Optional.of(shown.replace("-", "").toLowerCase(Locale.ROOT))
+                .filter(digits -> digits.length() % 2 == 0 && digits.matches("\\p{XDigit}+"));
+    }
 
     /** Makes a schema one of Debezium's logical types. */
     static SchemaBuilder named(SchemaBuilder schema, String name) {

@@ -5,6 +5,7 @@ import io.effectivelyonce.source.config.OptionException;
 import io.effectivelyonce.source.config.SourceConfig;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
@@ -12,6 +13,12 @@ import java.util.Optional;
 public interface Dialect {
     /** Begins a transaction at READ COMMITTED, with limits on its waits. */
     void begin(Connection connection) throws SQLException;
+
+    /** Limits the time of the statements that follow in this transaction. */
+    void limitStatements(Connection connection, Duration limit) throws SQLException;
+
+    /** Fails if the server accepts no writes. After a switchover the old primary may keep its sessions, and would never have a new row. */
+    void requirePrimary(Connection connection) throws SQLException;
 
     /** Reads the catalog, and throws {@link OptionException} if the table doesn't fit the configuration. */
     Outbox describe(Connection connection, SourceConfig config) throws SQLException;

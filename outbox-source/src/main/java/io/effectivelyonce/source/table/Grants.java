@@ -7,6 +7,7 @@ import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.source.config.OptionException;
 import io.effectivelyonce.source.config.SourceConfig;
+import io.effectivelyonce.source.config.SqlFragment;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Savepoint;
@@ -58,8 +59,12 @@ public final class Grants {
         String table = config.table().sql();
         attempt("SELECT", table, "SELECT * FROM " + table);
         if (!config.deletesAtOnce()) {
-            String mark = database.identifiers().quoted(config.publishedColumn().orElseThrow());
-            attempt("UPDATE (" + mark + ")", table, "UPDATE " + table + " SET " + mark + " = NULL");
+            List<String> marks = new ArrayList<>(
+                    config.assignments().map(SqlFragment::targets).orElse(List.of()));
+            config.publishedColumn().map(database.identifiers()::quoted).ifPresent(marks::add);
+            for (String mark : marks) {
+                attempt("UPDATE (" + mark + ")", table, "UPDATE " + table + " SET " + mark + " = NULL");
+            }
         }
         if (config.deletesAtOnce() || config.deletesLater()) {
             attempt("DELETE", table, "DELETE FROM " + table);

@@ -8,6 +8,7 @@ import io.effectivelyonce.source.config.SourceConfig;
 import io.effectivelyonce.source.config.SourceOptions;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -19,43 +20,52 @@ import org.apache.kafka.connect.data.Struct;
  * The definition of the outbox.
  *
  * @param name its name with the schema
- * @param mark the column that marks published rows
  */
-public record OutboxTable<C extends Column>(TableName name, List<C> columns, C order, Optional<C> mark) {
+public record OutboxTable<C extends Column>(TableName name, List<C> columns, C order, PendingRows<C> rows) {
     /** Throws {@link OptionException} if the table doesn't fit the configuration. */
     public static <C extends Column> OutboxTable<C> of(TableName name, List<C> columns, SourceConfig config) {
         if (columns.stream().noneMatch(Column::inKey)) {
             throw new OptionException(
                     SourceOptions.TABLE, name + " has no primary key, by which its rows could be marked; add one");
         }
-        Optional<C> mark = config.publishedColumn().map(column -> find(columns, SourceOptions.PUBLISHED, column));
-        mark.ifPresent(column -> checkMark(column, config));
-        return new OutboxTable<>(name, columns, find(columns, SourceOptions.ORDER, config.orderColumn()), mark);
-    }
-
-    private static void checkMark(Column mark, SourceConfig config) {
-        if (!mark.isBoolean() && !(mark.isTimestamp() && mark.nullable())) {
-            throw new OptionException(
-                    SourceOptions.PUBLISHED,
-                    "column " + mark.name() + " must be a boolean or a timestamp that allows null");
-        }
-        if (mark.isBoolean() && config.deletesLater()) {
-            throw new OptionException(
-                    SourceOptions.RETENTION,
-                    "the boolean " + mark.name()
-                            + " doesn't say when a row was published; use a timestamp, or set -1 or 0");
-        }
+        PendingRows<C> rows = PendingRows.of(columns, config);
+        return new OutboxTable<>(name, columns, find(columns, SourceOptions.ORDER, config.orderColumn()), rows);
     }
 
     /** The column that an option names. */
     public static <C extends Column> C find(List<C> columns, String option, String name) {
-        return columns.stream()
-                .filter(column -> column.name().equals(name))
+        return named(columns, name).orElseThrow(() -> new OptionException(option, noSuchColumn(columns, name)));
+    }
+
+    static <C extends Column> Optional<C> named(List<C> columns, String name) {
+        return columns.stream().filter(column -> column.name().equals(name)).findFirst();
+    }
+
+    static String noSuchColumn(List<? extends Column> columns, String name) {
+        return "the table has no column " + name + "; name one of "
+                + columns.stream().map(Column::name).collect(joining(", "));
+    }
+
+    public Optional<C> column(String name) {
+        return named(columns, name);
+    }
+
+    /** The columns with these names; empty if one of them is gone. */
+    public Optional<List<C>> columns(List<String> names) {
+        return Optional.of(names.stream().flatMap(name -> column(name).stream()).toList())
+                .filter(found -> found.size() == names.size());
+    }
+
+    public List<String> names() {
+        return columns.stream().map(Column::name).toList();
+    }
+
+    /** This name, or with a number if a column has it. */
+    public String freeName(String wanted) {
+        return Stream.concat(Stream.of(wanted), Stream.iterate(2, n -> n + 1).map(n -> wanted + n))
+                .filter(name -> names().stream().noneMatch(name::equalsIgnoreCase))
                 .findFirst()
-                .orElseThrow(() -> new OptionException(
-                        option,
-                        "the table has no column " + name + "; name one of "
-                                + columns.stream().map(Column::name).collect(joining(", "))));
+                .orElseThrow();
     }
 
     public String schema() {
@@ -70,8 +80,31 @@ public record OutboxTable<C extends Column>(TableName name, List<C> columns, C o
         return key().stream().map(Column::sql).collect(joining(", "));
     }
 
+    /** The expressions whose results {@link #readKey} takes. */
+    public String keySelected() {
+        return key().stream().map(Column::selectedAsKey).collect(joining(", "));
+    }
+
+    /** Reads a result that begins with {@link #keySelected}. */
+    public List<String> readKey(ResultSet row) throws SQLException {
+        List<String> key = new ArrayList<>();
+        for (C column : columns) {
+            if (column.inKey()) {
+                key.add(column.keyText(row, key.size() + 1));
+            }
+        }
+        return key;
+    }
+
     public String simpleName() {
         return name.parts().get(1);
+    }
+
+    /** A column that the database numbers in the order of insertion. */
+    public Optional<C> serial() {
+        return Stream.concat(Stream.of(order), columns.stream())
+                .filter(Column::isSerial)
+                .findFirst();
     }
 
     /** Reads a result that has all columns from the index {@code first} on. */
@@ -88,12 +121,17 @@ public record OutboxTable<C extends Column>(TableName name, List<C> columns, C o
         return values;
     }
 
-    /** The column that tells the age of a row. */
-    public Optional<C> created() {
-        return Stream.concat(
+    /** An expression for how long a row has waited, in milliseconds by the server's clock; null if no column tells it. */
+    public String ageMs() {
+        String created = Stream.concat(
                         Stream.of(order),
-                        columns.stream().filter(column -> column.name().equals("created_at")))
+                        columns.stream().filter(column -> column.name().matches("(?i)created_?at")))
                 .filter(Column::isInstant)
-                .findFirst();
+                .findFirst()
+                .map(Column::ageMs)
+                .orElse("nullif(0, 0)");
+        return rows.due()
+                .map(due -> "least(coalesce(%1$s, %2$s), coalesce(%2$s, %1$s))".formatted(created, due.ageMs()))
+                .orElse(created);
     }
 }

@@ -8,13 +8,16 @@ import java.util.OptionalLong;
 import org.apache.kafka.connect.data.Struct;
 
 /**
- * An unpublished row.
+ * A waiting row.
  *
- * @param key the text of each column of the primary key
  * @param ageMs its age; empty if the table doesn't tell it
  * @param values empty if the row doesn't fit into the batch
  */
-public record Row(List<String> key, long bytes, OptionalLong ageMs, Optional<Struct> values) {
+public record Row(ReadRows.Id id, long bytes, OptionalLong ageMs, Optional<Struct> values) {
+    public List<String> key() {
+        return id.key();
+    }
+
     /** Reads an age in milliseconds, which may be null, or negative where clocks differ. */
     public static OptionalLong readAge(ResultSet row, int index) throws SQLException {
         long age = (long) Math.max(0, row.getDouble(index));

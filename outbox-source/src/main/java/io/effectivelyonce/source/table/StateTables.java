@@ -1,32 +1,51 @@
 package io.effectivelyonce.source.table;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
+
 import io.effectivelyonce.database.Database;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.source.config.OptionException;
 import io.effectivelyonce.source.config.SourceConfig;
 import io.effectivelyonce.source.config.SourceOptions;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * The source's two tables in the schema of the outbox. One names the connector that owns each outbox. The other has the keys of each batch
  * from before it is sent until it is marked, so that the offset in Kafka tells the next task which rows to mark. Each batch has its own
- * row, so a task that was replaced can't disturb its successor.
+ * row, so a task that was replaced can't disturb its successor. Further rows there are the task's {@link Note}s.
  */
 public abstract class StateTables {
+    /** What a task tells those who can't ask it. */
+    public enum Note {
+        /** For the command: why it gets nowhere. */
+        STALL,
+        /** For its connector: that it needs a new producer. */
+        RESTART
+    }
+
     protected final String outbox;
     protected final String connector;
     protected final TableName owners;
     protected final TableName batches;
     private final Database database;
+    private final int keyColumns;
 
     protected StateTables(OutboxTable<?> table, SourceConfig config) {
         this.outbox = table.simpleName();
+        this.keyColumns = table.key().size();
         this.connector = config.name();
         this.database = config.connection().database();
         this.owners = new TableName(List.of(table.schema(), "outbox_source_owners"), database.identifiers());
@@ -36,11 +55,16 @@ public abstract class StateTables {
     /** The statements that create the tables if they are missing. */
     protected abstract List<String> definitions();
 
-    /** Names this connector as the owner, unless the outbox has one. */
-    protected abstract void insertOwner(Connection connection) throws SQLException;
+    /** Names this connector as the owner, unless the outbox has one, and returns the number of new rows. */
+    protected abstract int insertOwner(Connection connection) throws SQLException;
 
-    /** The name of the outbox as a constant in SQL. */
-    protected abstract String outboxLiteral(Connection connection) throws SQLException;
+    /** A text as a constant in SQL. */
+    protected abstract String literal(Connection connection, String text) throws SQLException;
+
+    /** Other tables that show some of the same rows. */
+    protected List<TableName> overlapping(Connection connection) throws SQLException {
+        return List.of();
+    }
 
     /** The value of the column {@code keys}. */
     protected abstract Object encode(List<List<String>> keys);
@@ -61,7 +85,10 @@ public abstract class StateTables {
             for (TableName table : List.of(owners, batches)) {
                 statements.add(grants.statement("SELECT, INSERT, DELETE", table.sql()));
             }
-            return database.creationProblem(connection, missing, "table", String.join("; ", statements));
+            Optional<String> other = overlappingOwner(connection);
+            return other.isPresent()
+                    ? other
+                    : database.creationProblem(connection, missing, "table", String.join("; ", statements));
         }
         grants.tryStateTable(owners);
         grants.tryStateTable(batches);
@@ -77,33 +104,59 @@ public abstract class StateTables {
         }
     }
 
-    /** Becomes the owner of an outbox that has none, and throws {@link OptionException} if it has another. */
-    public void own(Connection connection) throws SQLException {
-        insertOwner(connection);
+    /** Becomes the owner of an outbox that has none, and returns whether it had none. Throws {@link OptionException} if it has another. */
+    public boolean own(Connection connection) throws SQLException {
+        boolean first = insertOwner(connection) > 0;
         Optional<String> other = otherOwner(connection);
         if (other.isPresent()) {
             throw new OptionException(SourceOptions.TABLE, other.get());
         }
+        return first;
     }
 
     private Optional<String> otherOwner(Connection connection) throws SQLException {
-        return Sql.query(
-                        connection,
-                        "SELECT connector FROM " + owners.sql() + " WHERE outbox = ? AND connector <> ?",
-                        row -> "connector " + row.getString(1) + " publishes " + outbox
-                                + ", and two would each get a part of the events. If it is gone, run: DELETE FROM "
-                                + owners.sql() + " WHERE outbox = " + outboxLiteral(connection),
-                        outbox,
-                        connector)
-                .stream()
-                .findFirst();
+        Optional<String> other = otherOwner(connection, owners, outbox);
+        return other.isPresent() ? other : overlappingOwner(connection);
     }
 
-    /** Stores the keys of a batch, if this connector still owns the outbox. */
-    public void add(Connection connection, String batch, List<List<String>> keys) throws SQLException {
-        String insert = "INSERT INTO " + batches.sql() + " (id, outbox, " + keysColumn() + ") SELECT ?, outbox, ? FROM "
-                + owners.sql() + " WHERE outbox = ? AND connector = ?";
-        if (Sql.execute(connection, insert, batch, encode(keys), outbox, connector) == 0) {
+    private Optional<String> overlappingOwner(Connection connection) throws SQLException {
+        for (TableName table : overlapping(connection)) {
+            TableName itsOwners =
+                    new TableName(List.of(table.parts().get(0), owners.parts().get(1)), database.identifiers());
+            Optional<String> other =
+                    otherOwner(connection, itsOwners, table.parts().get(1));
+            if (other.isPresent()) {
+                return other;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<String> otherOwner(Connection connection, TableName in, String table) throws SQLException {
+        Optional<String> other = Sql.text(
+                connection,
+                "SELECT connector FROM " + in.sql() + " WHERE outbox = ? AND connector <> ?",
+                table,
+                connector);
+        if (other.isEmpty()) {
+            return other;
+        }
+        return Optional.of("connector " + other.get() + " publishes " + table
+                + (table.equals(outbox) ? "" : ", which shares rows with " + outbox)
+                + ", and two would each get a part of the events. If it is gone, run: DELETE FROM " + in.sql()
+                + " WHERE outbox = " + literal(connection, table));
+    }
+
+    /** Stores the rows of a batch: for each a line with its key and digest, and then a line with the columns of the digests. */
+    public void add(Connection connection, String batch, ReadRows rows) throws SQLException {
+        List<List<String>> lines = new ArrayList<>();
+        rows.ids().forEach(id -> lines.add(line(id.key(), id.digest())));
+        lines.add(line(
+                Collections.nCopies(keyColumns, ""),
+                rows.columns().stream()
+                        .map(name -> URLEncoder.encode(name, UTF_8))
+                        .collect(joining(","))));
+        if (!insert(connection, batch, lines)) {
             throw new OptionException(
                     SourceOptions.TABLE,
                     owners + " no longer names this connector for " + outbox
@@ -111,16 +164,72 @@ public abstract class StateTables {
         }
     }
 
-    public void remove(Connection connection, String batch) throws SQLException {
-        Sql.execute(connection, "DELETE FROM " + batches.sql() + " WHERE id = ? AND outbox = ?", batch, outbox);
+    private static List<String> line(List<String> key, String last) {
+        return Stream.concat(key.stream(), Stream.of(last)).toList();
     }
 
-    /** The keys of a batch; none if it is marked already. */
-    public List<List<String>> keys(Connection connection, String batch) throws SQLException {
-        String query = "SELECT " + keysColumn() + " FROM " + batches.sql() + " WHERE id = ? AND outbox = ?";
-        return Sql.query(connection, query, this::decode, batch, outbox).stream()
+    /** Inserts nothing unless this connector still owns the outbox. */
+    private boolean insert(Connection connection, String id, List<List<String>> lines) throws SQLException {
+        String insert = "INSERT INTO " + batches.sql() + " (id, outbox, " + keysColumn() + ") SELECT ?, outbox, ? FROM "
+                + owners.sql() + " WHERE outbox = ? AND connector = ?";
+        return Sql.execute(connection, insert, id, encode(lines), outbox, connector) > 0;
+    }
+
+    /** Returns whether the batch was there. */
+    public boolean remove(Connection connection, String batch) throws SQLException {
+        return Sql.execute(connection, "DELETE FROM " + batches.sql() + " WHERE id = ? AND outbox = ?", batch, outbox)
+                > 0;
+    }
+
+    /** The rows of a batch; none if it is marked already, or if the table has got another primary key. */
+    public ReadRows rows(Connection connection, String batch) throws SQLException {
+        List<List<String>> lines = lines(connection, batch, "true");
+        List<String> last = lines.isEmpty() ? List.of() : lines.get(lines.size() - 1);
+        if (last.size() == keyColumns) {
+            return new ReadRows(
+                    List.of(),
+                    lines.stream().map(key -> new ReadRows.Id(key, "", "")).toList());
+        }
+        if (last.size() != keyColumns + 1 || !last.get(0).isEmpty()) {
+            return ReadRows.NONE;
+        }
+        return new ReadRows(
+                Stream.of(last.get(keyColumns).split(",", -1))
+                        .map(name -> URLDecoder.decode(name, UTF_8))
+                        .toList(),
+                lines.subList(0, lines.size() - 1).stream()
+                        .map(line -> new ReadRows.Id(line.subList(0, keyColumns), line.get(keyColumns), ""))
+                        .toList());
+    }
+
+    private List<List<String>> lines(Connection connection, String id, String condition) throws SQLException {
+        String query =
+                "SELECT " + keysColumn() + " FROM " + batches.sql() + " WHERE id = ? AND outbox = ? AND " + condition;
+        return Sql.query(connection, query, this::decode, id, outbox).stream()
                 .flatMap(List::stream)
                 .toList();
+    }
+
+    /** Replaces a note, or removes it if there are no texts. */
+    public void write(Connection connection, Note note, List<String> texts) throws SQLException {
+        remove(connection, id(note));
+        if (!texts.isEmpty()) {
+            insert(connection, id(note), List.of(texts));
+        }
+    }
+
+    /** The texts of a note that was written within this time; none if there is no such note. */
+    public List<String> read(Connection connection, Note note, Duration within) throws SQLException {
+        if (!database.exists(connection, batches)) {
+            return List.of();
+        }
+        return lines(connection, id(note), "read_at > now() - interval '" + within.toSeconds() + "' second").stream()
+                .findFirst()
+                .orElse(List.of());
+    }
+
+    private String id(Note note) {
+        return UUID.nameUUIDFromBytes((note + " " + outbox).getBytes(UTF_8)).toString();
     }
 
     private String keysColumn() {

@@ -28,6 +28,11 @@ public final class VersionMatrix {
         return ALL ? List.of(WorkerVersion.values()) : List.of(named("worker-", WorkerVersion.V4_4));
     }
 
+    /** For tests that every build runs, on the worker of all its other tests. */
+    static List<WorkerVersion> workersOrDefault() {
+        return LINES.isEmpty() ? List.of(WorkerVersion.V4_3) : workers();
+    }
+
     static EnumSet<PostgresVersion> servers() {
         return ALL ? EnumSet.allOf(PostgresVersion.class) : EnumSet.of(named("postgres-", PostgresVersion.V18));
     }

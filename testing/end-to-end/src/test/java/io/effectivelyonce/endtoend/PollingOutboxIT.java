@@ -5,12 +5,15 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.effectivelyonce.endtoend.environment.Connector;
 import io.effectivelyonce.endtoend.environment.Pipeline;
 import io.effectivelyonce.localstack.database.Database;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashSet;
@@ -30,6 +33,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests outbox-source on a worker with exactly-once support, with the table, configuration and cut-overs of its guide. */
 @ExtendWith(SharedPipeline.class)
@@ -114,6 +118,60 @@ class PollingOutboxIT {
 
         assertThat(topic(shop.name()).parts(3))
                 .containsExactlyElementsOf(topic("captured_types").parts(3));
+    }
+
+    @Test
+    void theGuidesCommandsTellWhatWillBePublishedAndThenPublishIt(@TempDir Path folder) throws Exception {
+        createOutbox("polled_commands");
+        insert("sent", "Paid");
+        shop.run("update outbox_event set published_at = now()");
+        insert("first", "Paid");
+        insert("last", "Paid");
+        Files.writeString(
+                folder.resolve("order-outbox.json"),
+                new ObjectMapper().writeValueAsString(Map.of("name", "order-outbox", "config", polling())));
+
+        assertThat(bash(blocks("sh").get(0), folder)).startsWith(blocks("text").get(0));
+        registered.add("order-outbox");
+        bash(blocks("sh").get(1), folder);
+
+        assertThat(keysUntilLast()).containsExactly("first", "last");
+    }
+
+    private String bash(String commands, Path folder) throws Exception {
+        ProcessBuilder bash = new ProcessBuilder("bash", "-o", "pipefail", "-c", commands)
+                .directory(folder.toFile())
+                .redirectErrorStream(true);
+        bash.environment().put("CONNECT", pipeline.stack().connect().url());
+        Process process = bash.start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
+        return output;
+    }
+
+    @Test
+    void aTableWithAStatusAndWithoutAKeyColumnWorksWithTheGuidesOptions() throws Exception {
+        createOutbox("polled_status");
+        shop.run("""
+                drop table outbox_event;
+                create type progress as enum ('pending', 'sent', 'cancelled');
+                create table outbox_event (id uuid primary key default gen_random_uuid(), type text default 'Paid', payload jsonb,
+                  status progress, attempts int, available_at timestamp, created_at timestamptz default clock_timestamp());
+                insert into outbox_event (payload, status, attempts, available_at) values
+                  ('{"orderId": "sent"}', 'sent', 0, null), ('{"orderId": "given up"}', 'pending', 5, null),
+                  ('{"orderId": "later"}', 'pending', 0, '2100-01-01'), ('{"orderId": "cancelled"}', 'cancelled', 0, null),
+                  ('{"orderId": 17}', 'pending', 4, '2020-01-01'), ('{"orderId": "last"}', 'pending', 0, null)""");
+        Map<String, String> config = polling();
+        config.putAll(new ObjectMapper().readValue(blocks("json").get(1), new TypeReference<Map<String, String>>() {}));
+        config.put(TRANSFORM + "table.field.event.key", "payload.orderId");
+        register("status", config);
+
+        assertThat(keysUntilLast()).containsExactly("17", "last");
+        awaitRows(
+                "select payload ->> 'orderId' from outbox_event where status = 'sent' order by 1",
+                "17",
+                "last",
+                "sent");
     }
 
     @Test

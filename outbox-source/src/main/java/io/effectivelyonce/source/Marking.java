@@ -1,0 +1,80 @@
+package io.effectivelyonce.source;
+
+import io.effectivelyonce.core.RepeatedWarning;
+import io.effectivelyonce.source.config.SourceConfig;
+import io.effectivelyonce.source.config.SourceOptions;
+import io.effectivelyonce.source.table.Dialect;
+import io.effectivelyonce.source.table.Outbox;
+import io.effectivelyonce.source.table.ReadRows;
+import io.effectivelyonce.source.table.RowMarker;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.InstantSource;
+import java.util.List;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Marks published rows, and makes sure that the mark has worked: otherwise they would be published without end. */
+final class Marking {
+    private static final Logger LOG = LoggerFactory.getLogger(Marking.class);
+
+    private final RepeatedWarning changed = new RepeatedWarning(InstantSource.system());
+    private final Connection connection;
+    private final Dialect dialect;
+    private final SourceConfig config;
+
+    Marking(Connection connection, Dialect dialect, SourceConfig config) {
+        this.connection = connection;
+        this.dialect = dialect;
+        this.config = config;
+    }
+
+    /**
+     * Marks rows of a batch. It must be the first change of its transaction, which it may begin again.
+     *
+     * @param last whether the stored batch is no longer needed
+     */
+    void mark(Outbox outbox, String batch, ReadRows read, boolean last) throws SQLException {
+        // A server that lacks the batch has lost commits, and gives out the ids of their transactions again.
+        boolean known = last && outbox.state().remove(connection, batch);
+        ReadRows rows = known ? read : read.withoutVersions();
+        RowMarker marker = outbox.marker();
+        int marked = marker.mark(connection, rows);
+        if (!marker.pending(connection, rows.keys()).isEmpty()) {
+            // Either others have changed these rows, or the mark doesn't work. Only the state before the mark tells
+            // which.
+            connection.rollback();
+            dialect.begin(connection);
+            List<List<String>> unchanged = marker.unchanged(connection, rows);
+            marked = marker.mark(connection, rows);
+            refuse(outbox, marker.pending(connection, unchanged));
+            if (last) {
+                outbox.state().remove(connection, batch);
+            }
+        }
+        if (marked < rows.ids().size() && changed.isDue("")) {
+            LOG.warn(
+                    "{} published rows of {} were changed, marked or gone before their mark. Rows that wait under their keys are"
+                            + " published now. That is expected after a failover. If it is repeated, stop the other relay"
+                            + " that reads the table, or whatever updates waiting rows.",
+                    rows.ids().size() - marked,
+                    outbox.table().name());
+        }
+    }
+
+    private void refuse(Outbox outbox, List<List<String>> stillPending) {
+        if (!stillPending.isEmpty()) {
+            throw new ConnectException("Published rows of " + outbox.table().name() + " still wait after "
+                    + (config.deletesAtOnce()
+                            ? "their DELETE"
+                            : "SET " + outbox.table().rows().marking())
+                    + ", and would be published again and again; the first has key " + stillPending.get(0)
+                    + ". Remove the trigger or rule that prevents the change"
+                    + (config.condition().isPresent()
+                            ? ", or make " + SourceOptions.CONDITION + " false for a marked row"
+                            : "")
+                    + "; then restart the task");
+        }
+    }
+}

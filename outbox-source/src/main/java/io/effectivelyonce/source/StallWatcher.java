@@ -1,0 +1,81 @@
+package io.effectivelyonce.source;
+
+import io.effectivelyonce.database.ConnectionFactory;
+import io.effectivelyonce.source.config.SourceConfig;
+import io.effectivelyonce.source.table.StateTables.Note;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** While a task doesn't poll, because it is paused or held up, this keeps the age metric true and notes the cause for the command. */
+final class StallWatcher implements AutoCloseable {
+    /** How long a poll may be overdue, and how often the watcher then looks. */
+    static final Duration PATIENCE = Duration.ofSeconds(4);
+
+    private static final Logger LOG = LoggerFactory.getLogger(StallWatcher.class);
+
+    private final SourceConfig config;
+    private final OutboxConnection database;
+    private final SourceMetrics metrics;
+    private Instant lookedAt = Instant.EPOCH;
+    private boolean noted;
+
+    StallWatcher(SourceConfig config, ConnectionFactory connections, SourceMetrics metrics) {
+        this.config = config;
+        this.database = new OutboxConnection(config, connections);
+        this.metrics = metrics;
+    }
+
+    /**
+     * To be called about once a second.
+     *
+     * @param polledAt the end of the last poll that has worked
+     * @param stall what holds the task up; empty if nothing does
+     */
+    void check(Instant polledAt, Optional<Stall> stall) {
+        Instant now = Instant.now();
+        try {
+            if (now.isBefore(polledAt.plus(config.interval()).plus(PATIENCE))) {
+                note(Optional.empty());
+                database.close();
+            } else if (now.isAfter(lookedAt.plus(PATIENCE))) {
+                lookedAt = now;
+                look(now);
+                note(stall);
+            }
+        } catch (SQLException | ConnectException e) {
+            // the task's own thread reports what is wrong with the database
+            LOG.debug("The watcher could not ask the database: {}", e.getClass().getName());
+            metrics.lookFailed();
+        }
+    }
+
+    private void look(Instant now) throws SQLException {
+        metrics.looked(
+                now,
+                database.run((connection, outbox) ->
+                        outbox.read(connection, new ChangeEvents(config.name(), outbox).rowSchema(), 1).stream()
+                                .findFirst()));
+    }
+
+    private void note(Optional<Stall> stall) throws SQLException {
+        if (noted || stall.isPresent()) {
+            noted = stall.isPresent();
+            database.run((connection, outbox) -> {
+                outbox.state()
+                        .write(connection, Note.STALL, stall.map(Stall::note).orElse(List.of()));
+                return null;
+            });
+        }
+    }
+
+    @Override
+    public void close() {
+        database.close();
+    }
+}

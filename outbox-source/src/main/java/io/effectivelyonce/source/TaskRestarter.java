@@ -1,0 +1,55 @@
+package io.effectivelyonce.source;
+
+import io.effectivelyonce.database.ConnectionFactory;
+import io.effectivelyonce.source.config.SourceConfig;
+import io.effectivelyonce.source.table.StateTables.Note;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.apache.kafka.common.KafkaException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs in the connector, and passes on a task's request for a restart.
+ *
+ * <p>Brokers forget a transactional id that has been silent for a week, and its producer then fails. Only a restart gives a task a new
+ * producer, only the connector can cause one, and it may run on another worker. A heartbeat would need a topic of its own, and would end
+ * when the connector is paused.
+ */
+final class TaskRestarter {
+    private static final Logger LOG = LoggerFactory.getLogger(TaskRestarter.class);
+    private static final long INTERVAL_SECONDS = 5;
+
+    /** A new task removes the request, so it needs no limit of its own. */
+    private static final Duration ANY_AGE = Duration.ofDays(3650);
+
+    private TaskRestarter() {}
+
+    /** Gives the id of the open request to the consumer, every few seconds until the thread is interrupted. */
+    static void run(Map<String, String> configured, Consumer<String> restart) throws InterruptedException {
+        TimeUnit.SECONDS.sleep(INTERVAL_SECONDS);
+        SourceConfig config = SourceConfig.of(configured);
+        try (OutboxConnection database =
+                new OutboxConnection(config, () -> ConnectionFactory.connectThroughPooler(config.connection()))) {
+            while (true) {
+                request(database).forEach(restart);
+                TimeUnit.SECONDS.sleep(INTERVAL_SECONDS);
+            }
+        }
+    }
+
+    private static List<String> request(OutboxConnection database) {
+        try {
+            return database.run((connection, outbox) -> outbox.state().read(connection, Note.RESTART, ANY_AGE));
+        } catch (SQLException | KafkaException e) {
+            // the task reports what is wrong with the database
+            LOG.debug(
+                    "The connector could not ask the database: {}", e.getClass().getName());
+            return List.of();
+        }
+    }
+}

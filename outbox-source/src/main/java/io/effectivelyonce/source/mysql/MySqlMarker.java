@@ -1,0 +1,80 @@
+package io.effectivelyonce.source.mysql;
+
+import static java.util.stream.Collectors.joining;
+
+import io.effectivelyonce.database.Sql;
+import io.effectivelyonce.source.table.OutboxTable;
+import io.effectivelyonce.source.table.ReadRows;
+import io.effectivelyonce.source.table.RowMarker;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Finds rows by their primary keys, a portion at a time. */
+final class MySqlMarker implements RowMarker {
+    private final OutboxTable<MySqlColumn> table;
+    private final PrimaryKey key;
+    private final String change;
+
+    MySqlMarker(OutboxTable<MySqlColumn> table, boolean deletes) {
+        this.table = table;
+        this.key = new PrimaryKey(table);
+        this.change = deletes
+                ? key.delete()
+                : "UPDATE " + key.from() + " SET " + table.rows().marking();
+    }
+
+    /** An expression for the digest of a row. Each value is hashed alone, because collations don't mix and a long text would be null. */
+    static String digest(List<MySqlColumn> columns) {
+        return columns.stream()
+                .map(column -> "ifnull(sha2(" + column.selected() + ", 256), '')")
+                .collect(joining(", ", "left(sha2(concat_ws(',', ", "), 256), 24)"));
+    }
+
+    @Override
+    public int mark(Connection connection, ReadRows rows) throws SQLException {
+        return PrimaryKey.change(connection, change + " WHERE ", asRead(rows));
+    }
+
+    @Override
+    public List<List<String>> unchanged(Connection connection, ReadRows rows) throws SQLException {
+        return keys(connection, asRead(rows));
+    }
+
+    @Override
+    public List<List<String>> pending(Connection connection, List<List<String>> keys) throws SQLException {
+        return keys(connection, pending(keys));
+    }
+
+    private List<PrimaryKey.Condition> pending(List<List<String>> keys) {
+        return key.conditions(keys).stream()
+                .map(portion -> portion.and(table.rows().pending(), List.of()))
+                .toList();
+    }
+
+    private List<PrimaryKey.Condition> asRead(ReadRows rows) {
+        if (!rows.hasDigests()) {
+            return pending(rows.keys());
+        }
+        String digest = table.columns(rows.columns()).map(MySqlMarker::digest).orElse("NULL");
+        return PrimaryKey.portions(rows.ids()).stream()
+                .map(ids -> key.condition(ids.stream().map(ReadRows.Id::key).toList())
+                        .and(
+                                "cast(" + digest + " AS binary) IN (" + Sql.repeated(ids.size(), "?") + ")",
+                                ids.stream().map(ReadRows.Id::digest).toList()))
+                .toList();
+    }
+
+    private List<List<String>> keys(Connection connection, List<PrimaryKey.Condition> portions) throws SQLException {
+        List<List<String>> keys = new ArrayList<>();
+        for (PrimaryKey.Condition portion : portions) {
+            keys.addAll(Sql.query(
+                    connection,
+                    "SELECT " + table.keySelected() + " FROM " + key.from() + " WHERE " + portion.sql(),
+                    table::readKey,
+                    portion.arguments().toArray()));
+        }
+        return keys;
+    }
+}

@@ -1,0 +1,116 @@
+package io.effectivelyonce.source.table;
+
+import static java.util.stream.Collectors.joining;
+
+import io.effectivelyonce.source.config.OptionException;
+import io.effectivelyonce.source.config.SourceConfig;
+import io.effectivelyonce.source.config.SourceOptions;
+import io.effectivelyonce.source.config.SqlFragment;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Which rows are to be published, and how they are marked, in SQL. A row is <i>pending</i> if it has no mark and meets the user's
+ * condition, and it <i>waits</i> if it is also due.
+ *
+ * @param mark the column that marks published rows
+ * @param due the column with the time from which a row may be published
+ */
+public record PendingRows<C extends Column>(
+        Optional<C> mark, Optional<SqlFragment> condition, Optional<SqlFragment> assignments, Optional<C> due) {
+    private static final String FOR_A_STATUS =
+            ". For a status, leave this option out, and set " + SourceOptions.CONDITION
+                    + " (such as status = 'pending') and " + SourceOptions.ASSIGNMENTS + " (such as status = 'sent')";
+
+    /** Throws {@link OptionException} if the columns don't fit the configuration. */
+    static <C extends Column> PendingRows<C> of(List<C> columns, SourceConfig config) {
+        Optional<C> due = config.dueColumn().map(name -> OutboxTable.find(columns, SourceOptions.DUE, name));
+        if (due.isPresent() && !due.get().isTimestamp()) {
+            throw new OptionException(
+                    SourceOptions.DUE,
+                    "column " + due.get().name() + " is no timestamp; compare it with the time in "
+                            + SourceOptions.CONDITION + " instead");
+        }
+        PendingRows<C> rows = new PendingRows<>(mark(columns, config), config.condition(), config.assignments(), due);
+        if (!config.deletesAtOnce()) {
+            rows.checkMarking(columns, config);
+        }
+        return rows;
+    }
+
+    private static <C extends Column> Optional<C> mark(List<C> columns, SourceConfig config) {
+        Optional<String> name = config.publishedColumn();
+        Optional<C> mark = name.flatMap(wanted -> OutboxTable.named(columns, wanted));
+        if (name.isPresent() && mark.isEmpty() && !config.mayLackPublishedColumn()) {
+            throw new OptionException(
+                    SourceOptions.PUBLISHED, OutboxTable.noSuchColumn(columns, name.get()) + FOR_A_STATUS);
+        }
+        if (mark.isPresent()
+                && !mark.get().isBoolean()
+                && !(mark.get().isTimestamp() && mark.get().nullable())) {
+            throw new OptionException(
+                    SourceOptions.PUBLISHED,
+                    "column " + name.get() + " must be a boolean or a timestamp that allows null" + FOR_A_STATUS);
+        }
+        return mark;
+    }
+
+    private void checkMarking(List<C> columns, SourceConfig config) {
+        if (mark.isEmpty() && columns.stream().noneMatch(column -> tests(column) && sets(column))) {
+            throw new OptionException(
+                    SourceOptions.ASSIGNMENTS,
+                    "must set a column that " + SourceOptions.CONDITION
+                            + " tests, or each row would be published again and again");
+        }
+        if (config.deletesLater() && mark.filter(Column::isTimestamp).isEmpty()) {
+            throw new OptionException(
+                    SourceOptions.RETENTION,
+                    mark.map(flag -> "the boolean " + flag.name()).orElse("a status")
+                            + " doesn't say when a row was published; name a timestamp in " + SourceOptions.PUBLISHED
+                            + ", or set -1 or 0");
+        }
+    }
+
+    /** Whether the column is the mark, or in the user's condition. */
+    public boolean tests(Column column) {
+        return mark.filter(column::equals).isPresent()
+                || condition.filter(text -> text.mentions(column.name())).isPresent();
+    }
+
+    boolean sets(Column column) {
+        return assignments.filter(text -> text.assigns(column.name())).isPresent();
+    }
+
+    public String pending() {
+        return all(condition.stream());
+    }
+
+    public String waiting() {
+        return pending() + due.map(column -> " AND " + column.isDue()).orElse("");
+    }
+
+    /** The part of {@link #pending} that a partial index can have. */
+    public String indexable(List<String> columns) {
+        return all(conjuncts().stream().filter(part -> part.dependsOnlyOn(columns)));
+    }
+
+    public List<SqlFragment> conjuncts() {
+        return condition.map(SqlFragment::conjuncts).orElse(List.of());
+    }
+
+    private String all(Stream<SqlFragment> conditions) {
+        String all = Stream.concat(
+                        mark.map(Column::isUnmarked).stream(), conditions.map(part -> "(" + part.text() + ")"))
+                .collect(joining(" AND "));
+        return all.isEmpty() ? "true" : all;
+    }
+
+    /** What follows SET in the statement that marks rows. */
+    public String marking() {
+        return Stream.concat(
+                        assignments.map(SqlFragment::text).stream(),
+                        mark.filter(column -> !sets(column)).map(Column::marking).stream())
+                .collect(joining(", "));
+    }
+}

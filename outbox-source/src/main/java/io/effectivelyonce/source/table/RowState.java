@@ -1,0 +1,13 @@
+package io.effectivelyonce.source.table;
+
+/** What a row of the outbox is to the source. */
+public enum RowState {
+    /** It will be published. */
+    WAITING,
+    /** It will be published when its time has come. */
+    NOT_DUE,
+    /** Its mark is set, by this source or by another relay. */
+    MARKED,
+    /** It doesn't meet the user's condition. Where a status is the only mark, published rows are among these. */
+    EXCLUDED
+}

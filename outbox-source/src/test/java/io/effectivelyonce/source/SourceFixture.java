@@ -1,0 +1,76 @@
+package io.effectivelyonce.source;
+
+import static java.util.stream.Collectors.joining;
+
+import io.effectivelyonce.localstack.DatabaseExtension;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.config.ConfigValue;
+
+/** Validates and starts the source on a test's database. Options are keys and values in turn. */
+abstract class SourceFixture {
+    static final String ROUTER = "io.effectivelyonce.outbox.OutboxEventRouter";
+
+    final DatabaseExtension database;
+
+    SourceFixture(DatabaseExtension database) {
+        this.database = database;
+    }
+
+    static String[] with(String[] options, String... more) {
+        return Stream.concat(Stream.of(options), Stream.of(more)).toArray(String[]::new);
+    }
+
+    /** What validation tells besides problems. */
+    final List<String> notes(String... options) {
+        return new PollingOutboxSourceConnector()
+                .validate(SourceHarness.config(database, options)).configValues().stream()
+                        .flatMap(value -> value.recommendedValues().stream())
+                        .map(Object::toString)
+                        .toList();
+    }
+
+    /** The statements that validation recommends. */
+    final List<String> advice(String... options) {
+        return notes(options).stream()
+                .flatMap(text ->
+                        Pattern.compile("Run: (.+?)(, which|$)").matcher(text).results())
+                .map(found -> found.group(1))
+                .toList();
+    }
+
+    final String tableProblem(String... options) {
+        return problems(options).get("table.name");
+    }
+
+    final Map<String, String> problems(String... options) {
+        return new PollingOutboxSourceConnector()
+                .validate(SourceHarness.config(database, options)).configValues().stream()
+                        .filter(value -> !value.errorMessages().isEmpty())
+                        .collect(
+                                Collectors.toMap(ConfigValue::name, value -> String.join("; ", value.errorMessages())));
+    }
+
+    final SourceHarness start(String... options) {
+        return new SourceHarness(SourceHarness.config(database, options), Map.of());
+    }
+
+    /** The URL of a proxy, which can read the traffic. */
+    String url(int port) {
+        return database.server().jdbcUrl(port, database.name());
+    }
+
+    /** Inserts rows in one transaction, each with its own statement. */
+    final void insert(String... types) {
+        database.run(Stream.of(types)
+                .map(type -> "insert into outbox_event (type) values ('" + type + "');")
+                .collect(joining("", "begin;", "commit")));
+    }
+
+    final List<String> unpublished() {
+        return database.rows("select type from outbox_event where published_at is null order by type");
+    }
+}
