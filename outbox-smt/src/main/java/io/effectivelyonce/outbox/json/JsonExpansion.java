@@ -39,7 +39,7 @@ public sealed interface JsonExpansion permits SchemaJsonExpansion, SchemalessJso
     int DEEPEST = 200;
 
     /** A factory of parsers that limit the nesting depth. */
-    static JsonFactory factory() {
+    private static JsonFactory factory() {
         return JsonFactory.builder()
                 .enable(StreamReadFeature.USE_FAST_DOUBLE_PARSER)
                 .streamReadConstraints(
@@ -57,7 +57,7 @@ public sealed interface JsonExpansion permits SchemaJsonExpansion, SchemalessJso
     }
 
     /** Refuses other text without parsing it. */
-    static void requireDocument(String text) {
+    private static void requireDocument(String text) {
         if (!text.startsWith("{") && !text.startsWith("[")) {
             throw new UnusableJsonException("the text doesn't start with an object or an array");
         }

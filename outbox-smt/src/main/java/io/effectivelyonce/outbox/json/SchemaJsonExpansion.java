@@ -19,27 +19,19 @@ public final class SchemaJsonExpansion implements JsonExpansion {
     private final FieldNameAdjuster names;
     private final JsonShape.MixedNumbers mixedNumbers;
     private final ObjectMapper json = JsonExpansion.strict();
-    private final KnownShapeParser knownShapes;
 
     public SchemaJsonExpansion(
             JsonSchemaBuilder schemas, FieldNameAdjuster names, JsonShape.MixedNumbers mixedNumbers) {
         this.schemas = schemas;
         this.names = names;
         this.mixedNumbers = mixedNumbers;
-        this.knownShapes = new KnownShapeParser(names);
     }
 
     @Override
     public SchemaAndValue expand(String name, String text) {
-        JsonExpansion.requireDocument(text);
-        return knownShapes.expand(name, text).orElseGet(() -> expandWhole(name, text));
-    }
-
-    private SchemaAndValue expandWhole(String name, String text) {
         JsonNode document = JsonExpansion.parse(json, text);
         JsonShape shape = JsonShape.of(document, names, mixedNumbers);
         Schema schema = schemas.of(name, shape);
-        knownShapes.remember(name, text, shape, schema);
         return new SchemaAndValue(schema, value(document, schema));
     }
 
