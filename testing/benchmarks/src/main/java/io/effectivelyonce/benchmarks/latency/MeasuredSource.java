@@ -38,7 +38,7 @@ final class MeasuredSource {
     private int next;
 
     /** Registers the sample for the database, and sends a second of events, so that Debezium is past its snapshot. */
-    MeasuredSource(LocalStack stack, Database shop, Path sample) throws Exception {
+    MeasuredSource(LocalStack stack, Database shop, Path sample, Map<String, String> options) throws Exception {
         this.name = shop.name();
         this.stack = stack;
         this.rest = stack.connect().rest();
@@ -46,6 +46,7 @@ final class MeasuredSource {
         ObjectMapper json = new ObjectMapper();
         Map<String, String> config = json.convertValue(
                 json.readTree(sample.toFile()).path("config"), new TypeReference<LinkedHashMap<String, String>>() {});
+        config.putAll(options);
         config.replace("database.dbname", name);
         config.replace("connection.url", shop.jdbcUrl());
         config.put("transforms.outbox.route.topic.replacement", name);

@@ -18,7 +18,7 @@ import picocli.CommandLine.Mixin;
 /** Measures the samples of outbox-source and of Debezium on one worker with exactly-once support. */
 @Command(
         name = "bench source",
-        description = "Measures outbox-source beside Debezium: a backlog, the delay, and a table of marked rows.")
+        description = "Measures outbox-source beside Debezium: a backlog, also with a status column, the delay, and a table of marked rows.")
 public final class SourceBench implements Callable<Integer> {
     /** The table is unlogged and gets its indexes last, because loading would otherwise take minutes. */
     private static final String HISTORY = """
@@ -29,6 +29,16 @@ public final class SourceBench implements Callable<Integer> {
             alter table outbox add primary key (id), alter id set default nextval('numbers'), alter seq set default nextval('numbers');
             create index on outbox (seq) where published_at is null;
             analyze outbox""";
+
+    /** The sample's table with a status and a time beside it, as half of all outboxes have. */
+    private static final String STATUS = """
+            create type progress as enum ('pending', 'sent', 'failed');
+            alter table outbox add status progress not null default 'pending';
+            drop index outbox_seq_idx;
+            create index on outbox (seq) where published_at is null and status = 'pending'""";
+
+    private static final Map<String, String> STATUS_OPTIONS =
+            Map.of("pending.condition", "status = 'pending'", "published.assignments", "status = 'sent'");
 
     @Mixin
     private BenchmarkOptions options;
@@ -56,13 +66,16 @@ public final class SourceBench implements Callable<Integer> {
 
     private Report measure(LocalStack stack) throws Exception {
         String shop = Files.readString(sample("sql/shop.sql"));
+        String polled = shop + Files.readString(sample("polling/outbox.sql"));
         List<MeasuredSource> sources = List.of(
                 source(stack, "debezium", shop),
-                source(stack, "polling", shop + Files.readString(sample("polling/outbox.sql"))));
+                source(stack, "polling", polled),
+                source(stack, "polling_status", polled + STATUS));
         Report report = new Report("source", options.quick() ? "quick" : "full", drainRates(sources));
         report.ratio("drain_vs_debezium", "polling", "debezium");
+        report.ratio("drain_status_vs_debezium", "polling_status", "debezium");
 
-        Map<String, List<Double>> delays = delays(sources);
+        Map<String, List<Double>> delays = delays(sources.subList(0, 2));
         int marked = options.quick() ? 200_000 : 10_000_000;
         delays.putAll(delays(List.of(
                 source(stack, "marked_0", HISTORY.formatted(0)),
@@ -112,7 +125,8 @@ public final class SourceBench implements Callable<Integer> {
         Database shop = stack.postgres().database(name);
         shop.run(tables);
         return new MeasuredSource(
-                stack, shop, sample(name.equals("debezium") ? "source-outbox.json" : "polling/source-outbox.json"));
+                stack, shop, sample(name.equals("debezium") ? "source-outbox.json" : "polling/source-outbox.json"),
+ name.endsWith("_status") ? STATUS_OPTIONS : Map.of());
     }
 
     private Path sample(String file) {
