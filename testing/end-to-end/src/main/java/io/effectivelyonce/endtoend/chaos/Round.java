@@ -58,7 +58,7 @@ final class Round {
         try (Environment environment = Environment.ofFaultRun(checkout, folder, source);
                 ShopRun run = ShopRun.ofFaultRun(environment, new Random(seed))) {
             environment.awaitFlow();
-            strikeAll(run, log);
+            strikeAll(run, source, log);
             log.tell("No more faults; " + run.load().committed()
                     + " events so far. Waiting until nothing moves any more");
             run.load().close();
@@ -75,13 +75,17 @@ final class Round {
         }
     }
 
-    private void strikeAll(ShopRun run, RunLog log) {
+    private void strikeAll(ShopRun run, OutboxSource source, RunLog log) {
         long end = System.nanoTime() + limit.toNanos();
         for (int i = 0; i < steps.size() && System.nanoTime() - end < 0; i++) {
             Schedule.Step step = steps.get(i);
             run.keepFor(step.pause());
             log.tell("%3d/%d  %s".formatted(i + 1, steps.size(), step.fault().description()));
-            strike(step.fault(), run, log);
+            if (step.fault().fits(source)) {
+                strike(step.fault(), run, log);
+            } else {
+                log.tell("         ... is left out with this source");
+            }
         }
         Fault last = Schedule.last(seed);
         log.tell("   last  " + last.description());

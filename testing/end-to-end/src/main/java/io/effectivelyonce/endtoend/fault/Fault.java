@@ -1,5 +1,6 @@
 package io.effectivelyonce.endtoend.fault;
 
+import io.effectivelyonce.endtoend.environment.OutboxSource;
 import java.util.Optional;
 
 /**
@@ -16,6 +17,11 @@ public interface Fault {
     /** Why the fault can't happen on this machine; empty if it can. */
     default Optional<String> reasonToSkip() {
         return Optional.empty();
+    }
+
+    /** Whether the fault belongs in a run with this source. */
+    default boolean fits(OutboxSource source) {
+        return true;
     }
 
     /**

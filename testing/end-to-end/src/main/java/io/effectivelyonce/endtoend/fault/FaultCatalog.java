@@ -62,6 +62,7 @@ public final class FaultCatalog {
         kinds.add(random -> new ShutDownImmediately(RandomParameters.moment(random)));
         kinds.add(random -> new FailOverBusinessDatabase(1 + random.nextInt(20)));
         kinds.add(random -> new TooManyRequests(RandomParameters.seconds(random, 1, 4)));
+        kinds.add(random -> new FailOverShopDatabase(1 + random.nextInt(15)));
         for (MailTrouble trouble : MailTrouble.values()) {
             kinds.add(random -> new TroubleMailProviders(trouble, RandomParameters.seconds(random, 1, 4)));
         }

@@ -33,6 +33,12 @@ class ChaosIT {
 
     @Test
     @Tag("slow")
+    void whenTheShopsDatabaseFailsOverNewRowsUnderOldKeysArePublished() throws SQLException, IOException {
+        assertHolds(OutboxSource.POLLING, "shop database fails over and gives out keys again");
+    }
+
+    @Test
+    @Tag("slow")
     void underTheHardestFaultsNothingIsLostDoubledOrWrong() throws SQLException, IOException {
         assertHolds(
                 OutboxSource.DEBEZIUM,

@@ -31,7 +31,7 @@ public abstract class Standby implements AutoCloseable {
     /** Applies all that the primary has committed so far, and then stops receiving: a failover loses every later commit. */
     public abstract void fallBehind() throws SQLException;
 
-    /** Makes the standby accept writes at its own port. The primary isn't touched. */
+    /** Makes the standby accept writes at its own port. The primary isn't touched. It can be repeated. */
     public abstract void promote() throws SQLException;
 
     /** Kills the primary and promotes the standby, whose data are then served at the primary's port, as behind a floating address. */

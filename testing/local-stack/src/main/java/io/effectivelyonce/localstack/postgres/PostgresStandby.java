@@ -21,7 +21,7 @@ final class PostgresStandby extends Standby {
 
     @Override
     public void promote() throws SQLException {
-        ask("select pg_promote(false)");
+        ask("select pg_promote(false) where pg_is_in_recovery()");
         await("select (not pg_is_in_recovery())::int");
     }
 }
