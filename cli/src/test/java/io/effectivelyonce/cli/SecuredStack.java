@@ -99,7 +99,7 @@ final class SecuredStack implements AutoCloseable {
                     .properties(worker)
                     .andJvm("-Djava.security.auth.login.config=" + jaas)
                     .secured(trust, USER, PASSWORD);
-            List.of("dedupe-jdbc-sink", "es-versioned-sink", "idempotent-http-sink")
+            List.of("outbox-smt", "outbox-source", "dedupe-jdbc-sink", "es-versioned-sink", "idempotent-http-sink")
                     .forEach(module -> settings.plugin(archive(module, ".zip")));
         };
     }

@@ -167,14 +167,9 @@ class StatusIT extends AbstractCommandIT {
     }
 
     @Test
-    void showsTheBacklogOfAPolledOutbox() throws Exception {
+    void showsTheAdviceOnAPolledOutbox() throws Exception {
         polledOutbox();
         run("status " + configFile()).exits(0).prints("idle", "IDENTITY", "CONCURRENTLY");
-
-        sql("insert into NAME (id, created_at) values (gen_random_uuid(), now())");
-        run("status " + configFile()).exits(0).prints("moving");
-        sql("update NAME set created_at = now() - interval '1 hour'");
-        run("status " + configFile()).exits(1).prints("behind", "1 unpublished row");
     }
 
     @Test

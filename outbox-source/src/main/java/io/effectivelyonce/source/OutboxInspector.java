@@ -105,6 +105,11 @@ public final class OutboxInspector implements AutoCloseable {
         return Stall.of(database.run((connection, outbox) -> outbox.state().read(connection, Note.STALL, NOTE_AGE)));
     }
 
+    /** Why a task of this connector couldn't use the source's own tables. */
+    public Optional<String> problem() throws SQLException {
+        return database.run((connection, outbox) -> outbox.state().problem(connection));
+    }
+
     /** Within this time a running task either marks the next row or notes why it can't. */
     public Duration reactionTime() {
         return config.interval().multipliedBy(2).plus(StallWatcher.PATIENCE).plus(LOOK);
@@ -120,9 +125,15 @@ public final class OutboxInspector implements AutoCloseable {
         search(table -> RowSearch.oneOf(table.column(idColumn()), ids), consumer);
     }
 
-    /** The same for the rows with one of these values in a column. */
-    public void withValues(String column, Collection<String> values, Consumer<Entry> consumer) throws SQLException {
-        search(table -> RowSearch.oneOf(table.column(column), values), consumer);
+    /** The same for the rows with this record key. Where that is a field of a JSON column, they are all rows that have the text there. */
+    public void withKey(String key, Consumer<Entry> consumer) throws SQLException {
+        String path =
+                config.router().map(router -> router.column(RouterOptions.KEY)).orElse("");
+        search(
+                table -> table.column(path).isPresent()
+                        ? RowSearch.oneOf(table.column(path), List.of(key))
+                        : RowSearch.containing(table.column(path.split("\\.", 2)[0]), key),
+                consumer);
     }
 
     private void search(Function<OutboxTable<?>, RowSearch> choice, Consumer<Entry> consumer) throws SQLException {

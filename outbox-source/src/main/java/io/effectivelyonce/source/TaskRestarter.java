@@ -1,6 +1,7 @@
 package io.effectivelyonce.source;
 
 import io.effectivelyonce.database.ConnectionFactory;
+import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.source.config.SourceConfig;
 import io.effectivelyonce.source.table.StateTables.Note;
 import java.sql.SQLException;
@@ -23,6 +24,7 @@ import org.slf4j.LoggerFactory;
 final class TaskRestarter {
     private static final Logger LOG = LoggerFactory.getLogger(TaskRestarter.class);
     private static final long INTERVAL_SECONDS = 5;
+    private static final long MINUTES_AFTER_REFUSAL = 10;
 
     /** A new task removes the request, so it needs no limit of its own. */
     private static final Duration ANY_AGE = Duration.ofDays(3650);
@@ -36,16 +38,24 @@ final class TaskRestarter {
         try (OutboxConnection database =
                 new OutboxConnection(config, () -> ConnectionFactory.connectThroughPooler(config.connection()))) {
             while (true) {
-                request(database).forEach(restart);
+                request(database, config).forEach(restart);
                 TimeUnit.SECONDS.sleep(INTERVAL_SECONDS);
             }
         }
     }
 
-    private static List<String> request(OutboxConnection database) {
+    private static List<String> request(OutboxConnection database, SourceConfig config) throws InterruptedException {
         try {
             return database.run((connection, outbox) -> outbox.state().read(connection, Note.RESTART, ANY_AGE));
         } catch (SQLException | KafkaException e) {
+            if (e instanceof SQLException refusal
+                    && SqlStateClassifier.beforeAnyRecord(config.connection().kind(), "connecting", refusal)
+                            .refusesLogin()) {
+                // unlike a task, a connector can't read its configuration again
+                LOG.warn("The database refuses the connector's own login, so it can't restart its task after a silence."
+                        + " If the password has changed, restart the connector.");
+                TimeUnit.MINUTES.sleep(MINUTES_AFTER_REFUSAL);
+            }
             // the task reports what is wrong with the database
             LOG.debug(
                     "The connector could not ask the database: {}", e.getClass().getName());

@@ -243,6 +243,27 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
     }
 
     @Test
+    void theAdviceOnADueColumnAndOnTheCleanupCanBeFollowed() throws Exception {
+        run(RAILS + "; insert into outbox_event (type, available_at) values ('later', '2037-01-01'), ('now', null);"
+                + " create index own on outbox_event (status, sent_at, id, available_at)");
+        String[] options = follow(
+                "when a row is due",
+                "order.column",
+                "id",
+                "pending.condition",
+                "status = 0",
+                "published.assignments",
+                "status = 1",
+                "published.column",
+                "sent_at",
+                "published.retention.ms",
+                "60000");
+        assertThat(notes(options)).anyMatch(note -> note.startsWith("Each cleanup"));
+
+        assertThat(publish("type", options)).containsExactly("now");
+    }
+
+    @Test
     void aMarkThatLeavesTheConditionTrueStopsTheTask() throws Exception {
         run(RAILS + "; insert into outbox_event (type) values ('a')");
         try (SourceHarness source =

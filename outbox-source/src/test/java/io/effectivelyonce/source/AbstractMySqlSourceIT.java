@@ -47,6 +47,11 @@ abstract class AbstractMySqlSourceIT extends AbstractSourceIT {
     }
 
     @Override
+    String dropThatTrigger() {
+        return "drop trigger undo_mark";
+    }
+
+    @Override
     String triggerThatUndoesTheMark() {
         return "create trigger undo_mark before update on outbox_event for each row"
                 + " set new.published_at = null, new.aggregate_id = uuid()";

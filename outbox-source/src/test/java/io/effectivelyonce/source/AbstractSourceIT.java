@@ -240,6 +240,9 @@ abstract class AbstractSourceIT extends SourceFixture {
                     .hasMessageFindingMatch("01234567.+abcdef] .+ has 10.. bytes, more than batch.max.bytes");
         }
         assertThat(unpublished()).containsExactly("e", "ü".repeat(500));
+        try (SourceHarness raised = start("batch.max.bytes", "2000")) {
+            assertThat(raised.drain()).containsExactly("ü".repeat(500), "e");
+        }
     }
 
     @ParameterizedTest
@@ -268,6 +271,8 @@ abstract class AbstractSourceIT extends SourceFixture {
     /** A trigger that keeps every row of the outbox unmarked. */
     abstract String triggerThatUndoesTheMark();
 
+    abstract String dropThatTrigger();
+
     @Test
     void aMarkThatDoesNotWorkStopsTheTaskAndItsSuccessorRepeatsNothing() throws Exception {
         insert("a", "b");
@@ -280,6 +285,11 @@ abstract class AbstractSourceIT extends SourceFixture {
         }
         try (SourceHarness next = new SourceHarness(SourceHarness.config(database), offset)) {
             assertThatThrownBy(next::poll).hasMessageContaining("still wait");
+        }
+        database.run(dropThatTrigger());
+        insert("c");
+        try (SourceHarness restarted = new SourceHarness(SourceHarness.config(database), offset)) {
+            assertThat(restarted.drain()).containsExactly("c");
         }
     }
 
@@ -339,6 +349,19 @@ abstract class AbstractSourceIT extends SourceFixture {
         assertThat(all).map(OutboxInspector.Entry::id).hasSize(451).doesNotHaveDuplicates();
         assertThat(all).filteredOn(row -> row.state() == RowState.WAITING).hasSize(450);
         assertThat(chosen).map(row -> row.id() + " " + row.state()).containsExactly(id + " MARKED");
+    }
+
+    @Test
+    void rowsWhoseMarksAreRemovedArePublishedAgainInTheirOrder() throws Exception {
+        insert("a", "b");
+        try (SourceHarness source = start()) {
+            source.drain();
+            insert("waiting");
+            database.run(
+                    "update outbox_event set published_at = null where published_at between '2020-01-01 09:31' and '2037-01-01 09:32'");
+
+            assertThat(source.drain()).containsExactly("a", "b", "waiting");
+        }
     }
 
     @Test

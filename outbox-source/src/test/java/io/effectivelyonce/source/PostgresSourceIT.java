@@ -50,6 +50,11 @@ class PostgresSourceIT extends AbstractSourceIT {
     }
 
     @Override
+    String dropThatTrigger() {
+        return "drop trigger skip on outbox_event";
+    }
+
+    @Override
     String triggerThatUndoesTheMark() {
         return """
                 create function skip() returns trigger language plpgsql as 'begin return null; end';
@@ -266,13 +271,18 @@ class PostgresSourceIT extends AbstractSourceIT {
     }
 
     @Test
-    void theRecommendedStatementsRunAndEndTheAdvice() {
+    void theRecommendedStatementsRunAndEndTheAdvice() throws Exception {
+        insert("a", "b");
         assertThat(advice()).hasSize(2).first().satisfies(postgres::run);
         postgres.run("alter table outbox_event alter seq set cache 50");
         String[] options = {"order.column", "seq", "published.retention.ms", "1000"};
         assertThat(advice(options)).hasSize(3).allSatisfy(postgres::run);
 
         assertThat(advice(options)).isEmpty();
+        insert("c");
+        try (SourceHarness source = start(options)) {
+            assertThat(source.drain()).containsExactly("a", "b", "c");
+        }
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.effectivelyonce.cli.command;
 
 import io.effectivelyonce.cli.kafka.TopicReader;
+import io.effectivelyonce.cli.outbox.Outboxes;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
@@ -24,7 +25,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "trace",
-        description = "Says what has become of an event in each sink that reads it.",
+        description = "Says what has become of an event in a polled outbox, and in each sink that reads it.",
         footer = {
             "  effectively-once trace --key order-17",
             "  effectively-once trace sink-emails \\%n    --id 0197a3f0-7c1e-7d2a-9b44-3f5a6b7c8d9e --since 2d"
@@ -47,7 +48,8 @@ final class TraceCommand extends AbstractCommand {
     @Override
     int run(Cluster cluster, Report report) {
         search.requireChoice();
-        List<Sink> sinks = cluster.sinks(connectors);
+        Outboxes outboxes = new Outboxes(cluster, connectors, search, report);
+        List<Sink> sinks = outboxes.sinks();
         Map<Source, List<Events>> readers = new HashMap<>();
         for (Sink sink : sinks) {
             List<Source> sources = sources(sink);
@@ -67,9 +69,17 @@ final class TraceCommand extends AbstractCommand {
                                     .toList())));
         }
         report.table("events", rows);
+        if (rows.isEmpty() && outboxes.exitCode().isPresent()) {
+            return outboxes.exitCode().get();
+        }
         if (rows.isEmpty()) {
             report.note("No such event is in "
-                    + found.keySet().stream().map(Source::topic).sorted().toList()
+                    + (sinks.isEmpty()
+                            ? "the outbox"
+                            : found.keySet().stream()
+                                    .map(Source::topic)
+                                    .sorted()
+                                    .toList())
                     + ". It has expired, or the source has not published it: see status.");
         }
         // each failure has one row

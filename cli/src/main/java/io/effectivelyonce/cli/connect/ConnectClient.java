@@ -2,6 +2,7 @@ package io.effectivelyonce.cli.connect;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.effectivelyonce.cli.kafka.Place;
 import io.effectivelyonce.cli.output.CommandException;
 import java.net.URLEncoder;
@@ -53,6 +54,16 @@ public final class ConnectClient {
                 .valueStream()
                 .filter(plugin -> plugin.path("class").asText().equals(className))
                 .map(plugin -> plugin.path("version").asText())
+                .toList();
+    }
+
+    /** The topics that a connector has used, as far as Connect has tracked them. */
+    public List<String> topics(String name) {
+        return http.get(path(name, "topics"))
+                .path(name)
+                .path("topics")
+                .valueStream()
+                .map(JsonNode::asText)
                 .toList();
     }
 

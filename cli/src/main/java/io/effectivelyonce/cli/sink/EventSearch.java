@@ -70,6 +70,10 @@ public final class EventSearch {
         return places.contains(event.place()) || (!ids.isEmpty() && hasId(event.raw(), List.of(sink)));
     }
 
+    public Set<String> keys() {
+        return keys;
+    }
+
     public Instant since() {
         return since;
     }

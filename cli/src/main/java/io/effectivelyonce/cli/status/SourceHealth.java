@@ -1,33 +1,30 @@
 package io.effectivelyonce.cli.status;
 
 import io.effectivelyonce.cli.connect.Connector;
-import io.effectivelyonce.cli.connect.Plugins;
 import io.effectivelyonce.cli.connect.WorkerConfig;
+import io.effectivelyonce.cli.outbox.Outboxes;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.SqlStateClassifier;
-import io.effectivelyonce.source.OutboxStatus;
-import io.effectivelyonce.source.PollingOutboxSourceConnector;
 import java.sql.SQLException;
-import java.time.Duration;
-import java.time.Instant;
 import org.apache.kafka.common.KafkaException;
 
 /** The health of a connector that is none of our sinks. A source stays RUNNING while it retries, so its database is asked. */
 public final class SourceHealth {
-    private static final Duration OVERDUE = Duration.ofMinutes(2);
-
     private SourceHealth() {}
 
     public static Health of(Connector connector, WorkerConfig worker) {
-        return ConnectHealth.of(connector).orElseGet(() -> inDatabase(connector, worker));
+        return ConnectHealth.of(connector)
+                .map(reported ->
+                        Outboxes.isPolled(connector) ? new OutboxHealth(connector, worker).halted(reported) : reported)
+                .orElseGet(() -> inDatabase(connector, worker));
     }
 
     private static Health inDatabase(Connector connector, WorkerConfig worker) {
         try {
-            if (Plugins.names(connector.className(), PollingOutboxSourceConnector.class, "Connector")) {
-                return backlog(OutboxStatus.read(worker.resolve(connector.config())));
+            if (Outboxes.isPolled(connector)) {
+                return new OutboxHealth(connector, worker).running();
             }
             return DebeziumHealth.of(connector, worker).orElseGet(() -> Health.of(Health.State.RUNNING, "", ""));
         } catch (SQLException e) {
@@ -58,20 +55,5 @@ public final class SourceHealth {
                         "correct the secret or the user's rights, or ask from a worker's machine");
             default -> Health.of(Health.State.STUCK, failure.getMessage(), "repair that, and see the worker's log");
         };
-    }
-
-    private static Health backlog(OutboxStatus outbox) {
-        String advice = String.join(". ", outbox.advice());
-        if (outbox.unpublished() == 0) {
-            return Health.of(Health.State.IDLE, advice, "").withLag(0);
-        }
-        String line = outbox.line() + (advice.isEmpty() ? "" : ". " + advice);
-        return outbox.oldest()
-                .map(age -> age.compareTo(OVERDUE) > 0
-                        ? Health.of(Health.State.BEHIND, line, "if the lag doesn't fall, see the worker's log")
-                                .beginning(Instant.now().minus(age))
-                        : Health.of(Health.State.MOVING, line, ""))
-                .orElseGet(() -> Health.of(Health.State.RUNNING, line, ""))
-                .withLag(outbox.unpublished());
     }
 }

@@ -49,6 +49,12 @@ public final class RowSearch {
                 arguments);
     }
 
+    /** The rows that have this text somewhere in the column; none without the column. */
+    public static RowSearch containing(Optional<? extends Column> column, String text) {
+        return column.map(known -> new RowSearch("position(? IN " + known.selected() + ") > 0", List.of(text)))
+                .orElseGet(() -> new RowSearch("false", List.of()));
+    }
+
     public boolean hasEnded() {
         return ended;
     }

@@ -18,7 +18,8 @@ import picocli.CommandLine.Mixin;
 /** Measures the samples of outbox-source and of Debezium on one worker with exactly-once support. */
 @Command(
         name = "bench source",
-        description = "Measures outbox-source beside Debezium: a backlog, also with a status column, the delay, and a table of marked rows.")
+        description =
+                "Measures outbox-source beside Debezium: a backlog, also with a status column, the delay, and a table of marked rows.")
 public final class SourceBench implements Callable<Integer> {
     /** The table is unlogged and gets its indexes last, because loading would otherwise take minutes. */
     private static final String HISTORY = """
@@ -125,8 +126,10 @@ public final class SourceBench implements Callable<Integer> {
         Database shop = stack.postgres().database(name);
         shop.run(tables);
         return new MeasuredSource(
-                stack, shop, sample(name.equals("debezium") ? "source-outbox.json" : "polling/source-outbox.json"),
- name.endsWith("_status") ? STATUS_OPTIONS : Map.of());
+                stack,
+                shop,
+                sample(name.equals("debezium") ? "source-outbox.json" : "polling/source-outbox.json"),
+                name.endsWith("_status") ? STATUS_OPTIONS : Map.of());
     }
 
     private Path sample(String file) {

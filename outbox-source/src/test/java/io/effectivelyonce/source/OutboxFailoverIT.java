@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The source while a real standby takes over. */
 @Timeout(240)
-class FailoverIT {
+class OutboxFailoverIT {
     enum Server {
         POSTGRESQL("bigserial", "uuid default gen_random_uuid()", "timestamptz"),
         MARIADB("bigint auto_increment", "char(36) default (uuid())", "datetime(6)");

@@ -1,0 +1,247 @@
+package io.effectivelyonce.cli.outbox;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.effectivelyonce.cli.connect.Connector;
+import io.effectivelyonce.cli.kafka.KafkaAdmin;
+import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.kafka.TopicReader;
+import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.cli.output.Report;
+import io.effectivelyonce.cli.output.Row;
+import io.effectivelyonce.cli.output.Texts;
+import io.effectivelyonce.cli.sink.Cluster;
+import io.effectivelyonce.cli.sink.EventSearch;
+import io.effectivelyonce.database.Database;
+import io.effectivelyonce.database.DatabaseOptions;
+import io.effectivelyonce.database.SqlStateClassifier;
+import io.effectivelyonce.source.OutboxInspector;
+import io.effectivelyonce.source.config.RouterOptions;
+import io.effectivelyonce.source.table.RowState;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.connect.data.Struct;
+
+/** What has become of chosen events in one polled outbox. Only a record in Kafka shows that a row was published; its mark doesn't. */
+final class OutboxTrace {
+    private static final int MOST = 1_000;
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Pattern UUID_TEXT = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+    private static final String FAULT_ID = "outbox.fault.event.id";
+
+    enum State {
+        WAITING,
+        NOT_DUE,
+        PUBLISHED,
+        QUARANTINED,
+        MARKED,
+        NOT_PENDING,
+        CANNOT_KNOW
+    }
+
+    private final Connector connector;
+    private final Cluster cluster;
+    private final EventSearch search;
+    private final Report report;
+    private final List<Row> rows = new ArrayList<>();
+    private boolean found;
+
+    /** Asks the database and Kafka. What can't be asked becomes a row that says so. */
+    OutboxTrace(Connector connector, Cluster cluster, EventSearch search, Report report) {
+        this.connector = connector;
+        this.cluster = cluster;
+        this.search = search;
+        this.report = report;
+        try (OutboxInspector outbox = OutboxInspector.open(cluster.worker().resolve(connector.config()))) {
+            trace(outbox);
+        } catch (SQLException e) {
+            unanswered(SqlStateClassifier.beforeAnyRecord(
+                            Database.of(cluster.worker()
+                                            .resolve(connector.config())
+                                            .get(DatabaseOptions.URL))
+                                    .kind(),
+                            "asking its database from this machine",
+                            e)
+                    .getMessage());
+        } catch (CommandException | KafkaException e) {
+            unanswered(Texts.withoutInvalidValue(String.valueOf(e.getMessage())));
+        }
+    }
+
+    List<Row> rows() {
+        return rows;
+    }
+
+    /** Whether the outbox or one of its topics has a chosen event. */
+    boolean hasFound() {
+        return found;
+    }
+
+    private void trace(OutboxInspector outbox) throws SQLException {
+        // the table first: a row that is marked by now has its record by now
+        Map<String, RowState> inTable = inTable(outbox);
+        Map<String, String> options =
+                outbox.router().map(RouterOptions::options).orElse(Map.of());
+        String idHeader = options.getOrDefault("event.id.header", "id");
+        Set<String> topics = topics(options);
+        Set<String> withoutRecord = new LinkedHashSet<>(inTable.keySet());
+        for (ConsumerRecord<byte[], byte[]> record : records(topics, idHeader, inTable.keySet())) {
+            Optional<String> id = id(record, idHeader);
+            Optional<String> fault = header(record, "outbox.fault.reason");
+            boolean pending = id.map(inTable::get)
+                    .filter(state -> state == RowState.WAITING)
+                    .isPresent();
+            add(
+                    id,
+                    fault.isPresent() ? State.QUARANTINED : State.PUBLISHED,
+                    Optional.of(Place.of(record)),
+                    fault.orElse(pending ? "its row is not marked yet" : ""));
+            id.ifPresent(withoutRecord::remove);
+        }
+        withoutRecord.forEach(id -> addWithoutRecord(id, inTable.get(id), topics));
+        found = !rows.isEmpty();
+    }
+
+    private void addWithoutRecord(String id, RowState state, Set<String> topics) {
+        String noRecord = ", and " + topics + " have no record of it";
+        switch (state) {
+            case WAITING ->
+                add(Optional.of(id), State.WAITING, Optional.empty(), "see: effectively-once status " + connector);
+            case NOT_DUE ->
+                add(Optional.of(id), State.NOT_DUE, Optional.empty(), "the time in due.column has not come");
+            case MARKED ->
+                add(
+                        Optional.of(id),
+                        State.MARKED,
+                        Optional.empty(),
+                        "its row is marked" + noRecord + ": a transform has dropped it, another relay has sent it"
+                                + " elsewhere, or the record has expired or is older than --since");
+            case EXCLUDED ->
+                add(
+                        Optional.of(id),
+                        State.NOT_PENDING,
+                        Optional.empty(),
+                        "its row doesn't meet pending.condition" + noRecord + "; look at the row's status");
+        }
+    }
+
+    private Map<String, RowState> inTable(OutboxInspector outbox) throws SQLException {
+        Map<String, RowState> states = new LinkedHashMap<>();
+        outbox.withIds(search.ids(), entry -> states.put(entry.id(), entry.state()));
+        String key =
+                outbox.router().map(router -> router.column(RouterOptions.KEY)).orElse("");
+        for (String wanted : search.keys()) {
+            outbox.withKey(wanted, entry -> {
+                if (hasKey(((Struct) entry.record().value()).getStruct("after"), key, wanted)) {
+                    states.put(entry.id(), entry.state());
+                    requireFew(states.size(), "rows of the outbox match; choose events with --id");
+                }
+            });
+        }
+        return states;
+    }
+
+    /** In a JSON column the database has only searched for the text. */
+    private static boolean hasKey(Struct row, String path, String wanted) {
+        if (row.schema().field(path) != null) {
+            return true;
+        }
+        List<String> names = List.of(path.split("\\.", -1));
+        try {
+            JsonNode node = JSON.readTree(String.valueOf(row.get(names.get(0))));
+            for (String name : names.subList(1, names.size())) {
+                node = node.path(name);
+            }
+            return node.isValueNode() && node.asText().equals(wanted);
+        } catch (JsonProcessingException e) {
+            return false;
+        }
+    }
+
+    /** Those that Connect has seen it write to, and those that the transform names. */
+    private Set<String> topics(Map<String, String> options) {
+        Set<String> topics = Stream.of("route.topic.replacement", "quarantine.topic")
+                .flatMap(option -> Stream.ofNullable(options.get(option)))
+                .filter(topic -> !topic.isEmpty() && !topic.contains("$"))
+                .collect(Collectors.toCollection(TreeSet::new));
+        if (connector.status().isPresent()) {
+            try {
+                topics.addAll(cluster.connect().topics(connector.name()));
+            } catch (CommandException e) {
+                report.note(
+                        "Connect doesn't tell the topics of " + connector + ", so only " + topics + " are searched.");
+            }
+        }
+        return topics;
+    }
+
+    private List<ConsumerRecord<byte[], byte[]>> records(Set<String> topics, String idHeader, Set<String> idsOfRows) {
+        List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
+        Map<String, Object> settings = cluster.worker().client("consumer", connector.config());
+        try (KafkaAdmin admin = new KafkaAdmin(settings)) {
+            admin.topics(); // fails soon, and with the remedy, if the address or the login is wrong
+        }
+        settings.put("isolation.level", "read_committed");
+        Set<String> ids = Stream.concat(idsOfRows.stream(), search.ids().stream())
+                .map(OutboxTrace::canonical)
+                .collect(Collectors.toSet());
+        try (TopicReader reader = new TopicReader(settings, report)) {
+            reader.read(reader.ranges(topics, search.since()), batch -> {
+                batch.stream()
+                        .filter(record -> (record.key() != null && search.keys().contains(Texts.of(record.key())))
+                                || id(record, idHeader)
+                                        .map(OutboxTrace::canonical)
+                                        .filter(ids::contains)
+                                        .isPresent())
+                        .forEach(records::add);
+                requireFew(records.size(), "records match; narrow the search with --since");
+            });
+        }
+        return records;
+    }
+
+    private static String canonical(String id) {
+        return UUID_TEXT.matcher(id).matches() ? id.toLowerCase(Locale.ROOT) : id;
+    }
+
+    private static void requireFew(int count, String what) {
+        if (count > MOST) {
+            throw new CommandException("more than " + MOST + " " + what);
+        }
+    }
+
+    private static Optional<String> id(ConsumerRecord<byte[], byte[]> record, String idHeader) {
+        return header(record, FAULT_ID).or(() -> header(record, idHeader));
+    }
+
+    private static Optional<String> header(ConsumerRecord<byte[], byte[]> record, String name) {
+        return Optional.ofNullable(record.headers().lastHeader(name)).map(header -> Texts.of(header.value()));
+    }
+
+    private void unanswered(String why) {
+        add(Optional.empty(), State.CANNOT_KNOW, Optional.empty(), why);
+    }
+
+    private void add(Optional<String> id, State state, Optional<Place> place, String why) {
+        rows.add(new Row()
+                .cell("source", connector)
+                .cell("record", place)
+                .cell("id", id)
+                .cell("state", state)
+                .below("why", why));
+    }
+}
