@@ -146,9 +146,12 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
         List<OffsetUpdate> updates = new ArrayList<>();
         for (StoredPartition<E> partition : partitions.values()) {
             List<PendingRecord<E>> ofPartition = byPartition.getOrDefault(partition.assignment(), List.of());
-            if (!partition.isRewinding() && partition.hasUpdate(ofPartition)) {
+            if (partition.isRewinding() && ofPartition.isEmpty()) {
+                continue;
+            }
+            if (partition.hasUpdate(ofPartition)) {
                 updates.addAll(partition.write(ofPartition));
-            } else if (!partition.isRewinding() && all) {
+            } else if (all) {
                 updates.addAll(partition.check());
             }
         }
@@ -170,7 +173,8 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
         List<OffsetUpdate> updates = new ArrayList<>();
         for (PartitionAssignment assignment : byPartition(records).keySet()) {
             StoredPartition<E> partition = partitions.get(assignment);
-            if (partition != null && !partition.isRewinding()) {
+            // also if another writer has just found a loss, so that verify() refuses the transaction
+            if (partition != null) {
                 updates.addAll(rows.apply(partition));
             }
         }
@@ -195,7 +199,10 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
                     partition.rewind();
                     rewinds.put(partition.assignment(), offset);
                 });
-                intact &= target.isEmpty();
+                intact &= target.isEmpty()
+                        && (!update.isMarker()
+                                || partition.raises(
+                                        update, updates.before(update).orElse(-1)));
             }
         }
         return intact;
@@ -203,20 +210,25 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
 
     private OptionalLong rewindTarget(StoredPartition<E> partition, OffsetUpdate update, OffsetUpdates updates) {
         OptionalLong before = updates.before(update);
-        if (update.confirmed().isPresent()) {
-            if (before.orElse(-1) >= update.confirmed().getAsLong()) {
-                return OptionalLong.empty();
-            }
-            // a marker doesn't show how much was lost
-            OptionalLong known = partition.alwaysInRow()
-                    ? updates.before(partition.assignment().partition())
-                    : OptionalLong.empty();
-            long confirmed = partition.confirmed().orElse(partition.begin());
-            return OptionalLong.of(lostCommits.lost(partition.assignment(), confirmed, known, partition.begin()));
+        if (update.confirmed().isEmpty()) {
+            return update.isMarker()
+                    ? OptionalLong.empty()
+                    : lostCommits.atBegin(partition.assignment(), partition.begin(), before);
         }
-        return update.isMarker()
-                ? OptionalLong.empty()
-                : lostCommits.atBegin(partition.assignment(), partition.begin(), before);
+        boolean lost = before.orElse(-1) < update.confirmed().getAsLong();
+        if (!lost && !(update.isMarker() && partition.isOverwritten(update, before.getAsLong()))) {
+            return OptionalLong.empty();
+        }
+        // A marker doesn't show how much was lost. Without a row, nothing is known about commits before this task, and
+        // during a
+        // replay the row is ahead.
+        OptionalLong known =
+                partition.alwaysInRow() ? updates.before(partition.assignment().partition()) : OptionalLong.empty();
+        long confirmed = partition.confirmed().orElse(partition.begin());
+        long to = Math.min(known.orElse(partition.begin()), confirmed);
+        return lost
+                ? lostCommits.lost(partition.assignment().partition(), confirmed, to)
+                : lostCommits.inDoubt(partition.assignment().partition(), confirmed, to);
     }
 
     /**

@@ -19,6 +19,9 @@ import org.slf4j.LoggerFactory;
 final class LostCommitDetector {
     private static final Logger LOG = LoggerFactory.getLogger(LostCommitDetector.class);
 
+    /** Two connectors that share a consumer would otherwise send each other back forever. */
+    private static final int MOST_DOUBTS = 5;
+
     /**
      * @param to the offset that the task went back to
      * @param from the offset at which it would have continued
@@ -27,15 +30,33 @@ final class LostCommitDetector {
      */
     private record Rewind(long to, long from, boolean logged, boolean returned) {}
 
+    /** How often the task has gone back to an offset because of another task. */
+    private record Doubt(long to, int times) {}
+
     private final Map<TopicPartition, Rewind> rewinds = new HashMap<>();
+    private final Map<TopicPartition, Doubt> doubts = new HashMap<>();
 
     /** Handles the loss of commits that were confirmed to this task. Returns the offset from which to read again. */
-    long lost(PartitionAssignment assignment, long confirmed, OptionalLong now, long begin) {
-        // without a row, nothing is known about commits before this task; during a replay the row is ahead
-        long to = Math.min(now.orElse(begin), confirmed);
-        logLoss(assignment.partition(), confirmed, to);
-        rewinds.put(assignment.partition(), new Rewind(to, confirmed, true, false));
-        return to;
+    OptionalLong lost(TopicPartition partition, long confirmed, long to) {
+        logLoss(partition, confirmed, to);
+        rewinds.put(partition, new Rewind(to, confirmed, true, false));
+        return OptionalLong.of(to);
+    }
+
+    /** Handles a marker that another task has raised, which would hide a loss. Returns the offset from which to read again, if any. */
+    OptionalLong inDoubt(TopicPartition partition, long confirmed, long to) {
+        Doubt doubt = doubts.merge(
+                partition, new Doubt(to, 1), (last, next) -> last.to() == to ? new Doubt(to, last.times() + 1) : next);
+        if (doubt.times() > MOST_DOUBTS) {
+            return OptionalLong.empty();
+        }
+        LOG.info(
+                "{}: another task has written for the same dedupe.consumer, probably one that this task has replaced. Reading again"
+                        + " from offset {}, in case that hides a failover.",
+                partition,
+                to);
+        rewinds.put(partition, new Rewind(to, confirmed, true, false));
+        return OptionalLong.of(to);
     }
 
     /** Handles the first check of a partition that begins at {@code begin}. Returns the offset from which to read again, if any. */

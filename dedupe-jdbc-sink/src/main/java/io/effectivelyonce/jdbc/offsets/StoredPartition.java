@@ -5,10 +5,13 @@ import io.effectivelyonce.sink.PartitionProgress;
 import io.effectivelyonce.sink.PendingRecord;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** The progress of one partition, and how much of it the database has confirmed. */
@@ -29,6 +32,12 @@ final class StoredPartition<E> {
 
     /** The last value of each row that was confirmed to this task, by its suffix; -1 for none. */
     private final Map<String, Long> inRows = new TreeMap<>(Map.of(OWN_ROW, -1L));
+
+    /** For each marker, the values that this task has tried to write since the last one that was confirmed. */
+    private final Map<String, Set<Long>> unconfirmed = new HashMap<>();
+
+    /** The highest value that this task has given to a marker or seen in one. */
+    private long highestMarker;
 
     /** The offset in the row when an event below it was new; -1 if there was none. */
     private long rowAbove = -1;
@@ -107,7 +116,21 @@ final class StoredPartition<E> {
     }
 
     private OffsetUpdate raised(String marker, OptionalLong safe) {
-        return row(marker, OptionalLong.of(Math.max(inRows.getOrDefault(marker, -1L) + 1, clock.millis())), safe);
+        highestMarker = Math.max(highestMarker + 1, clock.millis());
+        unconfirmed.computeIfAbsent(marker, first -> new HashSet<>()).add(highestMarker);
+        return row(marker, OptionalLong.of(highestMarker), safe);
+    }
+
+    /** Whether the update raises its marker from this value. The clock of an earlier owner may have been ahead; the next update then does. */
+    boolean raises(OffsetUpdate marker, long before) {
+        highestMarker = Math.max(highestMarker, before);
+        return marker.next().orElse(Long.MAX_VALUE) > before;
+    }
+
+    /** Whether another task has raised the marker to this value since this one did. */
+    boolean isOverwritten(OffsetUpdate marker, long value) {
+        return value > inRows.get(marker.suffix())
+                && !unconfirmed.getOrDefault(marker.suffix(), Set.of()).contains(value);
     }
 
     private OffsetUpdate row(String suffix, OptionalLong next, OptionalLong safe) {
@@ -136,6 +159,7 @@ final class StoredPartition<E> {
     /** Called after the update was committed. */
     void committed(OffsetUpdate update) {
         confirmed = Math.max(confirmed, update.safe().orElse(-1));
+        unconfirmed.remove(update.suffix());
         inRows.merge(update.suffix(), update.next().orElse(-1), Math::max);
     }
 

@@ -42,6 +42,32 @@ class RareLivesTest {
     }
 
     @Test
+    void theMarkerOfAReplacedTaskHidesNoLostCommit() {
+        holds(300, """
+                Schedule[seed=41]
+                Setup[mode=STATEMENTS, tasks=1, writers=2, batch=1, linger=0, offsets=true, retention=false, tolerant=true, slow=false, begin=0]
+                Event[n=2, partition=0, key=1, kind=VALID, parent=0, age=0]
+                Event[n=3, partition=0, key=1, kind=VALID, parent=0, age=0]
+                Event[n=4, partition=0, key=1, kind=VALID, parent=0, age=0]
+                Event[n=5, partition=0, key=1, kind=VALID, parent=0, age=0]
+                Fault[after=2, kind=FROZEN_WORKER, choice=4]
+                Fault[after=42, kind=FAILOVER, choice=4]""");
+    }
+
+    @Test
+    void aClockThatIsBehindThatOfTheLastOwnerHidesNoLostCommit() {
+        holds(300, """
+                Schedule[seed=1]
+                Setup[mode=STATEMENTS, tasks=1, writers=2, batch=1, linger=0, offsets=true, retention=false, tolerant=true, slow=false, begin=0]
+                Event[n=1, partition=0, key=1, kind=VALID, parent=0, age=0]
+                Event[n=2, partition=0, key=1, kind=VALID, parent=0, age=0]
+                Event[n=3, partition=0, key=1, kind=VALID, parent=0, age=0]
+                Event[n=4, partition=0, key=1, kind=VALID, parent=0, age=0]
+                Fault[after=22, kind=CRASH, choice=0]
+                Fault[after=40, kind=FAILOVER, choice=2]""");
+    }
+
+    @Test
     void anIdleSinkPausesBetweenItsAttemptsToReachADatabaseThatIsDown() {
         holds(5, """
                 Schedule[seed=1]

@@ -35,6 +35,9 @@ public final class SimulatedScheduler implements Scheduler {
     static final class Jvm {
         boolean dead;
         long frozenUntil;
+
+        /** How far its wall clock is ahead. */
+        long skew;
     }
 
     /** Unwinds a thread of a dead process. */
@@ -118,7 +121,7 @@ public final class SimulatedScheduler implements Scheduler {
 
     @Override
     public Instant instant() {
-        return BEGIN.plusNanos(nanoTime());
+        return BEGIN.plusNanos(nanoTime() + current.jvm.skew);
     }
 
     @Override

@@ -85,6 +85,7 @@ final class Worker implements SinkTaskContext {
         this.number = number;
         this.name = name;
         this.props = life.properties;
+        jvm.skew = scheduler.random().nextBoolean() ? 0 : scheduler.random().nextLong(3 * MemoryDatabase.SECOND);
     }
 
     void run() {
