@@ -36,8 +36,8 @@ public final class AwsWrapper {
         return isNamedBy(url) ? "jdbc:" + url.substring(PREFIX.length()) : url;
     }
 
-    /** Connects with a URL for the usual driver, which has no properties. */
-    public static Connection connect(String url, Properties properties) throws SQLException {
+    /** The properties without the wrapper's plugins that do more than log in. */
+    static Properties withLoginsOnly(Properties properties) {
         Properties all = new Properties();
         all.putAll(properties);
         all.setProperty(
@@ -50,12 +50,17 @@ public final class AwsWrapper {
         // these choose plugins too, or keep closed connections
         all.remove("wrapperProfileName");
         all.remove("connectionPoolType");
+        return all;
+    }
+
+    /** Connects with a URL for the usual driver, which has no properties. */
+    public static Connection connect(String url, Properties properties) throws SQLException {
         try {
             return Class.forName(DRIVER)
                     .asSubclass(Driver.class)
                     .getConstructor()
                     .newInstance()
-                    .connect(PREFIX + url.substring("jdbc:".length()), all);
+                    .connect(PREFIX + url.substring("jdbc:".length()), withLoginsOnly(properties));
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(MISSING, e);
         }

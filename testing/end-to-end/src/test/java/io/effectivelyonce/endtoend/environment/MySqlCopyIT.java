@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Copies tables of MySQL through Debezium, with the samples changed as docs/guides/mysql.md says. */
+/** Copies tables of MySQL through Debezium, with the samples of connect-configs/mysql. */
 @Tag("slow")
 class MySqlCopyIT {
     private static final MySqlVersion VERSION = MySqlVersion.MYSQL_8_4;
@@ -62,6 +62,7 @@ class MySqlCopyIT {
         shop.run(TABLES, ORDER.formatted("~0"), ORDER.formatted(1), "insert into items values (1, 1), (2, ~0)");
         stack.mysql().database("business").run(TABLES);
 
+        MySqlSampleUser.create(checkout, shop);
         register();
         awaitEqual(ORDERS);
         awaitEqual("select id, order_id from %s.items order by id");
@@ -95,20 +96,12 @@ class MySqlCopyIT {
     }
 
     private void register() {
-        Map<String, String> source = checkout.config("mysql/source-outbox");
-        source.keySet().removeIf(option -> option.matches("transforms.*|tombstones.on.delete"));
-        checkout.config("source-tables").forEach((option, value) -> {
-            if (option.contains(".converter")) {
-                source.put(option, value);
-            }
-        });
+        Map<String, String> source = MySqlSampleUser.config(checkout, "source-tables");
         source.put("table.include.list", "shop.orders,shop.items");
-        source.put("bigint.unsigned.handling.mode", "precise");
         stack.connect().rest().put("source-tables", source);
 
-        Map<String, String> sink = checkout.config("sink-tables");
-        sink.replaceAll((option, value) -> value.replace("POSTGRES", "MYSQL").replace("postgresql", "mysql"));
-        sink.put("topics", "shop.shop.orders,shop.shop.items");
+        Map<String, String> sink = MySqlSampleUser.config(checkout, "sink-tables");
+        sink.put("topics", "tables.shop.orders,tables.shop.items");
         sink.put("errors.tolerance", "none");
         sink.put("consumer.override.metadata.max.age.ms", "1000");
         sink.put("consumer.override.allow.auto.create.topics", "false");

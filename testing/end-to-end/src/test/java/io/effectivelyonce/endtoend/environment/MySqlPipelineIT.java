@@ -65,7 +65,7 @@ class MySqlPipelineIT {
         // these events come from Debezium's snapshot, and the later ones from the binary log
         shop.sell(ORDERS);
         for (String source : List.of("source-outbox", "source-email-outbox")) {
-            rest().put(source, checkout.config("mysql/" + source));
+            rest().put(source, MySqlSampleUser.config(checkout, source));
         }
 
         assertOnlyTheControlDoublesUnderFaults();
@@ -74,15 +74,12 @@ class MySqlPipelineIT {
     @Test
     void throughPollingOnMariaDbEachOrderHasItsEffectsOnce() throws Exception {
         startServers(MySqlVersion.MARIADB);
-        business.run(sql("polling/outbox").replace("table outbox", "table email_outbox"));
+        business.run(sql("polling/email-outbox"));
         stack.mysql().database("shop").run(sql("polling/outbox"));
         shop.sell(ORDERS);
-        Map<String, String> source = checkout.config("mysql/polling/source-outbox");
-        rest().put("source-outbox", source);
-        source.put("connection.url", business.jdbcUrl());
-        source.put("table.name", "email_outbox");
-        source.remove("transforms.outbox.table.field.event.version");
-        rest().put("source-email-outbox", source);
+        for (String source : List.of("source-outbox", "source-email-outbox")) {
+            rest().put(source, MySqlSampleUser.config(checkout, "polling/" + source));
+        }
 
         assertOnlyTheControlDoublesUnderFaults();
     }
@@ -120,6 +117,7 @@ class MySqlPipelineIT {
                 .start();
         shop = new MySqlShop(create("shop"));
         business = create("business");
+        MySqlSampleUser.create(checkout, business);
         business.run("create table invoices_naive like invoices");
     }
 
@@ -146,7 +144,7 @@ class MySqlPipelineIT {
     private void registerBehindProxy(String sink, String urlOption) {
         LostCommitProxy proxy = new LostCommitProxy(stack.mysql().port(), () -> losingNextAnswer.remove(sink));
         proxies.put(sink, proxy);
-        Map<String, String> config = checkout.config("mysql/" + sink);
+        Map<String, String> config = MySqlSampleUser.config(checkout, sink);
         String url = config.get(urlOption).replace("${env:MYSQL_PORT}", Integer.toString(proxy.port()));
         config.put(urlOption, url + "?sslMode=DISABLED&allowPublicKeyRetrieval=true");
         rest().put(sink, config);
