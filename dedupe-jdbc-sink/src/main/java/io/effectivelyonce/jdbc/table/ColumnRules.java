@@ -19,6 +19,11 @@ public interface ColumnRules {
     /** The type that the column needs for a value of the table that it follows; empty if it can stay. */
     Optional<String> neededType(SelectedValue value, ColumnShape column);
 
+    /** Whether the column is what the sink creates for such a field, but with fewer digits than the field may have by now. */
+    default boolean growsWith(Schema field, ColumnShape column) {
+        return false;
+    }
+
     /** Whether the column may store values of this field in another form. */
     boolean converts(Schema field, ColumnShape column);
 

@@ -52,15 +52,15 @@ final class ColumnWidener {
     }
 
     private Optional<Widening> needed(TableDefinition table, RowChange change) {
-        return change.followed()
-                ? needed(table, change.key()).or(() -> needed(table, change.others()))
+        return change.followed() || (config.evolve() && change.described())
+                ? needed(table, change, change.key()).or(() -> needed(table, change, change.others()))
                 : Optional.empty();
     }
 
-    private Optional<Widening> needed(TableDefinition table, List<ColumnValue> columns) {
+    private Optional<Widening> needed(TableDefinition table, RowChange change, List<ColumnValue> columns) {
         for (ColumnValue column : columns) {
             ColumnShape shape = table.column(column.name());
-            if (shape != null && column.value().schema() != null) {
+            if (shape != null && column.value().schema() != null && (change.followed() || rules.growsWith(column.value().schema(), shape))) {
                 Optional<String> type = rules.neededType(column.value(), shape);
                 if (type.isPresent()) {
                     return Optional.of(new Widening(column.name(), type.get()));
@@ -104,7 +104,7 @@ final class ColumnWidener {
 
     private boolean isStale(TableDefinition table, RowChange change) throws SQLException {
         try {
-            return needed(table, change.key()).isEmpty() && !rows.isNewer(table, change) && stale.add(change);
+            return needed(table, change, change.key()).isEmpty() && !rows.isNewer(table, change) && stale.add(change);
         } finally {
             connection.rollback();
         }

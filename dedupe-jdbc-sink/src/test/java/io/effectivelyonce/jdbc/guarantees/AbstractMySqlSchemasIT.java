@@ -142,6 +142,16 @@ abstract class AbstractMySqlSchemasIT extends TableModePart {
     }
 
     @Test
+    void onlyACreatedDecimalGrowsWithEventsThatFollowNoTable() {
+        db.run("CREATE TABLE orders (id int PRIMARY KEY, own decimal(9, 2))");
+        try (SinkTaskHarness task = upserts().set("auto.evolve", "true").start()) {
+            task.write(row(0, 1, struct("own", decimal("1.23"), "added", decimal("1.23"))));
+            task.write(row(1, 2, struct("own", decimal("1.2345"), "added", decimal("1.2345"))));
+        }
+        assertThat(db.rows("SELECT own, added FROM orders WHERE id = 2")).containsExactly("1.23 1.2345");
+    }
+
+    @Test
     void aTableWithZeroDatesIsWidenedAndGetsColumns() {
         db.run(
                 "SET sql_mode = ''; CREATE TABLE orders (id int PRIMARY KEY, n int, at datetime NOT NULL DEFAULT '0000-00-00');"

@@ -87,6 +87,14 @@ final class MySqlColumnRules implements ColumnRules {
                 .findFirst();
     }
 
+    /** The server has no decimal without a number of places. */
+    @Override
+    public boolean growsWith(Schema field, ColumnShape column) {
+        return column.type().name().equals("decimal")
+                && ((MySqlType) column.type()).length() == MOST_DIGITS
+                && LogicalType.of(field) == LogicalType.DECIMAL;
+    }
+
     /** The types that hold all values of a type, the narrowest first. */
     private static Stream<String> wider(MySqlType type, Schema field) {
         return switch (type.name()) {
