@@ -103,6 +103,10 @@ public final class DatabaseException extends Exception {
                 serverText);
     }
 
+    public DatabaseException withRemedy(String remedy) {
+        return new DatabaseException(reason, failure, getMessage() + "; " + remedy, serverText);
+    }
+
     /** Whether the login was refused, possibly because the credentials have changed. */
     public boolean refusesLogin() {
         return reason == FailureCause.LOGIN_REFUSED || is(DatabaseError.LoginProblem.SETTING);

@@ -54,7 +54,7 @@ public final class MySqlCatalog {
             if (connection.isClosed()) {
                 throw e;
             }
-            return e.getErrorCode() == MySqlCodes.NOT_SUPPORTED;
+            return MySqlError.of(e).number() == MySqlCodes.NOT_SUPPORTED;
         }
         Sql.run(connection, "XA END " + name);
         Sql.run(connection, "XA ROLLBACK " + name);

@@ -54,6 +54,8 @@ public abstract class ClaimsTable {
     /** Why the table may lose claims or treat two events as one, as a predicate that follows its name. */
     protected abstract Optional<String> layoutProblem(Connection connection) throws SQLException;
 
+    protected abstract ClaimsMigration migration();
+
     protected abstract Optional<String> privilegeProblem(Connection connection) throws SQLException;
 
     /** Stores the cutoff before any event is claimed, so that a first run over old events doesn't get it half way through. */
@@ -160,7 +162,7 @@ public abstract class ClaimsTable {
             return privilegeProblem(connection);
         }
         return Optional.of("claims table " + config.table() + " " + layout.get()
-                + new ClaimsMigration(config, database)
+                + migration()
                         .remedy(connection, definition())
                         .map(remedy -> ". " + remedy)
                         .orElse("; expected: " + definition()));

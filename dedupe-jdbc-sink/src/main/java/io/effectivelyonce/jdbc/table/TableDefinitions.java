@@ -206,10 +206,7 @@ public final class TableDefinitions {
                 DatabaseException failure = SqlStateClassifier.beforeAnyRecord(kind, "creating table " + table, e);
                 String dots = config.tables().remedyForDots(table);
                 throw failure.reason() == FailureCause.MISCONFIGURED && !dots.isEmpty()
-                        ? new DatabaseException(
-                                failure.reason(),
-                                failure.sqlState(),
-                                failure.getMessage() + "; " + dots + "create the schema")
+                        ? failure.withRemedy(dots + "create the schema")
                         : failure;
             }
             read(table);

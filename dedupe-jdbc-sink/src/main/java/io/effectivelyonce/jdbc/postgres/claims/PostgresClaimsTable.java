@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.postgres.claims;
 
+import io.effectivelyonce.jdbc.claims.ClaimsMigration;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.claims.ClaimsCleaner;
 import io.effectivelyonce.jdbc.claims.ClaimsTable;
@@ -136,7 +137,12 @@ public final class PostgresClaimsTable extends ClaimsTable {
     }
 
     @Override
-    protected Optional<String> layoutProblem(Connection connection) throws SQLException {
+ protected ClaimsMigration migration() {
+ return new PostgresClaimsMigration(config);
+ }
+
+ @Override
+ protected Optional<String> layoutProblem(Connection connection) throws SQLException {
         return new ClaimsTableValidator(config).problem(connection);
     }
 

@@ -1,0 +1,42 @@
+package io.effectivelyonce.jdbc.mysql.claims;
+
+import io.effectivelyonce.database.IdentifierSyntax;
+import io.effectivelyonce.database.TableName;
+import io.effectivelyonce.mysql.MySqlCatalog;
+import io.effectivelyonce.sink.event.EventIdType;
+import io.effectivelyonce.jdbc.claims.ClaimsMigration;
+import io.effectivelyonce.jdbc.config.ClaimsConfig;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+
+/** The server commits each statement, so the new table gets its name only when it has all claims. */
+final class MySqlClaimsMigration extends ClaimsMigration {
+    private static final String COLUMNS = """
+            SELECT column_name, column_type, extra NOT LIKE '%auto_increment%' AND column_name IN (
+                SELECT max(column_name) FROM information_schema.statistics s
+                WHERE s.table_schema = c.table_schema AND s.table_name = c.table_name AND non_unique = 0 GROUP BY index_name HAVING count(*) = 1)
+            FROM information_schema.columns c WHERE table_schema = coalesce(?, database()) AND table_name = ?""";
+
+    MySqlClaimsMigration(ClaimsConfig config) {
+        super(config);
+    }
+
+    @Override
+    protected List<Column> columns(Connection connection) throws SQLException {
+        return MySqlCatalog.about(connection, config.table(), COLUMNS, COLUMN);
+    }
+
+    @Override
+    protected String sql(Column id, String definition) {
+        String table = config.table().sql();
+        TableName filled = config.table().with("_new");
+        String column = IdentifierSyntax.MYSQL.quoted(id.name());
+        String ids = config.type() == EventIdType.UUID && !id.type().endsWith("binary(16)")
+                ? "unhex(replace(" + column + ", '-', ''))"
+                : "convert(" + column + " USING " + (id.type().contains("binary") ? "binary" : "utf8mb4") + ")";
+        return definition.replace(table + " (", filled.sql() + " (") + "; "
+                + copy(config.table(), filled, config.consumer().replace("\\", "\\\\"), ids)
+                + "; RENAME TABLE " + table + " TO " + old().sql() + ", " + filled.sql() + " TO " + table;
+    }
+}
