@@ -35,7 +35,8 @@ final class OffsetAlteration {
             dialect.offsetsTable().orElseThrow().alter(connection, offsets);
             connection.commit();
         } catch (SQLException e) {
-            DatabaseException error = SqlStateClassifier.beforeAnyRecord("changing offsets table " + table.table(), e);
+            DatabaseException error = SqlStateClassifier.beforeAnyRecord(
+                    config.connection().kind(), "changing offsets table " + table.table(), e);
             throw new ConnectException(error.getMessage() + ". Kafka's offsets were not changed either; what to do: "
                     + DatabaseHints.BY_SQLSTATE.of(error) + ", then send the request again. " + OffsetOptions.MODE
                     + "=none changes them only in Kafka, but lost commits are then no longer detected");

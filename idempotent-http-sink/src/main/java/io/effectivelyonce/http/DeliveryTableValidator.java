@@ -27,7 +27,8 @@ final class DeliveryTableValidator {
                     .map(problem -> Map.of(DeliveryOptions.TABLE, problem))
                     .orElse(Map.of());
         } catch (SQLException e) {
-            DatabaseException failure = SqlStateClassifier.beforeAnyRecord("connecting to the delivery table", e);
+            DatabaseException failure =
+                    SqlStateClassifier.beforeAnyRecord(table.database().kind(), "connecting to the delivery table", e);
             return Map.of(
                     failure.is(DatabaseError.LoginProblem.WRONG_CREDENTIALS)
                             ? DeliveryOptions.USER

@@ -41,7 +41,7 @@ public final class DatabaseCheck {
             config.database().checkServer(connection, config.within(STEP_SECONDS), this);
             steps.run(connection);
         } catch (SQLException e) {
-            unreachable(SqlStateClassifier.beforeAnyRecord("connecting to the database", e));
+            unreachable(SqlStateClassifier.beforeAnyRecord(config.kind(), "connecting to the database", e));
         }
         return problems;
     }
@@ -57,7 +57,7 @@ public final class DatabaseCheck {
             config.database().limitForValidation(connection);
             check.problem().ifPresent(problem -> problems.put(key, problem));
         } catch (SQLException e) {
-            DatabaseException error = SqlStateClassifier.beforeAnyRecord(doing, e);
+            DatabaseException error = SqlStateClassifier.beforeAnyRecord(config.kind(), doing, e);
             boolean slow =
                     error.reason() == FailureCause.LOCK_TIMEOUT || error.reason() == FailureCause.STATEMENT_TIMEOUT;
             problems.put(key, error.getMessage() + (slow ? ServerCheck.REMEDY : ""));

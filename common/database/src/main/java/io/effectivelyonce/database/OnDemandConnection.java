@@ -32,7 +32,7 @@ public final class OnDemandConnection implements AutoCloseable {
             connection.setAutoCommit(true);
             return work.run(connection);
         } catch (SQLException e) {
-            throw failed(SqlStateClassifier.beforeAnyRecord(activity, e));
+            throw failed(SqlStateClassifier.beforeAnyRecord(config.kind(), activity, e));
         } catch (DatabaseException e) {
             throw failed(e);
         }

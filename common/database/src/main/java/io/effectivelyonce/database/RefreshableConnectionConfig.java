@@ -29,7 +29,7 @@ public final class RefreshableConnectionConfig implements ConnectionFactory {
         try {
             return ConnectionFactory.connectThroughPooler(current);
         } catch (SQLException e) {
-            connectionFailed(SqlStateClassifier.beforeAnyRecord("connecting", e));
+            connectionFailed(SqlStateClassifier.beforeAnyRecord(current.kind(), "connecting", e));
             throw e;
         }
     }

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
  * their class judges only a number that has no row. The manual shows both tables.
  */
 final class MySqlCodes {
+    static final int CHANGED_MEANWHILE = 1020;
     static final int DUPLICATE = 1062;
     static final int PACKET_TOO_LARGE = 1153;
     static final int LOCK_TIMEOUT = 1205;
@@ -101,7 +102,7 @@ final class MySqlCodes {
                     "deadlock",
                     "if this continues, see the other session in SHOW ENGINE INNODB STATUS"),
             new Row(
-                    List.of(1020, 3101),
+                    List.of(CHANGED_MEANWHILE, 3101),
                     FailureCause.LASTING_CONFLICT,
                     "another session changed the same rows",
                     "if this continues, find out which one"),
@@ -306,6 +307,9 @@ final class MySqlCodes {
         }
         if (mentions(causes, "ertificate", "CertPath", "SSL hostname", "ssl not enabled", "SSL Connection required")) {
             return TLS_FAILED;
+        }
+        if (state.equals("40001")) {
+            return CHANGED_MEANWHILE;
         }
         return state.matches("08.*|25S03") || mentions(causes, "closed", "SocketTimeoutException")
                 ? NO_CONNECTION

@@ -24,7 +24,11 @@ class AwsWrapperTest {
     @ValueSource(strings = {"postgresql", "mysql", "mariadb"})
     void withoutItsJarTheConfigurationIsWrongAndTheJarIsNamed(String scheme) {
         ConnectionConfig config = new ConnectionConfig(
-                "jdbc:aws-wrapper:" + scheme + "://server.invalid/shop", Optional.empty(), Optional.empty(), Map.of(), "test");
+                "jdbc:aws-wrapper:" + scheme + "://server.invalid/shop",
+                Optional.empty(),
+                Optional.empty(),
+                Map.of(),
+                "test");
         DatabaseException failure = SqlStateClassifier.beforeAnyRecord(
                 config.kind(), "connecting", assertThrows(SQLException.class, () -> ConnectionFactory.connect(config)));
         assertThat(failure).hasMessageContaining("aws-advanced-jdbc-wrapper");

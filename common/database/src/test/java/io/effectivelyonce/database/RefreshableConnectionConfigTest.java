@@ -16,7 +16,8 @@ class RefreshableConnectionConfigTest {
     }
 
     private static DatabaseException error(String state) {
-        return SqlStateClassifier.beforeAnyRecord("connecting", new SQLException("refused", state));
+        return SqlStateClassifier.beforeAnyRecord(
+                DatabaseKind.POSTGRES, "connecting", new SQLException("refused", state));
     }
 
     @Test

@@ -133,7 +133,7 @@ abstract class AbstractMySqlDatabaseIT {
     }
 
     private static DatabaseException failure(Executable work) {
-        return SqlStateClassifier.ofStatement("writing", assertThrows(SQLException.class, work));
+        return SqlStateClassifier.ofStatement(DatabaseKind.MYSQL, "writing", assertThrows(SQLException.class, work));
     }
 
     private static DatabaseException failure(Connection connection, String statements) {

@@ -3,6 +3,7 @@ package io.effectivelyonce.mysql;
 import io.effectivelyonce.core.connector.ServerCheck;
 import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.ConnectionFactory;
+import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.SqlStateClassifier;
 import java.io.ByteArrayOutputStream;
@@ -62,7 +63,8 @@ public record ShippedDriverProbe(String url, String user, String password) imple
             Sql.run(connection, "INSERT INTO items (id, name) VALUES (2, 'Private')");
             return "inserted";
         } catch (SQLException e) {
-            return SqlStateClassifier.ofStatement("inserting", e).getMessage();
+            return SqlStateClassifier.ofStatement(DatabaseKind.MYSQL, "inserting", e)
+                    .getMessage();
         }
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.DatabaseException.Kind;
+import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.SqlStateClassifier;
 import java.sql.BatchUpdateException;
 import java.sql.SQLException;
@@ -82,7 +83,7 @@ class SqlStateClassifierTest {
     @ValueSource(strings = {"GetNewTransactionId", "GetNewMultiXactId"})
     void runningOutOfTransactionIdsIsAnEnvironmentError(String routine) {
         assertThat(kindOf("54000", "R" + routine)).isEqualTo(Kind.ENVIRONMENT);
-        assertThat(SqlStateClassifier.ofClaim("the claim", failure("54000", "R" + routine))
+        assertThat(SqlStateClassifier.ofClaim(DatabaseKind.POSTGRES, "the claim", failure("54000", "R" + routine))
                         .kind())
                 .isEqualTo(Kind.ENVIRONMENT);
     }
@@ -98,13 +99,13 @@ class SqlStateClassifierTest {
         "40P01, ENVIRONMENT",
     })
     void aClaimFailsBecauseOfItsTableAndNotBecauseOfTheRecord(String state, Kind kind) {
-        assertThat(SqlStateClassifier.ofClaim("the claim", failure(state, "tclaims"))
+        assertThat(SqlStateClassifier.ofClaim(DatabaseKind.POSTGRES, "the claim", failure(state, "tclaims"))
                         .kind())
                 .isEqualTo(kind);
     }
 
     private static Kind kindOf(String state, String field) {
-        return SqlStateClassifier.ofStatement("statement 'one'", failure(state, field))
+        return SqlStateClassifier.ofStatement(DatabaseKind.POSTGRES, "statement 'one'", failure(state, field))
                 .kind();
     }
 
@@ -114,7 +115,7 @@ class SqlStateClassifierTest {
 
     @Test
     void aFailureWithoutASqlStateIsAnEnvironmentError() {
-        assertThat(SqlStateClassifier.ofStatement("COMMIT", new SQLException("broken"))
+        assertThat(SqlStateClassifier.ofStatement(DatabaseKind.POSTGRES, "COMMIT", new SQLException("broken"))
                         .kind())
                 .isEqualTo(Kind.ENVIRONMENT);
     }
@@ -125,8 +126,11 @@ class SqlStateClassifierTest {
                 new ServerErrorMessage(
                         "SERROR\0C23505\0Mduplicate key Mrs. Private\0DKey (name)=(Mrs. Private)\0ttable_name\0nthe_key\0ccol\0\0"));
         DatabaseException error = SqlStateClassifier.ofStatement(
-                "statement 'one'", new BatchUpdateException("Batch entry (Mrs. Private)", "23505", new int[0], server));
-        DatabaseException chained = SqlStateClassifier.ofStatement("statement 'one'", chained(server));
+                DatabaseKind.POSTGRES,
+                "statement 'one'",
+                new BatchUpdateException("Batch entry (Mrs. Private)", "23505", new int[0], server));
+        DatabaseException chained =
+                SqlStateClassifier.ofStatement(DatabaseKind.POSTGRES, "statement 'one'", chained(server));
         assertThat(error.sqlState()).isEqualTo("23505");
         assertThat(chained.getMessage())
                 .isEqualTo("statement 'one' failed with SQLSTATE 23505 (unique violation), constraint the_key,"
@@ -145,13 +149,15 @@ class SqlStateClassifierTest {
                 "Mkeine Berechtigung für Tabelle orders|Raclcheck_error|''",
             })
     void theObjectOfAMissingPrivilegeIsNamedUnlessItsNameMayComeFromAValue(String message, String field, String place) {
-        assertThat(SqlStateClassifier.ofStatement("statement 'one'", failure("42501", message + "\0" + field)))
+        assertThat(SqlStateClassifier.ofStatement(
+                        DatabaseKind.POSTGRES, "statement 'one'", failure("42501", message + "\0" + field)))
                 .hasMessage("statement 'one' failed with SQLSTATE 42501 (insufficient privilege)" + place);
     }
 
     @Test
     void aCheckOptionOfAViewIsNotReportedAsRowSecurity() {
-        assertThat(SqlStateClassifier.ofStatement("table few", failure("44000", "RExecWithCheckOptions")))
+        assertThat(SqlStateClassifier.ofStatement(
+                        DatabaseKind.POSTGRES, "table few", failure("44000", "RExecWithCheckOptions")))
                 .hasMessage("table few failed with SQLSTATE 44000 (check option violation)");
     }
 
@@ -165,7 +171,7 @@ class SqlStateClassifierTest {
     void beforeAnyRecordIsSentTheCauseIsNeverARecordAndTheServerIsQuoted() {
         PSQLException server =
                 new PSQLException(new ServerErrorMessage("SERROR\0C22P02\0Minvalid input syntax\0P8\0\0"));
-        DatabaseException error = SqlStateClassifier.beforeAnyRecord("statement 'one'", server);
+        DatabaseException error = SqlStateClassifier.beforeAnyRecord(DatabaseKind.POSTGRES, "statement 'one'", server);
         assertThat(error.kind()).isEqualTo(Kind.CONFIGURATION);
         assertThat(error.getMessage()).contains("invalid input syntax, at position 8");
     }

@@ -3,7 +3,9 @@ package io.effectivelyonce.jdbc.claims;
 import io.effectivelyonce.core.TaskThread;
 import io.effectivelyonce.core.TimedWait;
 import io.effectivelyonce.database.ConnectionFactory;
+import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.FailureCause;
+import io.effectivelyonce.database.RefreshableConnectionConfig;
 import io.effectivelyonce.database.SqlStateClassifier;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -22,17 +24,20 @@ public final class ClaimsCleanerThread implements AutoCloseable {
     /** Soon enough for the next day's partition, and rare enough not to disturb a session that holds a lock for long. */
     private static final Duration RETRY = Duration.ofMinutes(1);
 
+    private final DatabaseKind kind;
     private final ConnectionFactory connections;
     private final ClaimsCleaner cleaner;
     private String lastProblem = "";
     private boolean closed;
 
-    private ClaimsCleanerThread(ConnectionFactory connections, ClaimsCleaner cleaner) {
+    private ClaimsCleanerThread(RefreshableConnectionConfig connections, ClaimsCleaner cleaner) {
+        this.kind = connections.current().kind();
         this.connections = connections;
         this.cleaner = cleaner;
     }
 
-    public static ClaimsCleanerThread start(ConnectionFactory connections, ClaimsCleaner cleaner, String task) {
+    public static ClaimsCleanerThread start(
+            RefreshableConnectionConfig connections, ClaimsCleaner cleaner, String task) {
         ClaimsCleanerThread cleanerThread = new ClaimsCleanerThread(connections, cleaner);
         TaskThread.factory("dedupe-jdbc-sink-retention-" + task)
                 .newThread(cleanerThread::run)
@@ -67,10 +72,10 @@ public final class ClaimsCleanerThread implements AutoCloseable {
             lastProblem = "";
             return done ? PERIOD : RETRY;
         } catch (SQLException e) {
-            String problem =
-                    SqlStateClassifier.ofStatement("Cleaning up old claims", e).getMessage();
+            String problem = SqlStateClassifier.ofStatement(kind, "Cleaning up old claims", e)
+                    .getMessage();
             // it is normal that the claims table is locked for a moment
-            if (!problem.equals(lastProblem) && SqlStateClassifier.causeOf(e) != FailureCause.LOCK_TIMEOUT) {
+            if (!problem.equals(lastProblem) && SqlStateClassifier.causeOf(kind, e) != FailureCause.LOCK_TIMEOUT) {
                 LOG.warn(
                         "{}. It is retried every {} seconds; until then old claims are"
                                 + " not deleted. The role needs DELETE on the claims"

@@ -14,7 +14,8 @@ import java.util.Optional;
  * copied into a claims table, and the old table is kept under another name.
  */
 public abstract class ClaimsMigration {
-    protected static final Sql.RowReader<Column> COLUMN = row -> new Column(row.getString(1), row.getString(2), row.getBoolean(3));
+    protected static final Sql.RowReader<Column> COLUMN =
+            row -> new Column(row.getString(1), row.getString(2), row.getBoolean(3));
 
     /**
      * A column of the team's table.
@@ -50,9 +51,12 @@ public abstract class ClaimsMigration {
         return keys.stream()
                 .filter(column -> keys.size() == 1 || column.name().equalsIgnoreCase("event_id"))
                 .findFirst()
-                .map(id -> "If its " + id.name() + " holds the events that this connector must not apply again, stop the program"
-                        + " that fills it, and check that " + DedupeOptions.ID_TYPE + " fits those ids. Otherwise name another table with "
-                        + DedupeOptions.TABLE + ". To keep them as claims, and the table as " + old() + ", run: " + sql(id, definition));
+                .map(id -> "If its " + id.name()
+                        + " holds the events that this connector must not apply again, stop the program"
+                        + " that fills it, and check that " + DedupeOptions.ID_TYPE
+                        + " fits those ids. Otherwise name another table with "
+                        + DedupeOptions.TABLE + ". To keep them as claims, and the table as " + old() + ", run: "
+                        + sql(id, definition));
     }
 
     protected TableName old() {
@@ -62,7 +66,8 @@ public abstract class ClaimsMigration {
     /** With a retention the claims get today's date, so that they are kept for all of it. */
     protected String copy(TableName from, TableName to, String consumer, String ids) {
         boolean hasDay = config.retention().isPresent();
-        return "INSERT INTO " + to.sql() + " (consumer, event_id" + (hasDay ? ", event_day" : "") + ") SELECT DISTINCT '" + consumer.replace("'", "''") + "', "
-                + ids + (hasDay ? ", current_date" : "") + " FROM " + from.sql();
+        return "INSERT INTO " + to.sql() + " (consumer, event_id" + (hasDay ? ", event_day" : "")
+                + ") SELECT DISTINCT '" + consumer.replace("'", "''") + "', " + ids + (hasDay ? ", current_date" : "")
+                + " FROM " + from.sql();
     }
 }

@@ -97,7 +97,7 @@ public abstract class ClaimsTable {
             }
             storeFirstCutoff(connection);
         } catch (SQLException e) {
-            throw SqlStateClassifier.beforeAnyRecord("preparing claims table " + config.table(), e);
+            throw SqlStateClassifier.beforeAnyRecord(database.kind(), "preparing claims table " + config.table(), e);
         }
     }
 
@@ -138,7 +138,9 @@ public abstract class ClaimsTable {
                             + " redelivered, delete that row, unless its consumer is empty and so protects others too");
         } catch (SQLException e) {
             // a role that may not read the table shares it with others, and has never had a retention itself
-            if (SqlStateClassifier.ofStatement("reading the cutoff", e).reason() == FailureCause.NO_PRIVILEGE) {
+            if (SqlStateClassifier.ofStatement(database.kind(), "reading the cutoff", e)
+                            .reason()
+                    == FailureCause.NO_PRIVILEGE) {
                 return Optional.empty();
             }
             throw e;

@@ -1,6 +1,7 @@
 package io.effectivelyonce.jdbc.claims;
 
 import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.config.RetentionConfig;
@@ -34,6 +35,7 @@ public final class EventClaimer {
     /** A series of duplicates ends after this many transactions without one. */
     private static final int RUN_OF_DUPLICATES = 20;
 
+    private final DatabaseKind kind;
     private final Optional<RetentionConfig> retention;
     private final boolean claimsTooOld;
 
@@ -43,7 +45,8 @@ public final class EventClaimer {
     /** The retention cutoff, as far as this task knows: claims of earlier days may be gone. */
     private LocalDate cutoff = LocalDate.MIN;
 
-    public EventClaimer(Optional<RetentionConfig> retention, TooOldBehavior tooOld) {
+    public EventClaimer(DatabaseKind kind, Optional<RetentionConfig> retention, TooOldBehavior tooOld) {
+        this.kind = kind;
         this.claimsTooOld = tooOld == TooOldBehavior.APPLY;
         this.retention = retention;
     }
@@ -86,7 +89,7 @@ public final class EventClaimer {
         try {
             return claimed(begin, offsets, ids, events, old, days);
         } catch (SQLException e) {
-            throw SqlStateClassifier.ofClaim("the claim", e);
+            throw SqlStateClassifier.ofClaim(kind, "the claim", e);
         }
     }
 
@@ -173,7 +176,7 @@ public final class EventClaimer {
     }
 
     /** Claims all ids as new. If one isn't, rolls back the transaction and returns empty. */
-    private static Optional<TransactionStart.ClaimedIds> allNew(
+    private Optional<TransactionStart.ClaimedIds> allNew(
             TransactionStart begin,
             Optional<OffsetUpdates> offsets,
             Map<EventId, Optional<LocalDate>> ids,
@@ -185,7 +188,7 @@ public final class EventClaimer {
                 return result;
             }
         } catch (SQLException e) {
-            if (SqlStateClassifier.ofStatement("the claim", e).reason() != FailureCause.DUPLICATE_KEY) {
+            if (SqlStateClassifier.ofStatement(kind, "the claim", e).reason() != FailureCause.DUPLICATE_KEY) {
                 throw e;
             }
         }

@@ -1,6 +1,7 @@
 package io.effectivelyonce.jdbc.dialect;
 
 import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable;
@@ -17,9 +18,11 @@ import java.util.Optional;
 /** A session on one connection. */
 public abstract class JdbcSession implements WriteSession {
     protected final Connection connection;
+    private final DatabaseKind kind;
     private final Optional<OffsetsTable> offsetsTable;
 
-    protected JdbcSession(Connection connection, Optional<OffsetsTable> offsetsTable) {
+    protected JdbcSession(DatabaseKind kind, Connection connection, Optional<OffsetsTable> offsetsTable) {
+        this.kind = kind;
         this.connection = connection;
         this.offsetsTable = offsetsTable;
     }
@@ -68,7 +71,7 @@ public abstract class JdbcSession implements WriteSession {
         try {
             sendCommit();
         } catch (SQLException e) {
-            throw SqlStateClassifier.ofStatement("COMMIT", e);
+            throw SqlStateClassifier.ofStatement(kind, "COMMIT", e);
         }
     }
 

@@ -50,7 +50,8 @@ public final class JdbcSessionSource implements SessionSource {
             ready = dialect.open(opened, connectionConfig, connectedBefore);
             return ready;
         } catch (SQLException e) {
-            throw SqlStateClassifier.beforeAnyRecord("connecting to the database", e);
+            throw SqlStateClassifier.beforeAnyRecord(
+                    connectionConfig.current().kind(), "connecting to the database", e);
         } finally {
             if (ready == null) {
                 Sql.closeQuietly(opened);

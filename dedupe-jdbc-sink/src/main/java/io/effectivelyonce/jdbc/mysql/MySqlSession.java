@@ -1,6 +1,7 @@
 package io.effectivelyonce.jdbc.mysql;
 
 import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.jdbc.claims.TransactionStart;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
@@ -34,7 +35,7 @@ final class MySqlSession extends JdbcSession {
 
     MySqlSession(JdbcSinkConfig config, Connection connection, Statements statements, Optional<TableWriter> tables)
             throws SQLException {
-        super(connection, config.offsets().map(MySqlOffsetsTable::new));
+        super(DatabaseKind.MYSQL, connection, config.offsets().map(MySqlOffsetsTable::new));
         this.transactions = new Transactions(
                 connection,
                 config.statements().stream().anyMatch(each -> each.sql().verb().equals("CALL")));

@@ -81,7 +81,7 @@ public abstract class OffsetsTable {
                 throw DatabaseException.configuration(problem.get());
             }
         } catch (SQLException e) {
-            throw SqlStateClassifier.beforeAnyRecord("preparing offsets table " + config.table(), e);
+            throw SqlStateClassifier.beforeAnyRecord(database.kind(), "preparing offsets table " + config.table(), e);
         }
     }
 

@@ -3,6 +3,7 @@ package io.effectivelyonce.jdbc.postgres;
 import io.effectivelyonce.core.TaskThread;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.RefreshableConnectionConfig;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.SqlStateClassifier;
@@ -67,7 +68,7 @@ final class PostgresSession extends JdbcSession {
             Optional<OffsetsTable> offsets,
             Optional<SharedConsumerCheck> sharedConsumer)
             throws SQLException, DatabaseException {
-        super(connection, offsets);
+        super(DatabaseKind.POSTGRES, connection, offsets);
         this.sharedConsumer = sharedConsumer;
         this.executor = connection.unwrap(BaseConnection.class).getQueryExecutor();
         this.statements = PreparedStatements.describe(connection, config);
@@ -172,7 +173,7 @@ final class PostgresSession extends JdbcSession {
         try {
             commitIfCurrent.execute();
         } catch (SQLException e) {
-            throw SqlStateClassifier.ofStatement("COMMIT", e);
+            throw SqlStateClassifier.ofStatement(DatabaseKind.POSTGRES, "COMMIT", e);
         }
     }
 

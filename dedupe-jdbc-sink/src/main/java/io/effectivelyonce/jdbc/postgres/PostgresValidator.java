@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc.postgres;
 
 import io.effectivelyonce.database.DatabaseCheck;
 import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
@@ -102,7 +103,8 @@ final class PostgresValidator {
             explain.execute();
             return Optional.empty();
         } catch (SQLException e) {
-            DatabaseException failure = SqlStateClassifier.beforeAnyRecord("statement '" + statement + "'", e);
+            DatabaseException failure =
+                    SqlStateClassifier.beforeAnyRecord(DatabaseKind.POSTGRES, "statement '" + statement + "'", e);
             return Optional.ofNullable(PLANNED.get(failure.reason()))
                     .map(remedy -> failure.getMessage() + "; " + remedy);
         }

@@ -1,6 +1,7 @@
 package io.effectivelyonce.jdbc.statement;
 
 import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.SqlStateClassifier;
 import java.sql.SQLException;
@@ -59,7 +60,7 @@ public final class OptimisticWrites {
             pause = Math.min(LONGEST_PAUSE, pause * PAUSE_FACTOR);
             batchesToSkip = pause;
             if (e instanceof SQLException refusal
-                    && SqlStateClassifier.causeOf(refusal) == FailureCause.DUPLICATE_KEY) {
+                    && SqlStateClassifier.causeOf(DatabaseKind.POSTGRES, refusal) == FailureCause.DUPLICATE_KEY) {
                 throw DatabaseException.conflict("a row that was expected to be new exists");
             }
             throw e;

@@ -60,7 +60,9 @@ final class ColumnWidener {
     private Optional<Widening> needed(TableDefinition table, RowChange change, List<ColumnValue> columns) {
         for (ColumnValue column : columns) {
             ColumnShape shape = table.column(column.name());
-            if (shape != null && column.value().schema() != null && (change.followed() || rules.growsWith(column.value().schema(), shape))) {
+            if (shape != null
+                    && column.value().schema() != null
+                    && (change.followed() || rules.growsWith(column.value().schema(), shape))) {
                 Optional<String> type = rules.neededType(column.value(), shape);
                 if (type.isPresent()) {
                     return Optional.of(new Widening(column.name(), type.get()));

@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc.table;
 
 import io.effectivelyonce.database.BoundValue;
 import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.config.TableConfig.InsertMode;
@@ -27,6 +28,7 @@ public final class TableWriter {
     /** After more consecutive conflicts than this, the task pauses before it retries. */
     private static final int CONFLICTS_BEFORE_PAUSE = 3;
 
+    private final DatabaseKind kind;
     private final TableConfig config;
     private final SchemaEvolver evolver;
     private final TableDefinitions definitions;
@@ -39,6 +41,7 @@ public final class TableWriter {
     private int conflicts;
 
     public TableWriter(TableAccess access) {
+        this.kind = access.kind();
         this.config = access.config();
         this.evolver = access.evolver();
         this.definitions = new TableDefinitions(access);
@@ -72,7 +75,7 @@ public final class TableWriter {
                 throw DatabaseException.configuration(problem.get());
             }
         } catch (SQLException e) {
-            throw SqlStateClassifier.beforeAnyRecord("preparing the guard table", e);
+            throw SqlStateClassifier.beforeAnyRecord(kind, "preparing the guard table", e);
         }
     }
 
@@ -93,7 +96,7 @@ public final class TableWriter {
             definitions.prepare(changes);
             versions.read(changes);
         } catch (SQLException e) {
-            throw SqlStateClassifier.ofStatement("checking that the tables fit", e);
+            throw SqlStateClassifier.ofStatement(kind, "checking that the tables fit", e);
         }
     }
 
@@ -111,7 +114,7 @@ public final class TableWriter {
         try {
             return definitions.hasChangedSinceRead(change.table());
         } catch (SQLException e) {
-            throw SqlStateClassifier.ofStatement("looking for altered tables", e);
+            throw SqlStateClassifier.ofStatement(kind, "looking for altered tables", e);
         }
     }
 
@@ -142,7 +145,7 @@ public final class TableWriter {
             return encodeAndWrite(changes);
         } catch (SQLException e) {
             List<BoundValue> given = changes.size() == 1 ? given(changes.get(0)) : List.of();
-            throw SqlStateClassifier.ofStatement(store.target(), given, e);
+            throw SqlStateClassifier.ofStatement(kind, store.target(), given, e);
         }
     }
 

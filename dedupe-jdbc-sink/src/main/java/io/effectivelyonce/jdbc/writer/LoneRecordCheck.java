@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc.writer;
 
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.DatabaseException.Kind;
+import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.dialect.WriteSession;
@@ -16,8 +17,13 @@ import java.util.Set;
  */
 final class LoneRecordCheck {
 
+    private final DatabaseKind kind;
     /** The tables, columns and constraints that refused a row in table mode just after the table was altered. */
     private final Set<String> refusingSinceAltered = new HashSet<>();
+
+    LoneRecordCheck(DatabaseKind kind) {
+        this.kind = kind;
+    }
 
     /** Returns the failure, or its actual cause. Rolls back the transaction. */
     DatabaseException judge(WriteSession session, JdbcEvent event, DatabaseException failure) {
@@ -37,7 +43,7 @@ final class LoneRecordCheck {
                     ? failure.notFromRecord()
                     : failure;
         } catch (SQLException e) {
-            return SqlStateClassifier.ofStatement("checking the table that refused the row", e);
+            return SqlStateClassifier.ofStatement(kind, "checking the table that refused the row", e);
         }
     }
 

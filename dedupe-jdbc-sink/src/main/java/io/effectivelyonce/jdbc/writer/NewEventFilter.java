@@ -1,6 +1,7 @@
 package io.effectivelyonce.jdbc.writer;
 
 import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.claims.ClaimResult;
 import io.effectivelyonce.jdbc.claims.EventClaimer;
@@ -34,6 +35,7 @@ import java.util.function.BinaryOperator;
 
 /** Begins the transactions of one writer, and separates new events from duplicates and from those that are too old. */
 final class NewEventFilter {
+    private final DatabaseKind kind;
     private final Optional<EventClaimer> claimer;
     private final Optional<PartitionStarts> starts;
     private final boolean redrives;
@@ -47,8 +49,9 @@ final class NewEventFilter {
 
     NewEventFilter(WriterContext task, TooOldRecords tooOld, RecreatedTopicCheck recreatedTopics) {
         JdbcSinkConfig config = task.config();
+        this.kind = config.connection().kind();
         this.clock = task.scheduler();
-        this.claimer = config.claims().map(claims -> new EventClaimer(claims.retention(), tooOld.behavior()));
+        this.claimer = config.claims().map(claims -> new EventClaimer(kind, claims.retention(), tooOld.behavior()));
         this.starts = config.offsets().map(table -> new PartitionStarts(recreatedTopics.isNeeded()));
         this.redrives = config.redrives();
         this.tolerance = task.tolerance();
@@ -99,7 +102,7 @@ final class NewEventFilter {
             }
             return starts.orElseThrow().refresh(rows, records);
         } catch (SQLException e) {
-            throw SqlStateClassifier.beforeAnyRecord("beginning the transaction", e);
+            throw SqlStateClassifier.beforeAnyRecord(kind, "beginning the transaction", e);
         }
     }
 

@@ -34,12 +34,13 @@ final class TransactionWriter {
     private final boolean replacesRows;
     private final CommitFence fence;
     private final SlowTransactionMonitor monitor;
-    private final LoneRecordCheck loneRecords = new LoneRecordCheck();
+    private final LoneRecordCheck loneRecords;
 
     TransactionWriter(
             NewEventFilter newEvents, JdbcSinkConfig config, CommitFence fence, SlowTransactionMonitor monitor) {
 
         this.newEvents = newEvents;
+        this.loneRecords = new LoneRecordCheck(config.connection().kind());
         this.order = config.runOrder();
         this.replacesRows = config.table()
                 .filter(table -> table.mode() != TableConfig.InsertMode.INSERT)

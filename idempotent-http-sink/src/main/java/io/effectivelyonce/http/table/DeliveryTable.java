@@ -49,7 +49,7 @@ public final class DeliveryTable {
             }
             config.database().create(connection, name, dialect.definition());
         } catch (SQLException e) {
-            throw SqlStateClassifier.beforeAnyRecord("preparing delivery table " + name, e);
+            throw SqlStateClassifier.beforeAnyRecord(config.database().kind(), "preparing delivery table " + name, e);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.effectivelyonce.http.table;
 
 import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.SqlStateClassifier;
@@ -133,7 +134,7 @@ final class MySqlRows {
         try {
             insertInParts(byExistence.get(false), "");
         } catch (SQLException e) {
-            if (SqlStateClassifier.causeOf(e) == FailureCause.DUPLICATE_KEY) {
+            if (SqlStateClassifier.causeOf(DatabaseKind.MYSQL, e) == FailureCause.DUPLICATE_KEY) {
                 throw DatabaseException.conflict("another task has recorded the same request at this moment");
             }
             throw e;

@@ -2,7 +2,6 @@ package io.effectivelyonce.http.table;
 
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.http.config.DeliveryTableConfig;
-import io.effectivelyonce.mysql.MySqlDatabase;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -13,7 +12,10 @@ import java.util.UUID;
 /** The operations on the delivery table that each kind of database does in its own way. */
 interface TableDialect {
     static TableDialect of(DeliveryTableConfig config) {
-        return config.database() instanceof MySqlDatabase ? new MySqlTable(config) : new PostgresTable(config);
+        return switch (config.database().kind()) {
+            case POSTGRES -> new PostgresTable(config);
+            case MYSQL -> new MySqlTable(config);
+        };
     }
 
     /** The statement that creates the table. */

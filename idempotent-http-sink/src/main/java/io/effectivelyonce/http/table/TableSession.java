@@ -60,7 +60,8 @@ final class TableSession {
         try {
             return transaction.write(open, work, retention.ageCheck(open, work.consumer()));
         } catch (SQLException e) {
-            DatabaseException failure = SqlStateClassifier.ofStatement("writing delivery table " + table, e);
+            DatabaseException failure =
+                    SqlStateClassifier.ofStatement(config.current().kind(), "writing delivery table " + table, e);
             rollBack(open, failure);
             throw failure;
         } catch (DatabaseException e) {
@@ -77,7 +78,8 @@ final class TableSession {
         try {
             connection = ConnectionFactory.connectThroughPooler(config.current());
         } catch (SQLException e) {
-            DatabaseException failure = SqlStateClassifier.beforeAnyRecord("connecting to the delivery table", e);
+            DatabaseException failure =
+                    SqlStateClassifier.beforeAnyRecord(config.current().kind(), "connecting to the delivery table", e);
             config.connectionFailed(failure);
             throw failure;
         }
@@ -88,7 +90,7 @@ final class TableSession {
             return connection;
         } catch (SQLException e) {
             close();
-            throw SqlStateClassifier.beforeAnyRecord("connecting to the delivery table", e);
+            throw SqlStateClassifier.beforeAnyRecord(config.current().kind(), "connecting to the delivery table", e);
         } catch (DatabaseException e) {
             close();
             throw e;
@@ -134,7 +136,8 @@ final class TableSession {
             connection.commit();
             nextCleanup = System.nanoTime() + (more ? 0 : BETWEEN_CLEANUPS.toNanos());
         } catch (SQLException e) {
-            DatabaseException failure = SqlStateClassifier.ofStatement("deleting old results", e);
+            DatabaseException failure =
+                    SqlStateClassifier.ofStatement(config.current().kind(), "deleting old results", e);
             postponeCleanup(failure);
             rollBack(connection, failure);
         } catch (DatabaseException e) {

@@ -79,7 +79,8 @@ class PackageDependenciesTest {
     void theCodeOfADatabaseErrorIsReadOnlyForLogsMetricsAndHints() {
         noClasses()
                 .that()
-                .haveNameNotMatching(".*\\.(SqlStateHints|BatchWriter|FailurePolicy|WriterMetrics|DeliveryTableThread|OutboxPoller)")
+                .haveNameNotMatching(
+                        ".*\\.(SqlStateHints|BatchWriter|FailurePolicy|WriterMetrics|DeliveryTableThread|OutboxPoller)")
                 .should()
                 .accessTargetWhere(target(nameMatching("sqlState")))
                 .check(SHIPPED);

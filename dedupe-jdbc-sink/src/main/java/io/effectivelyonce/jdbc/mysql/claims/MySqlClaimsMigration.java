@@ -2,10 +2,10 @@ package io.effectivelyonce.jdbc.mysql.claims;
 
 import io.effectivelyonce.database.IdentifierSyntax;
 import io.effectivelyonce.database.TableName;
-import io.effectivelyonce.mysql.MySqlCatalog;
-import io.effectivelyonce.sink.event.EventIdType;
 import io.effectivelyonce.jdbc.claims.ClaimsMigration;
 import io.effectivelyonce.jdbc.config.ClaimsConfig;
+import io.effectivelyonce.mysql.MySqlCatalog;
+import io.effectivelyonce.sink.event.EventIdType;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;

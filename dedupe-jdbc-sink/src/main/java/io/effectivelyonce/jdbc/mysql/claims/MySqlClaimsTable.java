@@ -1,8 +1,8 @@
 package io.effectivelyonce.jdbc.mysql.claims;
 
-import io.effectivelyonce.jdbc.claims.ClaimsMigration;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.claims.ClaimsCleaner;
+import io.effectivelyonce.jdbc.claims.ClaimsMigration;
 import io.effectivelyonce.jdbc.claims.ClaimsTable;
 import io.effectivelyonce.jdbc.config.ClaimsConfig;
 import io.effectivelyonce.jdbc.config.RetentionConfig;
@@ -67,12 +67,12 @@ public final class MySqlClaimsTable extends ClaimsTable {
     }
 
     @Override
- protected ClaimsMigration migration() {
- return new MySqlClaimsMigration(config);
- }
+    protected ClaimsMigration migration() {
+        return new MySqlClaimsMigration(config);
+    }
 
- @Override
- protected Optional<String> layoutProblem(Connection connection) throws SQLException {
+    @Override
+    protected Optional<String> layoutProblem(Connection connection) throws SQLException {
         Optional<String> problem = claims.problem(connection)
                 .map(found -> found.contains("event_day date")
                         ? found + "; ALTER TABLE ... ADD event_day date NOT NULL DEFAULT '"

@@ -1,6 +1,7 @@
 package io.effectivelyonce.jdbc.mysql.claims;
 
 import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.claims.TransactionStart;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
@@ -43,7 +44,7 @@ public final class MySqlTransactionStart implements TransactionStart {
         try {
             storeOffsets(offsets);
         } catch (SQLException e) {
-            throw SqlStateClassifier.beforeAnyRecord("beginning the transaction", e);
+            throw SqlStateClassifier.beforeAnyRecord(DatabaseKind.MYSQL, "beginning the transaction", e);
         }
     }
 

@@ -57,7 +57,7 @@ public final class MySqlStatements implements Statements {
                                             each.sql().driverText()))
                                     .toList()));
         } catch (SQLException e) {
-            throw SqlStateClassifier.beforeAnyRecord(doing, e);
+            throw SqlStateClassifier.beforeAnyRecord(DatabaseKind.MYSQL, doing, e);
         }
     }
 
@@ -130,7 +130,7 @@ public final class MySqlStatements implements Statements {
             }
             return false;
         } catch (SQLException e) {
-            throw SqlStateClassifier.ofStatement("looking for altered tables", e);
+            throw SqlStateClassifier.ofStatement(DatabaseKind.MYSQL, "looking for altered tables", e);
         }
     }
 

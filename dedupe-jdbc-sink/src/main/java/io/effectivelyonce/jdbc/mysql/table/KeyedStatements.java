@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.mysql.table;
 
+import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.mysql.value.MySqlType;
@@ -92,7 +93,7 @@ final class KeyedStatements {
     }
 
     static boolean foundHigherVersion(SQLException error) {
-        return SqlStateClassifier.causeOf(error) == FailureCause.OUT_OF_RANGE
+        return SqlStateClassifier.causeOf(DatabaseKind.MYSQL, error) == FailureCause.OUT_OF_RANGE
                 && String.valueOf(error.getMessage()).contains(LARGEST);
     }
 

@@ -1,6 +1,7 @@
 package io.effectivelyonce.jdbc.mysql.table;
 
 import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.config.TableConfig;
@@ -107,7 +108,7 @@ final class MySqlRows implements RowStore {
                 if (KeyedStatements.foundHigherVersion(e) || wasInsertedMeanwhile(e, form, part)) {
                     throw conflict();
                 }
-                if (SqlStateClassifier.causeOf(e) == FailureCause.NO_DEFAULT) {
+                if (SqlStateClassifier.causeOf(DatabaseKind.MYSQL, e) == FailureCause.NO_DEFAULT) {
                     rejectIfOthersHaveColumn(form);
                 }
                 throw e;
@@ -146,7 +147,7 @@ final class MySqlRows implements RowStore {
             throws SQLException {
         if (form.kind() != RowWrite.Kind.INSERT
                 || config.mode() == TableConfig.InsertMode.INSERT
-                || SqlStateClassifier.causeOf(error) != FailureCause.DUPLICATE_KEY) {
+                || SqlStateClassifier.causeOf(DatabaseKind.MYSQL, error) != FailureCause.DUPLICATE_KEY) {
             return false;
         }
         KeyedStatements statements = statementsFor(form);

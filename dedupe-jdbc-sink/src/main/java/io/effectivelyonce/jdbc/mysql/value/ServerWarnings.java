@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.mysql.value;
 
+import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.SqlStateClassifier;
 import java.sql.SQLException;
@@ -17,7 +18,7 @@ public final class ServerWarnings {
     /** A warning of the statement that has just run. Needs a round trip only if the server has announced warnings. */
     public static Optional<SQLWarning> find(Statement statement, FailureCause cause) throws SQLException {
         return Stream.iterate(statement.getWarnings(), Objects::nonNull, SQLWarning::getNextWarning)
-                .filter(warning -> SqlStateClassifier.causeOf(warning) == cause)
+                .filter(warning -> SqlStateClassifier.causeOf(DatabaseKind.MYSQL, warning) == cause)
                 .findFirst();
     }
 }

@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc.postgres.claims;
 
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.claims.TransactionStart;
 import io.effectivelyonce.jdbc.config.ClaimsConfig;
@@ -144,7 +145,9 @@ public final class BeginStatement implements TransactionStart {
             partitions.get().createMissing(connection, days);
         } catch (SQLException e) {
             throw SqlStateClassifier.beforeAnyRecord(
-                    "adding a partition to claims table " + claims.orElseThrow().table(), e);
+                    DatabaseKind.POSTGRES,
+                    "adding a partition to claims table " + claims.orElseThrow().table(),
+                    e);
         }
     }
 
@@ -160,7 +163,7 @@ public final class BeginStatement implements TransactionStart {
             bind(beginning, offsets);
             send(beginning, offsets);
         } catch (SQLException e) {
-            throw SqlStateClassifier.beforeAnyRecord("beginning the transaction", e);
+            throw SqlStateClassifier.beforeAnyRecord(DatabaseKind.POSTGRES, "beginning the transaction", e);
         }
     }
 

@@ -1,9 +1,9 @@
 package io.effectivelyonce.jdbc.postgres.claims;
 
 import io.effectivelyonce.database.Sql;
-import io.effectivelyonce.postgres.SqlIdentifier;
 import io.effectivelyonce.jdbc.claims.ClaimsMigration;
 import io.effectivelyonce.jdbc.config.ClaimsConfig;
+import io.effectivelyonce.postgres.SqlIdentifier;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -27,9 +27,11 @@ final class PostgresClaimsMigration extends ClaimsMigration {
 
     @Override
     protected String sql(Column id, String definition) {
-        String ids = SqlIdentifier.quoted(id.name()) + "::text::" + config.type().columnType();
+        String ids =
+                SqlIdentifier.quoted(id.name()) + "::text::" + config.type().columnType();
         List<String> old = old().parts();
-        return "BEGIN; ALTER TABLE " + config.table().sql() + " RENAME TO " + SqlIdentifier.quoted(old.get(old.size() - 1))
-                + "; " + definition + "; " + copy(old(), config.table(), config.consumer(), ids) + "; COMMIT";
+        return "BEGIN; ALTER TABLE " + config.table().sql() + " RENAME TO "
+                + SqlIdentifier.quoted(old.get(old.size() - 1)) + "; " + definition + "; "
+                + copy(old(), config.table(), config.consumer(), ids) + "; COMMIT";
     }
 }

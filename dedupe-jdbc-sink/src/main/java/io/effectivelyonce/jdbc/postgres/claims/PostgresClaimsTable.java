@@ -1,8 +1,8 @@
 package io.effectivelyonce.jdbc.postgres.claims;
 
-import io.effectivelyonce.jdbc.claims.ClaimsMigration;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.claims.ClaimsCleaner;
+import io.effectivelyonce.jdbc.claims.ClaimsMigration;
 import io.effectivelyonce.jdbc.claims.ClaimsTable;
 import io.effectivelyonce.jdbc.config.ClaimsConfig;
 import io.effectivelyonce.jdbc.config.RetentionConfig;
@@ -137,12 +137,12 @@ public final class PostgresClaimsTable extends ClaimsTable {
     }
 
     @Override
- protected ClaimsMigration migration() {
- return new PostgresClaimsMigration(config);
- }
+    protected ClaimsMigration migration() {
+        return new PostgresClaimsMigration(config);
+    }
 
- @Override
- protected Optional<String> layoutProblem(Connection connection) throws SQLException {
+    @Override
+    protected Optional<String> layoutProblem(Connection connection) throws SQLException {
         return new ClaimsTableValidator(config).problem(connection);
     }
 

@@ -1,6 +1,7 @@
 package io.effectivelyonce.jdbc.postgres.statement;
 
 import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.sql.Expression;
@@ -98,7 +99,7 @@ final class CombinedExecution {
         try {
             return arrays.run(batches);
         } catch (SQLException e) {
-            if (SqlStateClassifier.causeOf(e) != FailureCause.TOO_MANY_ROWS) {
+            if (SqlStateClassifier.causeOf(DatabaseKind.POSTGRES, e) != FailureCause.TOO_MANY_ROWS) {
                 throw e;
             }
             ambiguousKeys = true;

@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc.postgres.statement;
 
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.config.BatchOrder;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
@@ -57,7 +58,7 @@ public final class PreparedStatements implements Statements {
             try {
                 executors.add(new StatementExecutor(connection, statement));
             } catch (SQLException e) {
-                throw SqlStateClassifier.beforeAnyRecord("statement '" + statement + "'", e);
+                throw SqlStateClassifier.beforeAnyRecord(DatabaseKind.POSTGRES, "statement '" + statement + "'", e);
             }
         }
         return new PreparedStatements(
@@ -93,7 +94,8 @@ public final class PreparedStatements implements Statements {
                 }
             }
         } catch (SQLException e) {
-            throw SqlStateClassifier.beforeAnyRecord("looking at the tables of the statements", e);
+            throw SqlStateClassifier.beforeAnyRecord(
+                    DatabaseKind.POSTGRES, "looking at the tables of the statements", e);
         }
     }
 
@@ -107,7 +109,7 @@ public final class PreparedStatements implements Statements {
         try {
             return version.isCurrent(connection);
         } catch (SQLException e) {
-            throw SqlStateClassifier.ofStatement("looking for altered tables", e);
+            throw SqlStateClassifier.ofStatement(DatabaseKind.POSTGRES, "looking for altered tables", e);
         }
     }
 
@@ -160,7 +162,7 @@ public final class PreparedStatements implements Statements {
             }
             return false;
         } catch (SQLException e) {
-            throw SqlStateClassifier.ofStatement("looking for altered tables", e);
+            throw SqlStateClassifier.ofStatement(DatabaseKind.POSTGRES, "looking for altered tables", e);
         }
     }
 

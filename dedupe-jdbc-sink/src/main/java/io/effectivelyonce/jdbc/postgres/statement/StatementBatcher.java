@@ -1,6 +1,7 @@
 package io.effectivelyonce.jdbc.postgres.statement;
 
 import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.config.BatchOrder;
 import io.effectivelyonce.jdbc.statement.RunOrder;
@@ -60,6 +61,7 @@ final class StatementBatcher {
             }
         } catch (SQLException e) {
             throw SqlStateClassifier.ofStatement(
+                    DatabaseKind.POSTGRES,
                     running.toString(),
                     alone && running instanceof StatementExecutor executor ? executor.given() : List.of(),
                     e);

@@ -3,6 +3,7 @@ package io.effectivelyonce.jdbc.postgres.statement;
 import static io.effectivelyonce.jdbc.sql.NotCombinableException.refuseIf;
 
 import io.effectivelyonce.database.DatabaseException.Kind;
+import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
 import io.effectivelyonce.jdbc.postgres.encoding.ValueEncoder;
@@ -59,7 +60,7 @@ final class UnnestInsert {
             described.getParameterMetaData();
         } catch (SQLException e) {
             refuseIf(
-                    SqlStateClassifier.causeOf(e).kind() != Kind.ENVIRONMENT,
+                    SqlStateClassifier.causeOf(DatabaseKind.POSTGRES, e).kind() != Kind.ENVIRONMENT,
                     "one of its values, such as DEFAULT, needs VALUES");
             throw e;
         }
