@@ -481,6 +481,8 @@
               </targetClasses>
               <targetTests>
                 <tests>io.effectivelyonce.jdbc.writer.*Test</tests>
+                <tests>io.effectivelyonce.jdbc.simulation.RareLivesTest</tests>
+                <tests>io.effectivelyonce.jdbc.simulation.SlowServerTest</tests>
                 <tests>io.effectivelyonce.sink.*Test</tests>
               </targetTests>
               <excludedTestClasses>

@@ -1,5 +1,9 @@
 package io.effectivelyonce.sink;
 
+import org.apache.kafka.connect.sink.SinkRecord;
+import java.util.List;
+import io.effectivelyonce.sink.testing.FakeSinkTaskContext;
+import java.util.Map;
 import static io.effectivelyonce.sink.testing.TaskScenario.FILTERED;
 import static io.effectivelyonce.sink.testing.TaskScenario.OK;
 import static io.effectivelyonce.sink.testing.TaskScenario.P0;
@@ -30,6 +34,24 @@ class CommittableOffsetsTest {
         scenario.writer.keeps(P0, 3);
         scenario.worker.commit();
         assertThat(scenario.committed(P0)).isEqualTo(3);
+    }
+
+    @Test
+    void aPartitionThatIsReadAgainGoesBackToItsFirstPendingRecordUntilItIsAssignedAnew() {
+        OffsetTracker<String> tracker = new OffsetTracker<>();
+        FakeSinkTaskContext context = new FakeSinkTaskContext(Map.of());
+        CommittableOffsets<String> offsets = new CommittableOffsets<>(context, scenario.writer, tracker);
+        tracker.open(P0);
+        PartitionAssignment first = tracker.assignment(P0).orElseThrow();
+        tracker.add(first, new SinkRecord(P0.topic(), P0.partition(), null, null, null, null, 7), "event", 1);
+
+        offsets.readAgain(first);
+        offsets.requestRewinds();
+
+        assertThat(first.isActive()).isFalse();
+        assertThat(offsets.upperBound(tracker.assignment(P0).orElseThrow())).hasValue(7);
+        offsets.begin(List.of(P0));
+        assertThat(offsets.isRewinding(P0)).isFalse();
     }
 
     @Test

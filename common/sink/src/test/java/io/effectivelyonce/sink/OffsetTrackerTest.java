@@ -1,5 +1,6 @@
 package io.effectivelyonce.sink;
 
+import io.effectivelyonce.sink.testing.SinkRecords;
 import static io.effectivelyonce.sink.testing.TaskScenario.P0;
 import static io.effectivelyonce.sink.testing.TaskScenario.P1;
 import static io.effectivelyonce.sink.testing.Waiting.await;
@@ -91,6 +92,56 @@ class OffsetTrackerTest {
 
         tracker.open(P0);
         assertThat(tracker.hasSeen(tracker.assignment(P0).orElseThrow(), 0)).isFalse();
+    }
+
+    @Test
+    void theLagAndTheAgeAreThoseOfThePartitionThatIsFurthestBehind() {
+        tracker.open(P0);
+        tracker.open(P1);
+        PendingRecord<String> first = deliver(P1, 10);
+        await().until(() -> System.nanoTime() > first.since());
+        PendingRecord<String> second = deliver(P0, 3);
+        tracker.complete(deliver(P1, 14));
+        assertThat(tracker.lag()).isEqualTo(5);
+        assertThat(tracker.oldestPending()).hasValue(first.since());
+
+        tracker.complete(first);
+        await().until(() -> System.nanoTime() > second.since());
+        SinkRecord late = SinkRecords.timestamped(77, record(P1, 15));
+        tracker.add(tracker.assignment(P1).orElseThrow(), late, "event", 10);
+
+        assertThat(tracker.lag()).isEqualTo(1);
+        assertThat(tracker.oldestPending()).hasValue(second.since());
+        assertThat(tracker.oldestTimestamp()).hasValue(77);
+    }
+
+    @Test
+    void afterARewindConnectsPositionCountsOnlyBeyondItsTarget() {
+        tracker.open(P0);
+        PartitionAssignment before = tracker.assignment(P0).orElseThrow();
+        assertThat(tracker.rewind(P0, 5)).containsSame(before);
+        PartitionAssignment after = tracker.assignment(P0).orElseThrow();
+
+        tracker.advanceTo(after, 5);
+        assertThat(tracker.progress()).isEmpty();
+
+        tracker.advanceTo(after, 6);
+        assertThat(tracker.progress()).containsEntry(after, new PartitionProgress(6, 6, 6, 6));
+    }
+
+    @Test
+    void heldUpRecordsAreLeftOutOfTheBytesAndMarkOnlyTheirPartition() {
+        tracker.open(P0);
+        tracker.open(P1);
+        PendingRecord<String> held = deliver(P0, 0);
+        PendingRecord<String> other = deliver(P1, 0);
+
+        tracker.markHeldUp(Set.of(P0));
+
+        assertThat(tracker.isFullWithout(List.of(held), Limits.of(100, 10))).isTrue();
+        assertThat(tracker.isFullWithout(List.of(held), Limits.of(100, 11))).isFalse();
+        assertThat(held.assignment().isHeldUp()).isTrue();
+        assertThat(other.assignment().isHeldUp()).isFalse();
     }
 
     private PendingRecord<String> deliver(TopicPartition partition, long offset) {

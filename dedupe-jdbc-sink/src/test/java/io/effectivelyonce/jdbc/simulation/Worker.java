@@ -157,8 +157,8 @@ final class Worker implements SinkTaskContext {
             step(MemoryDatabase.SECOND / 200);
             life.history.note(name, "gets records", new Offsets(records));
         }
-        positions.values().forEach(position -> position.delivered = position.next);
         task.put(records);
+positions.values().forEach(position -> position.delivered = position.next);
     }
 
     private record Offsets(List<SinkRecord> records) {
