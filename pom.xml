@@ -111,6 +111,9 @@
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <short-lived.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+UseTransparentHugePages -XX:MetaspaceSize=256m</short-lived.jvm>
     <slf4j.version>2.0.17</slf4j.version>
+    <!-- what the profile mutation changes in a module, and the tests that have to notice it -->
+    <mutation.classes>none</mutation.classes>
+    <mutation.tests>none</mutation.tests>
     <junit.version>5.14.4</junit.version>
     <junit-platform.version>1.14.4</junit-platform.version>
     <jqwik.version>1.9.3</jqwik.version>
@@ -472,19 +475,8 @@
               </dependency>
             </dependencies>
             <configuration>
-              <targetClasses>
-                <class>io.effectivelyonce.jdbc.writer.FailurePolicy*</class>
-                <class>io.effectivelyonce.jdbc.writer.FollowerTrial</class>
-                <class>io.effectivelyonce.jdbc.writer.CommitFence</class>
-                <class>io.effectivelyonce.sink.OffsetTracker</class>
-                <class>io.effectivelyonce.sink.CommittableOffsets</class>
-              </targetClasses>
-              <targetTests>
-                <tests>io.effectivelyonce.jdbc.writer.*Test</tests>
-                <tests>io.effectivelyonce.jdbc.simulation.RareLivesTest</tests>
-                <tests>io.effectivelyonce.jdbc.simulation.SlowServerTest</tests>
-                <tests>io.effectivelyonce.sink.*Test</tests>
-              </targetTests>
+              <targetClasses>${mutation.classes}</targetClasses>
+              <targetTests>${mutation.tests}</targetTests>
               <excludedTestClasses>
                 <tests>*MemoryTest</tests>
               </excludedTestClasses>

@@ -14,6 +14,11 @@
   <name>Effectively Once :: dedupe-jdbc-sink</name>
   <description>The claim and the business rows of an event in one transaction.</description>
 
+  <properties>
+    <mutation.classes>*.FailurePolicy*History,*.FailurePolicy,*.FollowerTrial,*.CommitFence</mutation.classes>
+    <mutation.tests>*.VerdictsTest,*.CommitFenceTest,*.RareLivesTest,*.SlowServerTest</mutation.tests>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.effectivelyonce</groupId>

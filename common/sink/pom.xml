@@ -14,6 +14,11 @@
   <name>Effectively Once :: sink-common</name>
   <description>Shared by the sinks: selectors, outcomes, offset tracking, dead letters.</description>
 
+  <properties>
+    <mutation.classes>*.OffsetTracker,*.CommittableOffsets</mutation.classes>
+    <mutation.tests>io.effectivelyonce.sink.*Test</mutation.tests>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.effectivelyonce</groupId>

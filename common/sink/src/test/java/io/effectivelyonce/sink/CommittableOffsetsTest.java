@@ -1,16 +1,16 @@
 package io.effectivelyonce.sink;
 
-import org.apache.kafka.connect.sink.SinkRecord;
-import java.util.List;
-import io.effectivelyonce.sink.testing.FakeSinkTaskContext;
-import java.util.Map;
 import static io.effectivelyonce.sink.testing.TaskScenario.FILTERED;
 import static io.effectivelyonce.sink.testing.TaskScenario.OK;
 import static io.effectivelyonce.sink.testing.TaskScenario.P0;
 import static io.effectivelyonce.sink.testing.TaskScenario.UNREADABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.sink.testing.FakeSinkTaskContext;
 import io.effectivelyonce.sink.testing.TaskScenario;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
 
 /** Tests a server that stores offsets itself: no higher offset than the server's is committed to Kafka. */

@@ -1,11 +1,11 @@
 package io.effectivelyonce.sink;
 
-import io.effectivelyonce.sink.testing.SinkRecords;
 import static io.effectivelyonce.sink.testing.TaskScenario.P0;
 import static io.effectivelyonce.sink.testing.TaskScenario.P1;
 import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.sink.testing.SinkRecords;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;

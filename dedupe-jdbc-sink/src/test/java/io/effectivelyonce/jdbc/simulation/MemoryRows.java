@@ -53,7 +53,15 @@ final class MemoryRows implements RowStore {
         this.config = config;
         this.catalog = only(
                 TableCatalog.class,
-                Map.of("read", name -> definition(), "digests", this::digests, "makingExact", any -> Optional.empty()));
+                Map.of(
+                        "read",
+                        name -> definition(),
+                        "digests",
+                        this::digests,
+                        "makingExact",
+                        any -> Optional.empty(),
+                        "sharedState",
+                        any -> List.of()));
         this.deletedRows = config.guard().map(DeletedRows::new);
     }
 

@@ -158,7 +158,7 @@ final class Worker implements SinkTaskContext {
             life.history.note(name, "gets records", new Offsets(records));
         }
         task.put(records);
-positions.values().forEach(position -> position.delivered = position.next);
+        positions.values().forEach(position -> position.delivered = position.next);
     }
 
     private record Offsets(List<SinkRecord> records) {
