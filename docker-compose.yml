@@ -157,6 +157,15 @@ services:
       timeout: 5s
       retries: 24
 
+  create-queues:
+    image: apache/kafka:4.3.1
+    entrypoint: ["sh", "-c", "PATH=$$PATH:/opt/kafka/bin sh /connect-configs/create-queues.sh kafka:19092"]
+    volumes:
+      - ./connect-configs:/connect-configs:ro
+    depends_on:
+      kafka:
+        condition: service_healthy
+
   register-connectors:
     image: curlimages/curl:8.16.0
     entrypoint: ["sh", "/connect-configs/register.sh", "http://connect:8083"]
@@ -165,6 +174,8 @@ services:
     depends_on:
       connect:
         condition: service_healthy
+      create-queues:
+        condition: service_completed_successfully
 
   prometheus:
     image: prom/prometheus:v2.42.0

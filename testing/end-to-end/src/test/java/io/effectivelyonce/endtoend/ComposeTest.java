@@ -118,7 +118,7 @@ class ComposeTest {
     @Test
     void everyLongRunningServiceHasAHealthCheck() {
         assertThat(services()).allSatisfy((name, service) -> {
-            if (!name.equals("register-connectors")) {
+            if (!List.of("register-connectors", "create-queues").contains(name)) {
                 assertThat(service.containsKey("healthcheck"))
                         .as("health check of " + name)
                         .isTrue();
@@ -237,9 +237,10 @@ class ComposeTest {
             Object needs = service.get("depends_on");
             if (needs != null) {
                 ((Map<?, ?>) needs).forEach((name, condition) -> {
-                    assertThat(condition).asString().contains("service_healthy");
-                    assertThat(services().get(name.toString()).containsKey("healthcheck"))
-                            .isTrue();
+                    boolean runsOn = services().get(name.toString()).containsKey("healthcheck");
+                    assertThat(condition)
+                            .asString()
+                            .contains(runsOn ? "service_healthy" : "service_completed_successfully");
                 });
             }
         });
