@@ -76,6 +76,7 @@ nav:
       - operating/retention.md
       - operating/errors.md
       - operating/command.md
+      - operating/verify.md
       - operating/by-rest.md
       - operating/jdbc-outages.md
       - operating/claims.md

@@ -96,6 +96,7 @@ final class SecuredStack implements AutoCloseable {
                 .replace("/etc/kafka-connect/secrets/rest-users.properties", file(USER + "=" + PASSWORD)));
         return settings -> {
             settings.part("worker-secured")
+                    .plugin("debezium-postgres")
                     .properties(worker)
                     .andJvm("-Djava.security.auth.login.config=" + jaas)
                     .secured(trust, USER, PASSWORD);

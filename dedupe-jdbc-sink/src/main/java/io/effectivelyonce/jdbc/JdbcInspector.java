@@ -132,6 +132,11 @@ public final class JdbcInspector extends SinkInspector<JdbcEvent> {
     }
 
     @Override
+    public Optional<List<String>> tableOf(String topic) {
+        return config.table().map(table -> table.tables().of(topic).parts());
+    }
+
+    @Override
     public void close() {
         database.close();
     }

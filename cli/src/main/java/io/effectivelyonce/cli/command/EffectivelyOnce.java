@@ -39,6 +39,7 @@ public final class EffectivelyOnce {
     private static final List<Class<?>> COMMANDS = List.of(
             StatusCommand.class,
             TraceCommand.class,
+            VerifyCommand.class,
             PreviewCommand.class,
             DeadLetters.class,
             Unknown.class,

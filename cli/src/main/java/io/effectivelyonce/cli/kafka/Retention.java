@@ -2,6 +2,7 @@ package io.effectivelyonce.cli.kafka;
 
 import io.effectivelyonce.cli.output.CommandException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.clients.admin.Config;
@@ -40,5 +41,10 @@ public record Retention(Optional<Duration> time, boolean bySize, boolean compact
 
     public boolean keepsEverything() {
         return time.isEmpty() && !bySize && !compacts;
+    }
+
+    /** Whether neither age nor size has removed a record of this time or later. */
+    public boolean reaches(Instant since) {
+        return !bySize && time.map(kept -> Instant.now().minus(kept).isBefore(since)).orElse(true);
     }
 }

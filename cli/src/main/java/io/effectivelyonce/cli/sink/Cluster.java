@@ -107,11 +107,11 @@ public final class Cluster implements AutoCloseable {
                 : connect().connector(nameOrFile);
     }
 
-    KafkaAdmin admin(Connector connector) {
+    public KafkaAdmin admin(Connector connector) {
         return admins.computeIfAbsent(worker.client("consumer", connector.config()), KafkaAdmin::new);
     }
 
-    TopicReader reader(Connector connector) {
+    public TopicReader reader(Connector connector) {
         Map<String, Object> settings = worker.client("consumer", connector.config());
         if (!readers.containsKey(settings)) {
             // fails with the remedy if the address or the login is wrong; outside the map's lock, so that threads wait

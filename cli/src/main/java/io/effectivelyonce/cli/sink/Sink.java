@@ -53,6 +53,11 @@ public final class Sink implements AutoCloseable {
                 .get(key);
     }
 
+    /** Whether the sink defines this option. */
+    public boolean isOption(String key) {
+        return provider.connector().config().names().contains(key);
+    }
+
     public SinkInspector<?> inspector() {
         if (inspector == null) {
             inspector = configured(provider::inspect);

@@ -3,6 +3,7 @@ package io.effectivelyonce.cli.status;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.Place;
 import io.effectivelyonce.cli.kafka.Transactions;
+import io.effectivelyonce.cli.sink.Positions;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.sink.task.TaskNote;
 import java.time.Duration;
@@ -30,38 +31,21 @@ final class Backlog {
     /** The open transactions that the sink can't read past. */
     final List<Transactions.Open> transactions;
 
-    private final boolean startsAtTheEnd;
-
     Backlog(Sink sink) {
         this.overdue = Instant.now()
                 .minus(sink.worker().commitInterval().multipliedBy(2))
                 .minusSeconds(5);
         this.ranges = sink.reader().ranges(sink.topics());
         this.commits = sink.commits();
-        this.startsAtTheEnd = consumerOption(sink, "auto.offset.reset").equalsIgnoreCase("latest");
+        Positions positions = sink.positions();
         this.waiting =
-                sink.reader().firstOfEach(ranges.stream().map(this::unread).toList());
+                sink.reader().firstOfEach(ranges.stream().map(range -> range.notBefore(positions.start(range))).toList());
         Object isolation =
                 sink.worker().client("consumer", sink.connector().config()).get("isolation.level");
         this.transactions = String.valueOf(isolation).trim().equalsIgnoreCase("read_committed") && !ranges.isEmpty()
                 ? new Transactions(sink.admin())
                         .open(ranges.stream().map(OffsetRange::partition).toList())
                 : List.of();
-    }
-
-    private static String consumerOption(Sink sink, String key) {
-        String own = sink.option("consumer.override." + key);
-        return own.isEmpty()
-                ? sink.worker().under("consumer." + key).getOrDefault("", "").trim()
-                : own;
-    }
-
-    private OffsetRange unread(OffsetRange range) {
-        OffsetAndMetadata commit = commits.get(range.partition());
-        if (commit != null && commit.offset() >= range.from()) {
-            return range.notBefore(commit.offset());
-        }
-        return startsAtTheEnd ? range.notBefore(range.until()) : range;
     }
 
     /** The offsets from the first waiting records on. */

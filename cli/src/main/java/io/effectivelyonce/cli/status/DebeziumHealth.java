@@ -1,9 +1,7 @@
 package io.effectivelyonce.cli.status;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import io.effectivelyonce.cli.connect.ConfigFiles;
 import io.effectivelyonce.cli.connect.Connector;
+import io.effectivelyonce.cli.connect.DebeziumLogin;
 import io.effectivelyonce.cli.connect.WorkerConfig;
 import io.effectivelyonce.core.config.OptionText;
 import io.effectivelyonce.core.connector.ServerCheck;
@@ -12,16 +10,13 @@ import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseError;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.SqlStateClassifier;
-import java.net.URLEncoder;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.kafka.common.config.types.Password;
 
 /** Logs in to the database of a Debezium connector as that does. */
 final class DebeziumHealth {
@@ -47,7 +42,7 @@ final class DebeziumHealth {
 
     /** Empty if there is nothing to report, as for any other connector. */
     static Optional<Health> of(Connector connector, WorkerConfig worker) throws SQLException {
-        return switch (connector.className().replaceAll("^io\\.debezium\\..*\\.|Connector$", "")) {
+        return switch (DebeziumLogin.database(connector.className())) {
             case "Postgres" -> postgres(worker.resolve(connector.config()));
             case "MySql", "MariaDb" -> mySql(worker.resolve(connector.config()));
             default -> Optional.empty();
@@ -55,11 +50,7 @@ final class DebeziumHealth {
     }
 
     private static Optional<Health> postgres(Map<String, String> debezium) throws SQLException {
-        Map<String, String> tls = ConfigFiles.under("database.", debezium);
-        tls.keySet().removeIf(key -> !key.startsWith("ssl"));
-        String url = "jdbc:postgresql://" + address(debezium, "5432") + "/"
-                + URLEncoder.encode(OptionText.text(debezium, "database.dbname"), UTF_8);
-        try (Connection connection = connect(url, tls, debezium)) {
+        try (Connection connection = connect(DebeziumLogin.postgres(debezium))) {
             Optional<Health> unpublished = "pgoutput".equals(debezium.get("plugin.name"))
                     ? publication(connection, debezium)
                     : Optional.empty();
@@ -102,10 +93,7 @@ final class DebeziumHealth {
     }
 
     private static Optional<Health> mySql(Map<String, String> debezium) throws SQLException {
-        Map<String, String> tls = new HashMap<>();
-        Optional.ofNullable(debezium.get("database.ssl.mode")).ifPresent(mode -> tls.put("sslMode", mode));
-        try (Connection connection =
-                connect("jdbc:mysql://" + address(debezium, "3306") + "/information_schema", tls, debezium)) {
+        try (Connection connection = connect(DebeziumLogin.mySql(debezium))) {
             return Optional.empty();
         } catch (SQLException e) {
             // the server has answered; unlike this connection, Debezium takes a replica and has its own trust store
@@ -116,18 +104,7 @@ final class DebeziumHealth {
         }
     }
 
-    private static String address(Map<String, String> debezium, String usualPort) {
-        return OptionText.text(debezium, "database.hostname") + ":" + debezium.getOrDefault("database.port", usualPort);
-    }
-
-    private static Connection connect(String url, Map<String, String> tls, Map<String, String> debezium)
-            throws SQLException {
-        return ConnectionFactory.connect(new ConnectionConfig(
-                        url,
-                        Optional.ofNullable(debezium.get("database.user")),
-                        Optional.ofNullable(debezium.get("database.password")).map(Password::new),
-                        tls,
-                        "effectively-once")
-                .within(ServerCheck.LIMIT_SECONDS));
+    private static Connection connect(ConnectionConfig login) throws SQLException {
+        return ConnectionFactory.connect(login.within(ServerCheck.LIMIT_SECONDS));
     }
 }

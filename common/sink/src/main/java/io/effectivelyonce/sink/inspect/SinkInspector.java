@@ -55,6 +55,11 @@ public abstract class SinkInspector<E> implements AutoCloseable {
         return Optional.empty();
     }
 
+    /** The parts of the name of the table whose rows are a topic's records; empty if the sink writes no rows. */
+    public Optional<List<String>> tableOf(String topic) {
+        return Optional.empty();
+    }
+
     public Optional<SearchCluster> cluster() {
         return Optional.empty();
     }

@@ -1,0 +1,55 @@
+package io.effectivelyonce.cli.command;
+
+import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.cli.output.ExitCodes;
+import io.effectivelyonce.cli.output.Report;
+import io.effectivelyonce.cli.sink.Cluster;
+import io.effectivelyonce.cli.verify.Verification;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "verify",
+        description = "Accounts for every outbox row and record, or compares a copy with its source. Only reads.",
+        footer = {
+            "  effectively-once verify",
+            "  effectively-once verify sink-business --since 7d --rate 5000",
+            "  effectively-once verify sink-tables --rows"
+        })
+final class VerifyCommand extends AbstractCommand {
+    @Parameters(paramLabel = "CONNECTOR", description = ALL_BY_DEFAULT)
+    List<String> connectors = new ArrayList<>();
+
+    @Option(names = "--since", paramLabel = "TIME", description = "Where the range begins, such as 6h or beginning. Default: 1d.")
+    Optional<Instant> since = Optional.empty();
+
+    @Option(names = "--rows", description = "Compare the sink's tables or indices with the tables that they follow.")
+    boolean rows;
+
+    @Option(names = "--rate", paramLabel = "N", description = "Check at most this many records or rows a second.")
+    Optional<Integer> rate = Optional.empty();
+
+    @Option(names = "--values", description = VALUES)
+    boolean values;
+
+    @Override
+    int run(Cluster cluster, Report report) {
+        if (rate.filter(limit -> limit < 1).isPresent()) {
+            throw CommandException.usage("--rate must be at least 1");
+        }
+        if (rows && (connectors.isEmpty() || since.isPresent())) {
+            throw CommandException.usage("--rows compares all rows of one sink; name it, and leave out --since");
+        }
+        Verification verification = new Verification(cluster, report, rate, values);
+        return ExitCodes.okIf(
+                rows
+                        ? verification.rows(connectors)
+                        : verification.records(connectors, since.orElse(Instant.now().minus(Duration.ofDays(1)))));
+    }
+}

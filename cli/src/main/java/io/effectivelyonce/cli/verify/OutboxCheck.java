@@ -1,0 +1,231 @@
+package io.effectivelyonce.cli.verify;
+
+import io.effectivelyonce.cli.connect.ConfigFiles;
+import io.effectivelyonce.cli.connect.Connector;
+import io.effectivelyonce.cli.connect.DebeziumLogin;
+import io.effectivelyonce.cli.connect.Plugins;
+import io.effectivelyonce.cli.kafka.Retention;
+import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.core.config.OptionText;
+import io.effectivelyonce.database.ConnectionConfig;
+import io.effectivelyonce.database.Database;
+import io.effectivelyonce.database.IdentifierSyntax;
+import io.effectivelyonce.database.OnDemandConnection;
+import io.effectivelyonce.database.Sql;
+import io.effectivelyonce.database.TableName;
+import io.effectivelyonce.source.OutboxInspector;
+import io.effectivelyonce.source.PollingOutboxSourceConnector;
+import io.effectivelyonce.source.config.SourceConfig;
+import io.effectivelyonce.source.table.RowState;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Accounts for the rows that an outbox still has: each is in its topic, in the quarantine, or waits. */
+final class OutboxCheck {
+    /** The rows that are held in memory for one search of the topics. */
+    private static final int CHUNK = 200_000;
+
+    private static final String POSTGRES_TABLES = """
+            SELECT nspname::text, relname::text FROM pg_class JOIN pg_namespace n ON n.oid = relnamespace
+            WHERE relkind IN ('r', 'p') AND NOT relispartition""";
+    private static final String MYSQL_TABLES =
+            "SELECT table_schema, table_name FROM information_schema.tables WHERE table_type = 'BASE TABLE'";
+
+    private final Verification run;
+    private final Connector connector;
+    private final Map<String, String> config;
+    private final OnDemandConnection database;
+    private final Account account;
+    private final Map<String, OutboxEvents.OutboxEvent> chunk = new LinkedHashMap<>();
+    private long read;
+    private boolean sourceLags;
+    private boolean sourceRuns;
+
+    private OutboxCheck(
+            Verification run,
+            Connector connector,
+            Map<String, String> config,
+            OnDemandConnection database,
+            Account account) {
+        this.run = run;
+        this.connector = connector;
+        this.config = config;
+        this.database = database;
+        this.account = account;
+    }
+
+    static boolean isFor(Connector connector) {
+        return polls(connector) || router(connector.config()).isPresent();
+    }
+
+    private static boolean polls(Connector connector) {
+        return Plugins.names(connector.className(), PollingOutboxSourceConnector.class, "Connector");
+    }
+
+    private static Optional<String> router(Map<String, String> config) {
+        return OptionText.list(config, "transforms").stream()
+                .filter(name -> OptionText.text(config, "transforms." + name + ".type").endsWith("EventRouter"))
+                .findFirst();
+    }
+
+    static void run(Verification run, Connector connector, Instant since, Account account) {
+        Map<String, String> config = run.cluster.worker().resolve(connector.config());
+        if (router(config).isEmpty() || OptionText.list(config, "transforms").size() > 1) {
+            throw new CommandException("rows can be followed into topics only if an outbox router is the only transform");
+        }
+        Map<String, String> router = ConfigFiles.under("transforms." + router(config).get() + ".", config);
+        ConnectionConfig login = polls(connector)
+                ? SourceConfig.of(config).connection()
+                : DebeziumLogin.of(connector.className(), config)
+                        .orElseThrow(() -> new CommandException("only PostgreSQL, MySQL and MariaDB can be read"));
+        try (OnDemandConnection database = new OnDemandConnection(login)) {
+            OutboxCheck check = new OutboxCheck(run, connector, config, database, account);
+            for (TableName name : check.tables(router, login.database())) {
+                check.check(new SqlTable(database, name), router, since);
+            }
+            if (check.read == 0) {
+                account.note("The outbox keeps no rows, so nothing can be compared with its topics");
+            }
+        }
+    }
+
+    private List<TableName> tables(Map<String, String> router, Database kind) {
+        if (polls(connector)) {
+            return List.of(kind.tableName(OptionText.text(config, "table.name")));
+        }
+        List<List<String>> lists = Stream.of(config, router)
+                .map(options -> OptionText.list(options, "table.include.list"))
+                .filter(list -> !list.isEmpty())
+                .toList();
+        String sql = kind.identifiers() == IdentifierSyntax.POSTGRES ? POSTGRES_TABLES : MYSQL_TABLES;
+        List<TableName> tables = database
+                .run("listing the tables", connection -> Sql.query(
+                        connection,
+                        sql,
+                        row -> new TableName(List.of(row.getString(1), row.getString(2)), kind.identifiers())))
+                .stream()
+                .filter(table -> !lists.isEmpty()
+                        && lists.stream().allMatch(list -> FollowedTable.matches(list, table.toString())))
+                .toList();
+        if (tables.isEmpty()) {
+            throw new CommandException("table.include.list names no outbox");
+        }
+        return tables;
+    }
+
+    private void check(SqlTable table, Map<String, String> router, Instant since) {
+        OutboxEvents events = new OutboxEvents(router, table);
+        List<SqlTable.Column> primaryKey = table.primaryKey();
+        long size = table.size();
+        table.pages(primaryKey.isEmpty() ? events.columns().subList(0, 1) : primaryKey, events.columns(), page -> {
+            run.rate.take(page.size());
+            page.stream()
+                    .map(events::of)
+                    .filter(event -> event.time().filter(since::isAfter).isEmpty())
+                    .forEach(event -> chunk.put(event.id(), event));
+            read += page.size();
+            run.report.progress("Reading " + table, read, Math.max(size, read + 1));
+            if (chunk.size() >= CHUNK) {
+                settle(table, events);
+            }
+        });
+        settle(table, events);
+    }
+
+    /** Whether the source is done with a row is asked before the last search, so that what it publishes meanwhile isn't missed. */
+    private void settle(SqlTable table, OutboxEvents events) {
+        if (chunk.isEmpty()) {
+            return;
+        }
+        TopicSearch search = new TopicSearch(run, chunk, events.quarantine(), account);
+        if (polls(connector)) {
+            keepMarked();
+        } else if (!chunk.isEmpty() && !sourceLags) {
+            sourceLags = !new ChangeLog(run, connector, database).awaitPassing(search.topics, search::searchAgain);
+            sourceRuns = run.mayRun(connector);
+        }
+        search.searchLast();
+        Map<String, Optional<Retention>> forgetful = new HashMap<>();
+        chunk.values().forEach(event -> absent(table, event, forgetful));
+        chunk.clear();
+    }
+
+    private void keepMarked() {
+        if (chunk.isEmpty()) {
+            return;
+        }
+        List<String> ids = List.copyOf(chunk.keySet());
+        Set<String> marked = new HashSet<>();
+        try (OutboxInspector outbox = OutboxInspector.open(config)) {
+            for (int from = 0; from < ids.size(); from += SqlTable.PAGE) {
+                outbox.withIds(ids.subList(from, Math.min(ids.size(), from + SqlTable.PAGE)), row -> {
+                    if (row.state() == RowState.MARKED) {
+                        marked.add(row.id());
+                    } else if (row.state() == RowState.EXCLUDED && chunk.remove(row.id()) != null) {
+                        account.add(Outcome.FILTERED, 1);
+                    }
+                });
+            }
+        } catch (SQLException e) {
+            throw new CommandException("the marks of its rows can't be read (SQLSTATE " + e.getSQLState() + ")");
+        }
+        // a row that is gone was published and removed meanwhile
+        account.add(Outcome.WAITING, chunk.size() - marked.size());
+        chunk.keySet().retainAll(marked);
+    }
+
+    private void absent(SqlTable table, OutboxEvents.OutboxEvent event, Map<String, Optional<Retention>> forgetful) {
+        if (sourceLags && !sourceRuns) {
+            account.add(Outcome.WAITING, 1);
+        } else if (sourceLags) {
+            add(Outcome.CANNOT_KNOW, table, event, ", and the source hasn't caught up", "effectively-once status " + connector);
+        } else if (forgetful
+                .computeIfAbsent(event.topic(), this::removing)
+                .filter(retention -> retention.compacts() || !retention.reaches(event.time().orElse(Instant.EPOCH)))
+                .isPresent()) {
+            add(
+                    Outcome.CANNOT_KNOW,
+                    table,
+                    event,
+                    ", which may have removed it",
+                    event.time().isPresent()
+                            ? "begin later with --since"
+                            : "give the outbox a column created_at, or delete rows before Kafka removes their records");
+        } else {
+            add(
+                    Outcome.MISSING,
+                    table,
+                    event,
+                    ", though the source has passed it",
+                    polls(connector)
+                            ? "clear the row's mark; the source then publishes it"
+                            : "delete the row and insert it again, with the same id");
+        }
+    }
+
+    /** The retention of a topic that may have removed records. One that can't be read counts as the worst. */
+    private Optional<Retention> removing(String topic) {
+        Connector reading = ChangeLog.reading(true);
+        if (!run.cluster.admin(reading).topics().contains(topic)) {
+            return Optional.empty();
+        }
+        boolean trimmed = run.cluster.reader(reading).ranges(List.of(topic)).stream()
+                .anyMatch(range -> range.from() > 0);
+        return Optional.of(Retention.of(topic, run.cluster.admin(reading))
+                        .orElse(new Retention(Optional.empty(), true, true)))
+                .filter(retention -> trimmed || retention.compacts());
+    }
+
+    private void add(Outcome outcome, SqlTable table, OutboxEvents.OutboxEvent event, String why, String remedy) {
+        account.add(outcome, 1, () -> new Account.Example(
+                table.toString(), Optional.of(event.id()), "it is not in " + event.topic() + why, remedy, Map.of()));
+    }
+}

@@ -1,0 +1,67 @@
+package io.effectivelyonce.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+
+/** What the tests of {@code verify} share. */
+abstract class AbstractVerifyIT extends AbstractOffsetsIT {
+    @AfterEach
+    void deleteSource() throws SQLException {
+        if (connect().connectors().contains(source())) {
+            connect().delete(source());
+        }
+    }
+
+    String source() {
+        return name + "-source";
+    }
+
+    /** The first line of the table without its zeros, as in {@code applied=2 missing=1}. */
+    static String counts(Run run) {
+        JsonNode all = run.json();
+        JsonNode first = (all.has("tables") ? all.get("tables") : all.get("connectors")).get(0);
+        return first.properties().stream()
+                .filter(cell -> cell.getValue().isNumber() && cell.getValue().asLong() > 0 && !cell.getKey().equals("total"))
+                .map(cell -> cell.getKey() + "=" + cell.getValue())
+                .collect(Collectors.joining(" "));
+    }
+
+    /** Runs a command, and checks its exit code and counts. */
+    Run verify(String arguments, int exitCode, String counts) {
+        Run run = run("verify --json " + arguments).exits(exitCode);
+        assertThat(counts(run)).as(run.out()).isEqualTo(counts);
+        return run;
+    }
+
+    /** Debezium on the table with this test's name. Heartbeats make it confirm its position soon. */
+    Map<String, String> debezium() {
+        Map<String, String> source = new HashMap<>(Map.of(
+                "connector.class", "io.debezium.connector.postgresql.PostgresConnector",
+                "database.hostname", "127.0.0.1",
+                "database.port", Integer.toString(stack.servers.postgres().port()),
+                "database.user", stack.servers.postgres().user(),
+                "database.password", stack.secret("database"),
+                "database.dbname", "command",
+                "plugin.name", "pgoutput",
+                "table.include.list", "public." + name,
+                "publication.autocreate.mode", "filtered"));
+        List.of("topic.prefix", "slot.name", "publication.name").forEach(option -> source.put(option, name));
+        source.putAll(Map.of(
+                "heartbeat.interval.ms", "200",
+                "heartbeat.action.query", "select pg_logical_emit_message(true, 'heartbeat', '')",
+                "message.prefix.exclude.list", "heartbeat",
+                "status.update.interval.ms", "200",
+                "poll.interval.ms", "50",
+                "slot.drop.on.stop", "false",
+                "topic.creation.default.partitions", "2",
+                "topic.creation.default.replication.factor", "1"));
+        return source;
+    }
+}

@@ -1,0 +1,163 @@
+package io.effectivelyonce.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.Test;
+
+/** Plants faults between an outbox and a sink. {@code verify} must find each, and its remedy must work. */
+class VerifyIT extends AbstractVerifyIT {
+    @Test
+    void everyRecordHasOneOutcomeAndADeletedClaimAndALostDeadLetterAreMissing() throws Exception {
+        jdbcSink();
+        useQueue();
+        set("event.id.from=header.id", "event.id.type=text", "dedupe.table.name=NAME_claims", "dedupe.consumer=NAME");
+        set("when.from=key", "when.in=k1,k2,k3,k100,k101");
+        pay(1, 2, 1, 50, 100, 101);
+        deploy();
+        await().atMost(LIMIT).until(() -> committed() == 6);
+        run("dead-letters dismiss NAME --key k101 --execute").exits(0);
+        connect().stop(name);
+        pay(3);
+        verify("NAME", 0, "applied=2 duplicate=1 filtered=1 rejected=1 dismissed=1 waiting=1");
+
+        sql("delete from NAME_claims where event_id = 'NAME-k2'; delete from NAME where amount = 2");
+        removeBefore("dead." + name, 1);
+        Run found = verify("NAME", 1, "applied=1 duplicate=1 filtered=1 dismissed=1 waiting=1 missing=2")
+                .hides("amount");
+        run("verify NAME --values").exits(1).prints("{\"amount\":2}", "Not everything is accounted for.");
+
+        sql("alter table NAME drop constraint small");
+        follow(found);
+        verify("NAME", 0, "applied=3 duplicate=1 filtered=1 dismissed=1 waiting=1");
+        assertThat(amounts()).containsExactly("1", "2", "100");
+    }
+
+    @Test
+    void aSkippedRecordIsMissingAndRemovedOnesCannotBeRepaired() throws Exception {
+        jdbcSink();
+        pay(1, 100, 2);
+        deploy();
+        awaitStatus("failed");
+        run("skip NAME --record NAME:0:1 --execute").exits(0);
+        await().atMost(LIMIT).until(() -> committed() == 3);
+        Run found = verify("NAME", 1, "applied=2 missing=1").prints("skipped");
+        sql("alter table NAME drop constraint small");
+        follow(found);
+        verify("NAME", 0, "applied=3");
+
+        connect().stop(name);
+        pay(3, 4, 5);
+        removeBefore(name, 5);
+        connect().resume(name);
+        await().atMost(LIMIT).until(() -> committed() == 6);
+        verify("NAME", 1, "applied=1 missing=2").prints(name + ":0:3 to 4", "no command can repair this");
+    }
+
+    @Test
+    void whatLeavesNoEvidenceAndAnEmptyRangeAreNotGreen() throws Exception {
+        jdbcSink();
+        set("dedupe.mode=none");
+        verify(configFile(), 1, "").prints("Nothing was checked");
+
+        stack.producer
+                .send(new ProducerRecord<>(name, 0, System.currentTimeMillis() - 7_200_000, "old", "{\"amount\":1}"))
+                .get();
+        pay(2, 3, 4);
+        commit(4);
+        verify(configFile() + " --since 1h", 1, "cannot-know=3");
+
+        long began = System.nanoTime();
+        verify(configFile() + " --rate 2", 1, "cannot-know=4");
+        assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThan(Duration.ofMillis(1_900));
+    }
+
+    @Test
+    void aMarkedRowThatNeverReachedKafkaIsMissing() throws Exception {
+        outbox();
+        Map<String, String> source = router(new HashMap<>(Map.of(
+                "connector.class", "PollingOutboxSourceConnector",
+                "connection.url", stack.database.jdbcUrl(),
+                "connection.user", stack.servers.postgres().user(),
+                "connection.password", stack.secret("database"),
+                "table.name", name,
+                "order.column", "created_at",
+                "errors.retry.timeout", "-1",
+                "poll.interval.ms", "50")));
+        sql("insert into NAME (aggregateid) select 'a' from generate_series(1, 1500)");
+        sql("insert into NAME (aggregateid, published_at) values ('forgotten', now())");
+        sql("insert into NAME (aggregateid, published_at, created_at) values ('old', now(), now() - interval '2 days')");
+        connect().put(source(), source);
+        await().atMost(LIMIT).until(this::unmarked, List::isEmpty);
+        connect().stop(source());
+        sql("insert into NAME (aggregateid) values ('new')");
+
+        verify(source(), 1, "applied=1500 waiting=1 missing=1").prints(idOf("forgotten"), "clear the row's mark");
+
+        sql("update NAME set published_at = null where aggregateid = 'forgotten'");
+        connect().resume(source());
+        await().atMost(LIMIT).until(this::unmarked, List::isEmpty);
+        verify(source(), 0, "applied=1502");
+    }
+
+    @Test
+    void aRowThatDebeziumHasPassedByIsMissingAndThePipelineIsOneTable() throws Exception {
+        outbox();
+        sql("insert into NAME (aggregateid) values ('first')");
+        connect().put(source(), router(debezium()));
+        await().atMost(LIMIT).untilAsserted(() -> verify(source(), 0, "applied=1"));
+        sql("alter publication NAME drop table NAME");
+        sql("insert into NAME (aggregateid) values ('unseen')");
+        sql("alter publication NAME add table NAME");
+
+        verify(source(), 1, "applied=1 missing=1").prints(idOf("unseen"), "insert it again");
+
+        sql("with gone as (delete from NAME where aggregateid = 'unseen' returning *) insert into NAME select * from gone");
+        useDatabase("connection.");
+        set("connector.class=DedupeJdbcSink", "event.id.from=header.id", "statements=none");
+        set("statements.none.sql=update NAME set type = 'seen' where false");
+        deploy();
+        await().atMost(LIMIT).until(() -> committed() == 2);
+        assertThat(run("verify").exits(0).out())
+                .containsPattern(source() + " +2 +2 +0(?s:.*)" + name + " +2 +2 +0")
+                .contains("Everything is accounted for.");
+    }
+
+    private void follow(Run found) {
+        for (JsonNode example : found.json().get("examples")) {
+            run(example.get("do").asText().replace("effectively-once ", "") + " --execute").exits(0);
+        }
+    }
+
+    private void outbox() throws SQLException {
+        sql("create table NAME (id uuid primary key default gen_random_uuid(), aggregatetype text default 'NAME',"
+                + " aggregateid text, type text default 'Paid', payload jsonb default '{}',"
+                + " created_at timestamptz not null default clock_timestamp(), published_at timestamptz)");
+    }
+
+    private static Map<String, String> router(Map<String, String> source) {
+        source.putAll(Map.of(
+                "transforms", "outbox",
+                "transforms.outbox.type", "io.effectivelyonce.outbox.OutboxEventRouter",
+                "transforms.outbox.route.topic.replacement", "${routedByValue}",
+                "value.converter", "org.apache.kafka.connect.storage.StringConverter"));
+        return source;
+    }
+
+    private List<String> unmarked() throws SQLException {
+        return stack.database.rows("select id from " + name + " where published_at is null");
+    }
+
+    private String idOf(String aggregate) throws SQLException {
+        return stack.database
+                .rows("select id from " + name + " where aggregateid = '" + aggregate + "'")
+                .get(0);
+    }
+}

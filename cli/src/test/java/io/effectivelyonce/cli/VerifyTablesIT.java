@@ -1,0 +1,101 @@
+package io.effectivelyonce.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.effectivelyonce.localstack.MySqlExtension;
+import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.localstack.mysql.MySqlVersion;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Compares equal tables of PostgreSQL and MariaDB, in both directions and in a small heap. There is no Kafka, so a row that seems to differ
+ * fails the command. {@code -Dverify.rows} makes the tables larger.
+ */
+class VerifyTablesIT {
+    private static final int ROWS = Integer.getInteger("verify.rows", 2_500);
+
+    @RegisterExtension
+    static final PostgresExtension postgres = new PostgresExtension();
+
+    @RegisterExtension
+    static final MySqlExtension mariadb = new MySqlExtension(MySqlVersion.MARIADB);
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void keysAndValuesAreTheSameWhateverTheServersOrderAndSpelling() throws Exception {
+        postgres.run("""
+                create table orders (tenant text collate "C", id numeric(20), total numeric, paid boolean, ratio real,
+                  placed timestamptz, doc jsonb, raw bytea, note text, primary key (tenant, id));
+                insert into orders select (array['a', 'B', 'ü'])[n % 3 + 1], 18446744073000000000 + n, 10.5, true, 0.1,
+                  '2026-03-04 12:00:00.5+02', '{"a": 1, "b": 2}', '\\x00ff', null from generate_series(1, ROWS) n"""
+                .replace("ROWS", Integer.toString(ROWS)));
+        mariadb.run("""
+                create table orders (tenant varchar(9), id bigint unsigned, total decimal(9,2), paid boolean, ratio float,
+                  placed datetime(6), doc json, raw blob, note text, primary key (tenant, id))""");
+        mariadb.run("""
+                insert into orders select elt(seq % 3 + 1, 'a', 'B', 'ü'), 18446744073000000000 + seq, 10.5, true, 0.1,
+                  '2026-03-04 10:00:00.5', '{"b":2,"a":1}', x'00ff', null from seq_1_to_""" + ROWS);
+        String inPostgres = login(postgres.server().user(), postgres.server().password());
+        String inMariaDb = login(mariadb.server().user(), mariadb.server().password());
+
+        compare("postgresql.PostgresConnector", postgres.url(), inPostgres, "public", mariadb.url(), inMariaDb);
+        compare("mysql.MySqlConnector", mariadb.url(), inMariaDb, database(mariadb.url()), postgres.url(), inPostgres);
+    }
+
+    private void compare(
+            String debezium, String sourceUrl, String sourceLogin, String schema, String copyUrl, String copyLogin)
+            throws Exception {
+        Path source = Files.writeString(folder.resolve("source.properties"), """
+                name=source
+                connector.class=io.debezium.connector.%s
+                topic.prefix=shop
+                database.hostname=127.0.0.1
+                database.port=%d
+                database.dbname=%s
+                %s""".formatted(debezium, address(sourceUrl).getPort(), database(sourceUrl), sourceLogin.replace("PREFIX", "database")));
+        Path sink = Files.writeString(folder.resolve("sink.properties"), """
+                name=sink
+                connector.class=DedupeJdbcSink
+                topics=shop.%s.orders
+                transforms=unwrap
+                transforms.unwrap.type=io.debezium.transforms.ExtractNewRecordState
+                table.name.format=orders
+                insert.mode=upsert
+                pk.mode=record_key
+                delete.enabled=true
+                dedupe.mode=none
+                connection.url=%s
+                %s""".formatted(schema, copyUrl, copyLogin.replace("PREFIX", "connection")));
+        ProcessBuilder command = new ProcessBuilder(
+                        SecuredStack.ROOT.resolve("cli/target/unpacked/unpacked/bin/effectively-once").toString(),
+                        "verify", sink.toString(), source.toString(), "--rows")
+                .redirectErrorStream(true);
+        command.environment().put("JAVA_OPTS", "-Xmx64m");
+
+        Process process = command.start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+        assertThat(process.waitFor()).as(output).isZero();
+        assertThat(output).containsPattern("orders +" + ROWS + " +" + ROWS + " +0").doesNotContain("Not compared");
+    }
+
+    private static String login(String user, String password) {
+        return "PREFIX.user=" + user + "\nPREFIX.password=" + password;
+    }
+
+    private static URI address(String jdbcUrl) {
+        return URI.create(jdbcUrl.substring("jdbc:".length()));
+    }
+
+    private static String database(String jdbcUrl) {
+        return address(jdbcUrl).getPath().substring(1);
+    }
+}
