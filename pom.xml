@@ -48,9 +48,10 @@
     <module>outbox-source</module>
     <module>bundle/plugin</module>
     <module>bundle</module>
+    <!-- end-to-end runs its archive -->
+    <module>cli</module>
     <!-- the slowest module begins first -->
     <module>testing/end-to-end</module>
-    <module>cli</module>
     <module>testing/compatibility</module>
     <module>testing/local-stack/tests</module>
     <module>testing/benchmarks</module>

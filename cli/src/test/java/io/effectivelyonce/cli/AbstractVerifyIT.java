@@ -28,7 +28,9 @@ abstract class AbstractVerifyIT extends AbstractOffsetsIT {
         JsonNode all = run.json();
         JsonNode first = (all.has("tables") ? all.get("tables") : all.get("connectors")).get(0);
         return first.properties().stream()
-                .filter(cell -> cell.getValue().isNumber() && cell.getValue().asLong() > 0 && !cell.getKey().equals("total"))
+                .filter(cell -> cell.getValue().isNumber()
+                        && cell.getValue().asLong() > 0
+                        && !cell.getKey().equals("total"))
                 .map(cell -> cell.getKey() + "=" + cell.getValue())
                 .collect(Collectors.joining(" "));
     }

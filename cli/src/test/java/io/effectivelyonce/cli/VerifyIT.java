@@ -83,17 +83,26 @@ class VerifyIT extends AbstractVerifyIT {
     void aMarkedRowThatNeverReachedKafkaIsMissing() throws Exception {
         outbox();
         Map<String, String> source = router(new HashMap<>(Map.of(
-                "connector.class", "PollingOutboxSourceConnector",
-                "connection.url", stack.database.jdbcUrl(),
-                "connection.user", stack.servers.postgres().user(),
-                "connection.password", stack.secret("database"),
-                "table.name", name,
-                "order.column", "created_at",
-                "errors.retry.timeout", "-1",
-                "poll.interval.ms", "50")));
+                "connector.class",
+                "PollingOutboxSourceConnector",
+                "connection.url",
+                stack.database.jdbcUrl(),
+                "connection.user",
+                stack.servers.postgres().user(),
+                "connection.password",
+                stack.secret("database"),
+                "table.name",
+                name,
+                "order.column",
+                "created_at",
+                "errors.retry.timeout",
+                "-1",
+                "poll.interval.ms",
+                "50")));
         sql("insert into NAME (aggregateid) select 'a' from generate_series(1, 1500)");
         sql("insert into NAME (aggregateid, published_at) values ('forgotten', now())");
-        sql("insert into NAME (aggregateid, published_at, created_at) values ('old', now(), now() - interval '2 days')");
+        sql(
+                "insert into NAME (aggregateid, published_at, created_at) values ('old', now(), now() - interval '2 days')");
         connect().put(source(), source);
         await().atMost(LIMIT).until(this::unmarked, List::isEmpty);
         connect().stop(source());
@@ -119,7 +128,8 @@ class VerifyIT extends AbstractVerifyIT {
 
         verify(source(), 1, "applied=1 missing=1").prints(idOf("unseen"), "insert it again");
 
-        sql("with gone as (delete from NAME where aggregateid = 'unseen' returning *) insert into NAME select * from gone");
+        sql(
+                "with gone as (delete from NAME where aggregateid = 'unseen' returning *) insert into NAME select * from gone");
         useDatabase("connection.");
         set("connector.class=DedupeJdbcSink", "event.id.from=header.id", "statements=none");
         set("statements.none.sql=update NAME set type = 'seen' where false");
@@ -132,7 +142,8 @@ class VerifyIT extends AbstractVerifyIT {
 
     private void follow(Run found) {
         for (JsonNode example : found.json().get("examples")) {
-            run(example.get("do").asText().replace("effectively-once ", "") + " --execute").exits(0);
+            run(example.get("do").asText().replace("effectively-once ", "") + " --execute")
+                    .exits(0);
         }
     }
 

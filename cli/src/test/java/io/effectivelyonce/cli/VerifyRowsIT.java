@@ -48,7 +48,11 @@ class VerifyRowsIT extends AbstractVerifyIT {
     @Test
     void aTableIsEqualWhileItIsWrittenAndATruncateAndAChangedValueAreFound() throws Exception {
         useDatabase("connection.");
-        set("connector.class=DedupeJdbcSink", "table.name.format=NAME_copy", "insert.mode=upsert", "pk.mode=record_key");
+        set(
+                "connector.class=DedupeJdbcSink",
+                "table.name.format=NAME_copy",
+                "insert.mode=upsert",
+                "pk.mode=record_key");
         set("delete.enabled=true", "auto.create=true", "version.column=kafka_offset", "dedupe.mode=none");
         deploy();
         await().atMost(LIMIT).untilAsserted(() -> verify("NAME --rows", 0, "equal=1200"));
@@ -90,7 +94,8 @@ class VerifyRowsIT extends AbstractVerifyIT {
 
         connect().stop(source());
         await().atMost(LIMIT).ignoreExceptions().untilAsserted(() -> sql("select pg_drop_replication_slot('NAME')"));
-        sql("insert into NAME (tenant, id) values ('b', 1); update NAME set note = 'x' where id = 2; delete from NAME where id = 3");
+        sql(
+                "insert into NAME (tenant, id) values ('b', 1); update NAME set note = 'x' where id = 2; delete from NAME where id = 3");
         delete("4%7Ca%5C%7C1");
         verify("NAME --rows", 1, "equal=1197 missing=2 extra=1 different=1").prints("it differs in note");
 

@@ -35,8 +35,7 @@ class VerifyTablesIT {
                 create table orders (tenant text collate "C", id numeric(20), total numeric, paid boolean, ratio real,
                   placed timestamptz, doc jsonb, raw bytea, note text, primary key (tenant, id));
                 insert into orders select (array['a', 'B', 'ü'])[n % 3 + 1], 18446744073000000000 + n, 10.5, true, 0.1,
-                  '2026-03-04 12:00:00.5+02', '{"a": 1, "b": 2}', '\\x00ff', null from generate_series(1, ROWS) n"""
-                .replace("ROWS", Integer.toString(ROWS)));
+                  '2026-03-04 12:00:00.5+02', '{"a": 1, "b": 2}', '\\x00ff', null from generate_series(1, ROWS) n""".replace("ROWS", Integer.toString(ROWS)));
         mariadb.run("""
                 create table orders (tenant varchar(9), id bigint unsigned, total decimal(9,2), paid boolean, ratio float,
                   placed datetime(6), doc json, raw blob, note text, primary key (tenant, id))""");
@@ -60,7 +59,11 @@ class VerifyTablesIT {
                 database.hostname=127.0.0.1
                 database.port=%d
                 database.dbname=%s
-                %s""".formatted(debezium, address(sourceUrl).getPort(), database(sourceUrl), sourceLogin.replace("PREFIX", "database")));
+                %s""".formatted(
+                        debezium,
+                        address(sourceUrl).getPort(),
+                        database(sourceUrl),
+                        sourceLogin.replace("PREFIX", "database")));
         Path sink = Files.writeString(folder.resolve("sink.properties"), """
                 name=sink
                 connector.class=DedupeJdbcSink
@@ -73,10 +76,16 @@ class VerifyTablesIT {
                 delete.enabled=true
                 dedupe.mode=none
                 connection.url=%s
-                %s""".formatted(schema, copyUrl, copyLogin.replace("PREFIX", "connection")));
+                %s""".formatted(
+                        schema, copyUrl, copyLogin.replace("PREFIX", "connection")));
         ProcessBuilder command = new ProcessBuilder(
-                        SecuredStack.ROOT.resolve("cli/target/unpacked/unpacked/bin/effectively-once").toString(),
-                        "verify", sink.toString(), source.toString(), "--rows")
+                        SecuredStack.ROOT
+                                .resolve("cli/target/unpacked/unpacked/bin/effectively-once")
+                                .toString(),
+                        "verify",
+                        sink.toString(),
+                        source.toString(),
+                        "--rows")
                 .redirectErrorStream(true);
         command.environment().put("JAVA_OPTS", "-Xmx64m");
 
@@ -84,7 +93,9 @@ class VerifyTablesIT {
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
         assertThat(process.waitFor()).as(output).isZero();
-        assertThat(output).containsPattern("orders +" + ROWS + " +" + ROWS + " +0").doesNotContain("Not compared");
+        assertThat(output)
+                .containsPattern("orders +" + ROWS + " +" + ROWS + " +0")
+                .doesNotContain("Not compared");
     }
 
     private static String login(String user, String password) {

@@ -26,7 +26,10 @@ final class VerifyCommand extends AbstractCommand {
     @Parameters(paramLabel = "CONNECTOR", description = ALL_BY_DEFAULT)
     List<String> connectors = new ArrayList<>();
 
-    @Option(names = "--since", paramLabel = "TIME", description = "Where the range begins, such as 6h or beginning. Default: 1d.")
+    @Option(
+            names = "--since",
+            paramLabel = "TIME",
+            description = "Where the range begins, such as 6h or beginning. Default: 1d.")
     Optional<Instant> since = Optional.empty();
 
     @Option(names = "--rows", description = "Compare the sink's tables or indices with the tables that they follow.")
@@ -50,6 +53,7 @@ final class VerifyCommand extends AbstractCommand {
         return ExitCodes.okIf(
                 rows
                         ? verification.rows(connectors)
-                        : verification.records(connectors, since.orElse(Instant.now().minus(Duration.ofDays(1)))));
+                        : verification.records(
+                                connectors, since.orElse(Instant.now().minus(Duration.ofDays(1)))));
     }
 }

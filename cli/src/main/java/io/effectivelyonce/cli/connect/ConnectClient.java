@@ -69,7 +69,11 @@ public final class ConnectClient {
 
     /** The offsets that a source has committed, one for each of its partitions. */
     public List<JsonNode> offsets(String name) {
-        return http.get(path(name, "offsets")).path("offsets").valueStream().map(each -> each.path("offset")).toList();
+        return http.get(path(name, "offsets"))
+                .path("offsets")
+                .valueStream()
+                .map(each -> each.path("offset"))
+                .toList();
     }
 
     /** Returns when its tasks have ended. */

@@ -45,6 +45,7 @@ public record Retention(Optional<Duration> time, boolean bySize, boolean compact
 
     /** Whether neither age nor size has removed a record of this time or later. */
     public boolean reaches(Instant since) {
-        return !bySize && time.map(kept -> Instant.now().minus(kept).isBefore(since)).orElse(true);
+        return !bySize
+                && time.map(kept -> Instant.now().minus(kept).isBefore(since)).orElse(true);
     }
 }

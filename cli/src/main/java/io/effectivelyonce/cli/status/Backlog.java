@@ -38,8 +38,10 @@ final class Backlog {
         this.ranges = sink.reader().ranges(sink.topics());
         this.commits = sink.commits();
         Positions positions = sink.positions();
-        this.waiting =
-                sink.reader().firstOfEach(ranges.stream().map(range -> range.notBefore(positions.start(range))).toList());
+        this.waiting = sink.reader()
+                .firstOfEach(ranges.stream()
+                        .map(range -> range.notBefore(positions.start(range)))
+                        .toList());
         Object isolation =
                 sink.worker().client("consumer", sink.connector().config()).get("isolation.level");
         this.transactions = String.valueOf(isolation).trim().equalsIgnoreCase("read_committed") && !ranges.isEmpty()

@@ -23,7 +23,8 @@ public final class QueueRetention {
         long removed = ranges.stream().mapToLong(OffsetRange::from).sum();
         if (removed > 0) {
             return notice(
-                    "Kafka has removed " + removed + " of the dead letters in " + queue + ", open or not. Find their records with"
+                    "Kafka has removed " + removed + " of the dead letters in " + queue
+                            + ", open or not. Find their records with"
                             + " effectively-once verify " + sink.name() + " --since beginning; when those"
                             + " and the other letters are settled, delete the queue and create it with"
                             + " retention.ms=-1",

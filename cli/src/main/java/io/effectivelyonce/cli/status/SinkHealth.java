@@ -105,7 +105,8 @@ final class SinkHealth {
                                 "a producer hasn't ended its transaction, and the sink can't read past it",
                                 "stop or restart that producer; if none is left, run kafka-transactions.sh"
                                         + " --bootstrap-server $KAFKA find-hanging --topic "
-                                        + hanging.heldBack().partition().topic() + ". Aborting what it lists can lose confirmed events: first read \"A transaction that hangs\""
+                                        + hanging.heldBack().partition().topic()
+                                        + ". Aborting what it lists can lose confirmed events: first read \"A transaction that hangs\""
                                         + " in the manual's page on the worker")
                         .beginning(hanging.since().orElseThrow()));
     }

@@ -74,7 +74,8 @@ final class ChangeLog {
                 quietSince = Instant.now();
             }
             before = ends;
-            if (now == Progress.CONFIRMED || (!confirms && quietSince.plus(QUIET).isBefore(Instant.now()))) {
+            if (now == Progress.CONFIRMED
+                    || (!confirms && quietSince.plus(QUIET).isBefore(Instant.now()))) {
                 return true;
             }
             if (!run.mayRun(connector) || Instant.now().isAfter(deadline)) {
@@ -124,7 +125,8 @@ final class ChangeLog {
                     .compare(stored.path("file").asText(), file);
             boolean inSnapshot = !stored.path("snapshot").asText("false").equals("false")
                     && !stored.path("snapshot_completed").asBoolean();
-            return !inSnapshot && (order > 0 || (order == 0 && stored.path("pos").asLong() >= offset));
+            return !inSnapshot
+                    && (order > 0 || (order == 0 && stored.path("pos").asLong() >= offset));
         }
     }
 

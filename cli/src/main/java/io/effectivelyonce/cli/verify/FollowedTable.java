@@ -21,17 +21,20 @@ import java.util.stream.Stream;
  *
  * @param routed the topic as the sink's task gets it
  */
-record FollowedTable(Sink sink, String topic, String routed, Connector debezium, ConnectionConfig login, TableName source) {
+record FollowedTable(
+        Sink sink, String topic, String routed, Connector debezium, ConnectionConfig login, TableName source) {
     private static final String UNWRAP = "ExtractNewRecordState";
-    private static final Pattern CHANGES_ROWS = Pattern.compile("column\\.(mask|truncate)\\..*|converters|post\\.processors"
-            + "|message\\.key\\.columns|snapshot\\.select\\.statement\\.overrides|topic\\.(naming\\.strategy|delimiter)");
+    private static final Pattern CHANGES_ROWS = Pattern.compile(
+            "column\\.(mask|truncate)\\..*|converters|post\\.processors"
+                    + "|message\\.key\\.columns|snapshot\\.select\\.statement\\.overrides|topic\\.(naming\\.strategy|delimiter)");
     private static final List<String> CHANGES_COPY =
             List.of("statements", "when.in", "delete.when.in", "routing.from", "pipeline", "http.api.url");
 
     /** Refuses, with the reason, what makes the copy something else than the table's rows. */
     static FollowedTable of(Sink sink, String topic, List<Connector> connectors, Cluster cluster) {
         CHANGES_COPY.stream()
-                .filter(option -> !OptionText.text(sink.connector().config(), option).isEmpty())
+                .filter(option ->
+                        !OptionText.text(sink.connector().config(), option).isEmpty())
                 .forEach(option -> refuse(sink.name() + " has the option " + option));
         if (sink.option("delete.mode").equalsIgnoreCase("soft")) {
             refuse(sink.name() + " has delete.mode=soft");
@@ -49,20 +52,24 @@ record FollowedTable(Sink sink, String topic, String routed, Connector debezium,
                     .toList();
         }
         if (writers.size() != 1) {
-            refuse(writers.size() + " connectors of Debezium write " + topic + "; name its source, or that one's file, after the sink");
+            refuse(writers.size() + " connectors of Debezium write " + topic
+                    + "; name its source, or that one's file, after the sink");
         }
         Connector debezium = writers.get(0);
         debezium.config().keySet().stream()
                 .filter(CHANGES_ROWS.asMatchPredicate())
                 .forEach(option -> refuse(debezium + " has the option " + option));
-        if (!Stream.of(debezium, sink.connector()).anyMatch(each -> transforms(each).contains(UNWRAP))) {
+        if (!Stream.of(debezium, sink.connector())
+                .anyMatch(each -> transforms(each).contains(UNWRAP))) {
             refuse("no " + UNWRAP + " takes the rows out of the change events");
         }
         if (!routed(debezium, topic).equals(topic) || transforms(debezium).contains("RegexRouter")) {
             refuse(debezium + " renames its topics");
         }
-        Optional<ConnectionConfig> login = DebeziumLogin.of(debezium.className(), cluster.worker().resolve(debezium.config()));
-        List<String> parts = List.of(topic.substring(prefix(debezium, cluster).length()).split("\\.", -1));
+        Optional<ConnectionConfig> login =
+                DebeziumLogin.of(debezium.className(), cluster.worker().resolve(debezium.config()));
+        List<String> parts =
+                List.of(topic.substring(prefix(debezium, cluster).length()).split("\\.", -1));
         if (login.isEmpty() || parts.size() != 2) {
             refuse(topic + " names no table of PostgreSQL, MySQL or MariaDB");
         }
@@ -112,7 +119,9 @@ record FollowedTable(Sink sink, String topic, String routed, Connector debezium,
     /** As Debezium matches its lists of names. */
     static boolean matches(List<String> patterns, String name) {
         return patterns.stream()
-                .anyMatch(pattern -> Pattern.compile(pattern, Pattern.CASE_INSENSITIVE).matcher(name).matches());
+                .anyMatch(pattern -> Pattern.compile(pattern, Pattern.CASE_INSENSITIVE)
+                        .matcher(name)
+                        .matches());
     }
 
     /** Whether the connectors pass on this column. */
@@ -128,6 +137,8 @@ record FollowedTable(Sink sink, String topic, String routed, Connector debezium,
     /** Whether Debezium sends its values in their usual form. */
     boolean sendsAsItIs(SqlTable.Column column) {
         return column.kind() != ValueKind.BYTES
-                || debezium.config().getOrDefault("binary.handling.mode", "bytes").equals("bytes");
+                || debezium.config()
+                        .getOrDefault("binary.handling.mode", "bytes")
+                        .equals("bytes");
     }
 }

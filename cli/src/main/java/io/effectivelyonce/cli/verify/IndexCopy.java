@@ -47,8 +47,10 @@ final class IndexCopy implements Copy {
         }
         key.stream()
                 .filter(column -> column.type().matches("(?i)bool.*|bpchar")
-                        || !Set.of(ValueKind.NUMBER, ValueKind.TEXT, ValueKind.UUID).contains(column.kind()))
-                .forEach(column -> FollowedTable.refuse("a key of the type " + column.type() + " can't be found as an id"));
+                        || !Set.of(ValueKind.NUMBER, ValueKind.TEXT, ValueKind.UUID)
+                                .contains(column.kind()))
+                .forEach(column ->
+                        FollowedTable.refuse("a key of the type " + column.type() + " can't be found as an id"));
     }
 
     private static String index(Sink sink, String topic) {
@@ -70,20 +72,28 @@ final class IndexCopy implements Copy {
 
     @Override
     public Optional<ValueKind> comparison(SqlTable.Column column) {
-        boolean numeric = column.kind().isTemporal() && sink.option("date.format").equalsIgnoreCase("numeric");
+        boolean numeric =
+                column.kind().isTemporal() && sink.option("date.format").equalsIgnoreCase("numeric");
         // the padding of char(n) is in the document, and not in the column's text
         return Optional.of(column.kind())
-                .filter(kind -> kind != ValueKind.OTHER && !numeric && !column.type().equals("bpchar"));
+                .filter(kind ->
+                        kind != ValueKind.OTHER && !numeric && !column.type().equals("bpchar"));
     }
 
     @Override
     public Map<List<String>, CopiedRow> find(List<SqlTable.Column> columns, Collection<List<String>> keys) {
         Map<String, List<String>> byId = new HashMap<>();
         keys.forEach(key -> byId.put(
-                CompositeId.of(key.size() == order.size() ? order.stream().map(key::get).toList() : key), key));
+                CompositeId.of(
+                        key.size() == order.size()
+                                ? order.stream().map(key::get).toList()
+                                : key),
+                key));
         Map<List<String>, CopiedRow> rows = new HashMap<>();
-        for (Map<?, ?> document : objects(ask(path("_mget"), Map.of("ids", List.copyOf(byId.keySet()))).get("docs"))) {
-            if (document.get("error") instanceof Map<?, ?> error && !"index_not_found_exception".equals(error.get("type"))) {
+        for (Map<?, ?> document : objects(
+                ask(path("_mget"), Map.of("ids", List.copyOf(byId.keySet()))).get("docs"))) {
+            if (document.get("error") instanceof Map<?, ?> error
+                    && !"index_not_found_exception".equals(error.get("type"))) {
                 throw new CommandException("index " + index + " can't be read (" + error.get("type") + ")");
             }
             if (Boolean.TRUE.equals(document.get("found"))) {
@@ -92,7 +102,8 @@ final class IndexCopy implements Copy {
                 }
                 Map<String, String> values = new HashMap<>();
                 columns.forEach(column -> values.put(column.name(), text(column, source.get(column.name()))));
-                rows.put(byId.get(document.get("_id")), new CopiedRow(values, String.valueOf(document.get("_version"))));
+                rows.put(
+                        byId.get(document.get("_id")), new CopiedRow(values, String.valueOf(document.get("_version"))));
             }
         }
         return rows;
@@ -146,7 +157,9 @@ final class IndexCopy implements Copy {
                 .results()
                 .map(part -> part.group(1).replaceAll("(?s)\\\\(.)", "$1"))
                 .toList();
-        return order.size() == 1 || parts.size() != order.size() || !CompositeId.of(parts).equals(id)
+        return order.size() == 1
+                        || parts.size() != order.size()
+                        || !CompositeId.of(parts).equals(id)
                 ? List.of(id)
                 : IntStream.range(0, parts.size())
                         .mapToObj(place -> parts.get(order.indexOf(place)))
@@ -164,7 +177,9 @@ final class IndexCopy implements Copy {
 
     private static List<Map<?, ?>> objects(Object list) {
         return list instanceof List<?> elements
-                ? elements.stream().<Map<?, ?>>map(element -> (Map<?, ?>) element).toList()
+                ? elements.stream()
+                        .<Map<?, ?>>map(element -> (Map<?, ?>) element)
+                        .toList()
                 : List.of();
     }
 

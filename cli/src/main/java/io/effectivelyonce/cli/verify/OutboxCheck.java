@@ -72,16 +72,19 @@ final class OutboxCheck {
 
     private static Optional<String> router(Map<String, String> config) {
         return OptionText.list(config, "transforms").stream()
-                .filter(name -> OptionText.text(config, "transforms." + name + ".type").endsWith("EventRouter"))
+                .filter(name ->
+                        OptionText.text(config, "transforms." + name + ".type").endsWith("EventRouter"))
                 .findFirst();
     }
 
     static void run(Verification run, Connector connector, Instant since, Account account) {
         Map<String, String> config = run.cluster.worker().resolve(connector.config());
         if (router(config).isEmpty() || OptionText.list(config, "transforms").size() > 1) {
-            throw new CommandException("rows can be followed into topics only if an outbox router is the only transform");
+            throw new CommandException(
+                    "rows can be followed into topics only if an outbox router is the only transform");
         }
-        Map<String, String> router = ConfigFiles.under("transforms." + router(config).get() + ".", config);
+        Map<String, String> router =
+                ConfigFiles.under("transforms." + router(config).get() + ".", config);
         ConnectionConfig login = polls(connector)
                 ? SourceConfig.of(config).connection()
                 : DebeziumLogin.of(connector.className(), config)
@@ -107,10 +110,12 @@ final class OutboxCheck {
                 .toList();
         String sql = kind.identifiers() == IdentifierSyntax.POSTGRES ? POSTGRES_TABLES : MYSQL_TABLES;
         List<TableName> tables = database
-                .run("listing the tables", connection -> Sql.query(
-                        connection,
-                        sql,
-                        row -> new TableName(List.of(row.getString(1), row.getString(2)), kind.identifiers())))
+                .run(
+                        "listing the tables",
+                        connection -> Sql.query(
+                                connection,
+                                sql,
+                                row -> new TableName(List.of(row.getString(1), row.getString(2)), kind.identifiers())))
                 .stream()
                 .filter(table -> !lists.isEmpty()
                         && lists.stream().allMatch(list -> FollowedTable.matches(list, table.toString())))
@@ -186,10 +191,16 @@ final class OutboxCheck {
         if (sourceLags && !sourceRuns) {
             account.add(Outcome.WAITING, 1);
         } else if (sourceLags) {
-            add(Outcome.CANNOT_KNOW, table, event, ", and the source hasn't caught up", "effectively-once status " + connector);
+            add(
+                    Outcome.CANNOT_KNOW,
+                    table,
+                    event,
+                    ", and the source hasn't caught up",
+                    "effectively-once status " + connector);
         } else if (forgetful
                 .computeIfAbsent(event.topic(), this::removing)
-                .filter(retention -> retention.compacts() || !retention.reaches(event.time().orElse(Instant.EPOCH)))
+                .filter(retention ->
+                        retention.compacts() || !retention.reaches(event.time().orElse(Instant.EPOCH)))
                 .isPresent()) {
             add(
                     Outcome.CANNOT_KNOW,
@@ -217,15 +228,22 @@ final class OutboxCheck {
         if (!run.cluster.admin(reading).topics().contains(topic)) {
             return Optional.empty();
         }
-        boolean trimmed = run.cluster.reader(reading).ranges(List.of(topic)).stream()
-                .anyMatch(range -> range.from() > 0);
+        boolean trimmed =
+                run.cluster.reader(reading).ranges(List.of(topic)).stream().anyMatch(range -> range.from() > 0);
         return Optional.of(Retention.of(topic, run.cluster.admin(reading))
                         .orElse(new Retention(Optional.empty(), true, true)))
                 .filter(retention -> trimmed || retention.compacts());
     }
 
     private void add(Outcome outcome, SqlTable table, OutboxEvents.OutboxEvent event, String why, String remedy) {
-        account.add(outcome, 1, () -> new Account.Example(
-                table.toString(), Optional.of(event.id()), "it is not in " + event.topic() + why, remedy, Map.of()));
+        account.add(
+                outcome,
+                1,
+                () -> new Account.Example(
+                        table.toString(),
+                        Optional.of(event.id()),
+                        "it is not in " + event.topic() + why,
+                        remedy,
+                        Map.of()));
     }
 }

@@ -34,7 +34,9 @@ final class OutboxEvents {
         this.route = table.column(options.getOrDefault("route.by.field", "aggregatetype"));
         this.time = Stream.concat(
                         table.column(options.getOrDefault("table.field.event.timestamp", "")).stream(),
-                        table.columns().stream().filter(column -> CREATION.matcher(column.name()).matches()))
+                        table.columns().stream()
+                                .filter(column ->
+                                        CREATION.matcher(column.name()).matches()))
                 .filter(column -> column.kind() == ValueKind.TIMESTAMP)
                 .findFirst();
         this.routeRegex = Pattern.compile(options.getOrDefault("route.topic.regex", "(?<routedByValue>.*)"));
@@ -50,7 +52,8 @@ final class OutboxEvents {
 
     OutboxEvent of(SqlTable.TableRow row) {
         String text = id(String.valueOf(row.values().get(id.name())));
-        Matcher routed = routeRegex.matcher(route.map(column -> row.values().get(column.name())).orElse(""));
+        Matcher routed = routeRegex.matcher(
+                route.map(column -> row.values().get(column.name())).orElse(""));
         String topic = routed.matches()
                 ? routed.replaceFirst(options.getOrDefault("route.topic.replacement", "outbox.event.${routedByValue}"))
                 : route.map(column -> row.values().get(column.name())).orElse("");
@@ -65,7 +68,8 @@ final class OutboxEvents {
             return stored;
         }
         if (stored.length() != UUID_DIGITS || !"text".equals(options.get("binary.id.handling.mode"))) {
-            throw new CommandException("its ids are bytes, which can be found only as UUIDs with binary.id.handling.mode=text");
+            throw new CommandException(
+                    "its ids are bytes, which can be found only as UUIDs with binary.id.handling.mode=text");
         }
         return stored.toLowerCase(Locale.ROOT).replaceFirst("(.{8})(.{4})(.{4})(.{4})", "$1-$2-$3-$4-");
     }

@@ -34,8 +34,7 @@ final class RowCheck {
     private static final SqlTable.Column WRITE = new SqlTable.Column("xmin", ValueKind.OTHER, "xid");
 
     /** Both sides of one key; either may be absent. */
-    private record Sighting(
-            List<String> key, SqlTable.TableRow source, Copy.CopiedRow copy, List<String> differing) {
+    private record Sighting(List<String> key, SqlTable.TableRow source, Copy.CopiedRow copy, List<String> differing) {
         Outcome outcome() {
             if (source == null || copy == null) {
                 return source != null ? Outcome.MISSING : copy != null ? Outcome.EXTRA : Outcome.EQUAL;
@@ -200,7 +199,8 @@ final class RowCheck {
                 && sink.reader()
                         .firstOfEach(published.stream()
                                 .map(range -> commits.containsKey(range.partition())
-                                        ? range.notBefore(commits.get(range.partition()).offset())
+                                        ? range.notBefore(
+                                                commits.get(range.partition()).offset())
                                         : range)
                                 .toList())
                         .isEmpty();
@@ -217,7 +217,8 @@ final class RowCheck {
     private List<Sighting> beside(Collection<List<String>> keys, Map<List<String>, SqlTable.TableRow> rows) {
         Map<List<String>, Copy.CopiedRow> copies = copy.find(List.copyOf(compared.keySet()), keys);
         return keys.stream()
-                .map(each -> new Sighting(each, rows.get(each), copies.get(each), differing(rows.get(each), copies.get(each))))
+                .map(each -> new Sighting(
+                        each, rows.get(each), copies.get(each), differing(rows.get(each), copies.get(each))))
                 .toList();
     }
 
@@ -248,7 +249,8 @@ final class RowCheck {
         String connector = "/connectors/" + followed.debezium();
         String remedy = found.outcome() == Outcome.EXTRA
                 ? "delete it from " + copy + "; --values shows its key"
-                : "take a new snapshot: PUT " + connector + "/stop, DELETE " + connector + "/offsets, PUT " + connector + "/resume";
+                : "take a new snapshot: PUT " + connector + "/stop, DELETE " + connector + "/offsets, PUT " + connector
+                        + "/resume";
         return new Account.Example(
                 copy.toString(),
                 Optional.empty(),

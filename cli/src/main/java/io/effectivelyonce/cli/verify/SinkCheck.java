@@ -46,8 +46,10 @@ final class SinkCheck {
             account.note("For all that are missing, see: effectively-once replay " + sink.name() + " --from "
                     + Instant.ofEpochMilli(firstMissing).truncatedTo(ChronoUnit.SECONDS));
         }
-        if (account.count(Outcome.CANNOT_KNOW) > 0 && sink.option("version.from").equals("offset")) {
-            account.note("To compare a followed table with its source: effectively-once verify " + sink.name() + " --rows");
+        if (account.count(Outcome.CANNOT_KNOW) > 0
+                && sink.option("version.from").equals("offset")) {
+            account.note(
+                    "To compare a followed table with its source: effectively-once verify " + sink.name() + " --rows");
         }
     }
 

@@ -99,7 +99,8 @@ final class SqlTable {
     /** Passes on all rows, in the server's order of this unique key. */
     void pages(List<Column> key, List<Column> wanted, Consumer<List<TableRow>> action) {
         String order = " ORDER BY " + joined(key, this::sql) + " LIMIT " + PAGE;
-        List<Column> all = Stream.concat(key.stream(), wanted.stream()).distinct().toList();
+        List<Column> all =
+                Stream.concat(key.stream(), wanted.stream()).distinct().toList();
         List<TableRow> page = select(key, all, order, List.of());
         while (!page.isEmpty()) {
             action.accept(page);
@@ -128,7 +129,8 @@ final class SqlTable {
 
     /** The rows with these canonical keys. They are looked up, because servers sort keys differently. */
     Map<List<String>, TableRow> find(List<Column> key, List<Column> wanted, Collection<List<String>> keys) {
-        List<List<String>> possible = keys.stream().filter(each -> fits(key, each)).toList();
+        List<List<String>> possible =
+                keys.stream().filter(each -> fits(key, each)).toList();
         if (possible.isEmpty()) {
             return Map.of();
         }
@@ -138,7 +140,8 @@ final class SqlTable {
         String one = "(" + joined(key, column -> "?") + ")";
         String where = " WHERE (" + joined(key, this::sql) + ") IN ("
                 + String.join(", ", Collections.nCopies(possible.size(), one)) + ")";
-        List<Column> all = Stream.concat(key.stream(), wanted.stream()).distinct().toList();
+        List<Column> all =
+                Stream.concat(key.stream(), wanted.stream()).distinct().toList();
         return select(key, all, where, arguments).stream()
                 .collect(Collectors.toMap(TableRow::key, row -> row, (first, second) -> first));
     }

@@ -85,14 +85,18 @@ final class TableCopy implements Copy {
                             found,
                             new CopiedRow(
                                     values,
-                                    version.map(column -> row.values().get(column.name())).orElse("")));
+                                    version.map(column -> row.values().get(column.name()))
+                                            .orElse("")));
                 });
         return rows;
     }
 
     @Override
     public void keys(Consumer<List<List<String>>> action) {
-        table.pages(key, List.of(), page -> action.accept(page.stream().map(SqlTable.TableRow::key).toList()));
+        table.pages(
+                key,
+                List.of(),
+                page -> action.accept(page.stream().map(SqlTable.TableRow::key).toList()));
     }
 
     @Override

@@ -91,7 +91,8 @@ final class TopicSearch {
             long skipped = done;
             reader.read(
                     ranges.stream()
-                            .map(range -> range.notBefore(range.from() + skipped).before(range.from() + skipped + SLICE))
+                            .map(range ->
+                                    range.notBefore(range.from() + skipped).before(range.from() + skipped + SLICE))
                             .toList(),
                     batch -> {
                         run.rate.take(batch.size());
@@ -104,12 +105,15 @@ final class TopicSearch {
     private void count(ConsumerRecord<byte[], byte[]> record, Outcome outcome) {
         OutboxEvents.idOf(record).map(sought::remove).ifPresent(event -> {
             if (outcome == Outcome.APPLIED && quarantine.equals(Optional.of(record.topic()))) {
-                account.add(Outcome.REJECTED, 1, () -> new Account.Example(
-                        Place.of(record).toString(),
-                        Optional.of(event.id()),
-                        "it is in the quarantine; the header outbox.fault.reason says why",
-                        "write a corrected row",
-                        Map.of()));
+                account.add(
+                        Outcome.REJECTED,
+                        1,
+                        () -> new Account.Example(
+                                Place.of(record).toString(),
+                                Optional.of(event.id()),
+                                "it is in the quarantine; the header outbox.fault.reason says why",
+                                "write a corrected row",
+                                Map.of()));
             } else {
                 account.add(outcome, 1);
             }

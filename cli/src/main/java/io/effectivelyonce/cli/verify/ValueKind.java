@@ -34,8 +34,7 @@ enum ValueKind {
     /** Comparable only with the same type of the same kind of server. */
     OTHER;
 
-    private static final Pattern MOMENT =
-            Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)(?:[ T]([\\d:.]+)(Z|[+-][\\d:]+)?)?");
+    private static final Pattern MOMENT = Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)(?:[ T]([\\d:.]+)(Z|[+-][\\d:]+)?)?");
     private static final Pattern UUID_TEXT = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
     private static final Pattern DECIMAL = Pattern.compile("-?\\d+(\\.\\d+)?([eE][+-]?\\d{1,3})?");
 
@@ -93,14 +92,17 @@ enum ValueKind {
             default ->
                 Optional.of(text)
                         .filter(DECIMAL.asMatchPredicate())
-                        .map(digits -> new BigDecimal(digits).stripTrailingZeros().toPlainString());
+                        .map(digits ->
+                                new BigDecimal(digits).stripTrailingZeros().toPlainString());
         };
     }
 
     static Optional<Instant> instant(String text) {
-        return Optional.of(MOMENT.matcher(text)).filter(Matcher::matches).map(parts -> LocalDate.parse(parts.group(1))
-                .atTime(parts.group(2) == null ? LocalTime.MIDNIGHT : LocalTime.parse(parts.group(2)))
-                .toInstant(parts.group(3) == null ? ZoneOffset.UTC : ZoneOffset.of(parts.group(3))));
+        return Optional.of(MOMENT.matcher(text))
+                .filter(Matcher::matches)
+                .map(parts -> LocalDate.parse(parts.group(1))
+                        .atTime(parts.group(2) == null ? LocalTime.MIDNIGHT : LocalTime.parse(parts.group(2)))
+                        .toInstant(parts.group(3) == null ? ZoneOffset.UTC : ZoneOffset.of(parts.group(3))));
     }
 
     /** Null is SQL's null. A source's value without a canonical form has no agreed form in a copy, and equals anything. */

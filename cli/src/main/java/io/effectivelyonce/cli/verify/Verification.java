@@ -50,7 +50,8 @@ public final class Verification {
         List<Account> all = Stream.concat(sources.stream(), sinks.stream()).toList();
         print("connectors", "connector", Outcome.OF_RECORDS, all);
         if (!others.isEmpty()) {
-            report.note("Not checked, as they have no outbox and are no sinks of Effectively Once: " + String.join(", ", others));
+            report.note("Not checked, as they have no outbox and are no sinks of Effectively Once: "
+                    + String.join(", ", others));
         }
         if (all.stream().allMatch(account -> account.total() == 0 && account.isComplete())) {
             return verdict(false, "Nothing was checked: the range is empty. Begin earlier with --since.");
@@ -73,7 +74,8 @@ public final class Verification {
                 .map(table -> account(table.source().toString(), account -> RowCheck.run(this, table, account)))
                 .toList();
         print("tables", "table", Outcome.OF_ROWS, all);
-        return verdict(all, "The copy equals its source.", "The copy differs from its source, or that can't be ruled out.");
+        return verdict(
+                all, "The copy equals its source.", "The copy differs from its source, or that can't be ruled out.");
     }
 
     /** False if Connect says that it doesn't run now. Of a file nothing is known. */
@@ -97,7 +99,8 @@ public final class Verification {
     }
 
     private void print(String name, String heading, List<Outcome> columns, List<Account> accounts) {
-        report.table(name, accounts.stream().map(each -> each.row(heading, columns)).toList());
+        report.table(
+                name, accounts.stream().map(each -> each.row(heading, columns)).toList());
         report.table(
                 "examples",
                 accounts.stream()

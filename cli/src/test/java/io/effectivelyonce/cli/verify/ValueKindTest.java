@@ -23,7 +23,8 @@ class ValueKindTest {
                 "JSON | {\"b\": 1.0, \"a\": [2]} | {\"a\":[2],\"b\":1} | {\"a\":[\"2\"],\"b\":1}",
                 "JSON | \"text\" | text | other"
             })
-    void spellingsOfOneValueAreTheSameAndOtherValuesAndNullAreNot(ValueKind kind, String source, String same, String other) {
+    void spellingsOfOneValueAreTheSameAndOtherValuesAndNullAreNot(
+            ValueKind kind, String source, String same, String other) {
         assertThat(kind.same(source, same)).isTrue();
         assertThat(kind.same(source, other)).isFalse();
         assertThat(kind.same(source, null)).isFalse();

@@ -30,6 +30,9 @@ final class DemoReport {
                                 AuditTable.number(summary.control().doubled()),
                                 AuditTable.number(summary.mails().controlDoubled())));
         lines.addAll(result.report().complaints());
+        lines.add("");
+        lines.add("You can ask the same about a pipeline of your own:");
+        result.verified().forEach(run -> lines.addAll(List.of("", run.toString())));
         return lines;
     }
 }

@@ -7,6 +7,7 @@ import io.effectivelyonce.endtoend.environment.OutboxSource;
 import io.effectivelyonce.endtoend.environment.OutcomeCounters;
 import io.effectivelyonce.endtoend.environment.Pipeline;
 import io.effectivelyonce.endtoend.environment.Topic;
+import io.effectivelyonce.endtoend.environment.VerifyRun;
 import io.effectivelyonce.endtoend.fault.Fault;
 import io.effectivelyonce.endtoend.fault.KillWorker;
 import io.effectivelyonce.endtoend.fault.Republish;
@@ -80,6 +81,8 @@ final class DemoScenario {
                 progress.tell("Comparing everything with the shop's database");
                 outcomes.sample();
                 AuditReport report = run.audit();
+                progress.tell("Asking effectively-once verify");
+                List<VerifyRun> verified = verify();
                 Summary summary = new Summary(
                         orders,
                         run.load().committed(),
@@ -93,9 +96,21 @@ final class DemoScenario {
                         Summary.Copies.of(report),
                         environment.watch().deadLetters().size(),
                         (System.nanoTime() - began) / 1_000_000_000);
-                return new RunResult(summary, report);
+                return new RunResult(summary, report, verified);
             }
         }
+    }
+
+    /** The controls are left out: they record nothing, so nothing can be known about them. */
+    private List<VerifyRun> verify() throws IOException {
+        List<VerifyRun> runs = new ArrayList<>();
+        for (String arguments : List.of(
+                "sink-tables --rows",
+                "sink-indices --rows",
+                "source-outbox source-email-outbox sink-business sink-products sink-emails")) {
+            runs.add(VerifyRun.on(pipeline.stack().connect(), arguments));
+        }
+        return runs;
     }
 
     /** The faults of the demo. Each method returns when all connectors run again. */

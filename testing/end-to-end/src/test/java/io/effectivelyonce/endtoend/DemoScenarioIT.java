@@ -37,7 +37,9 @@ class DemoScenarioIT {
             result = new DemoScenario(pipeline, ORDERS, SEED, new NoOutput()).run(OutboxSource.DEBEZIUM, began);
         }
 
+        DemoReport.of(result).forEach(System.out::println);
         assertThat(result.report().complaints()).isEmpty();
+        assertThat(result.verified()).hasSize(3).allMatch(run -> run.exitCode() == 0);
         assertThat(result.holds()).isTrue();
         Summary summary = result.summary();
         assertThat(summary.orders()).isEqualTo(ORDERS);

@@ -11,7 +11,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** Measures the command from the start of its process to the end. */
-@Command(name = "bench command", description = "Measures status with five connectors, and trace in a million records.")
+@Command(
+        name = "bench command",
+        description = "Measures status with five connectors, and trace and verify in a million records.")
 public final class CommandBench implements Callable<Integer> {
     @Mixin
     private BenchmarkOptions options;
@@ -36,6 +38,20 @@ public final class CommandBench implements Callable<Integer> {
                 measure(pipeline, "trace-key", id, "trace", "--key", SamplePipeline.TRACED_KEY);
                 measure(pipeline, "trace-id", id, "trace", "--id", id);
                 measure(pipeline, "trace-id-in-value", id, "trace", pipeline.sinkWithIdsInValues(), "--id", id);
+                measure(pipeline, "verify", "Everything is accounted for", "verify", "sink-business");
+            }
+            if (options.takesPart("verify-rows")) {
+                String sink = pipeline.copyOrders(options.quick() ? 100_000 : 1_000_000);
+                for (int round = 0; round < options.number(3); round++) {
+                    measure(
+                            pipeline,
+                            "verify-rows",
+                            "equals its source",
+                            "verify",
+                            sink,
+                            pipeline.sourceOfTables(),
+                            "--rows");
+                }
             }
         }
         return options.tell(new Report("command", options.quick() ? "quick" : "full", "seconds", seconds));

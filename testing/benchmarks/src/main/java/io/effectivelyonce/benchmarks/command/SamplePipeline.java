@@ -128,6 +128,24 @@ final class SamplePipeline implements AutoCloseable {
                 .toString();
     }
 
+    /** Fills the shop's orders and their copy alike, and returns the file of the sink that would have. */
+    String copyOrders(int count) throws SQLException {
+        String fill = "insert into orders select 'order-' || n, 'ada', 'paid', 1250, 1 from generate_series(1, " + count
+                + ") n";
+        stack.postgres().database("shop").run(fill);
+        stack.postgres()
+                .database("business")
+                .run(
+                        "create table orders (id text primary key, customer text, status text, total_cents bigint,"
+                                + " version bigint, kafka_offset bigint)",
+                        fill);
+        return sample("sink-tables.json").toString();
+    }
+
+    String sourceOfTables() {
+        return sample("source-tables.json").toString();
+    }
+
     Answer ask(String... arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(arguments));
         command.add(

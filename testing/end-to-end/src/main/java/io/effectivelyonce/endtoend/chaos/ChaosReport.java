@@ -33,6 +33,7 @@ final class ChaosReport {
                                 AuditTable.number(report.doubledByControl())));
         lines.addAll(report.complaints());
         result.failedSinks().forEach(failed -> lines.add("A sink has failed: " + failed));
+        result.alarms().forEach(alarm -> lines.add("verify has raised an alarm about " + alarm));
         return lines;
     }
 }

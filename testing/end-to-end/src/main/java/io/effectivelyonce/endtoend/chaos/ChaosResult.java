@@ -12,9 +12,16 @@ import java.util.List;
  * @param aborted hanging transactions of the broker that were aborted
  * @param events events that the shop committed
  * @param republished events that were published again
+ * @param alarms what {@code verify} has reported as missing
  */
 record ChaosResult(
-        AuditReport report, List<String> failedSinks, int restarts, int aborted, long events, long republished) {
+        AuditReport report,
+        List<String> failedSinks,
+        int restarts,
+        int aborted,
+        long events,
+        long republished,
+        List<String> alarms) {
     /** Keeps a copy. */
     ChaosResult {
         failedSinks = List.copyOf(failedSinks);
@@ -22,6 +29,6 @@ record ChaosResult(
 
     /** Whether every guarantee was kept, and the faults were effective: the sink without claims must have written a row twice. */
     boolean holds() {
-        return report.holds() && failedSinks.isEmpty();
+        return report.holds() && failedSinks.isEmpty() && alarms.isEmpty();
     }
 }

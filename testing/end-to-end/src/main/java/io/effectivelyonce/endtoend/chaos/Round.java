@@ -21,6 +21,8 @@ final class Round {
     /** A fault may have no effect, for instance right after another one, and then proves nothing. So it is tried again. */
     private static final int TRIES = 3;
 
+    private static final int FAULTS_BETWEEN_VERIFICATIONS = 10;
+
     private final Checkout checkout;
     private final Path folder;
     private final long seed;
@@ -58,11 +60,13 @@ final class Round {
         try (Environment environment = Environment.ofFaultRun(checkout, folder, source);
                 ShopRun run = ShopRun.ofFaultRun(environment, new Random(seed))) {
             environment.awaitFlow();
-            strikeAll(run, source, log);
+            VerifyAlarms verify = new VerifyAlarms(environment, log);
+            strikeAll(run, source, verify, log);
             log.tell("No more faults; " + run.load().committed()
                     + " events so far. Waiting until nothing moves any more");
             run.load().close();
             environment.awaitQuiescence();
+            verify.ask(true);
             log.tell("Comparing everything with the shop's database");
             ChaosResult result = new ChaosResult(
                     run.audit(),
@@ -70,12 +74,13 @@ final class Round {
                     environment.operator().restarts(),
                     environment.faultPoints().abortedTransactions(),
                     run.load().committed(),
-                    run.republisher().republished());
+                    run.republisher().republished(),
+                    verify.alarms());
             return new Result(seed, struck, result, (System.nanoTime() - began) / 1_000_000_000);
         }
     }
 
-    private void strikeAll(ShopRun run, OutboxSource source, RunLog log) {
+    private void strikeAll(ShopRun run, OutboxSource source, VerifyAlarms verify, RunLog log) throws IOException {
         long end = System.nanoTime() + limit.toNanos();
         for (int i = 0; i < steps.size() && System.nanoTime() - end < 0; i++) {
             Schedule.Step step = steps.get(i);
@@ -85,6 +90,10 @@ final class Round {
                 strike(step.fault(), run, log);
             } else {
                 log.tell("         ... is left out with this source");
+            }
+            verify.after(step.fault());
+            if (i % FAULTS_BETWEEN_VERIFICATIONS == 0) {
+                verify.ask(false);
             }
         }
         Fault last = Schedule.last(seed);

@@ -25,6 +25,11 @@ record FailOverBusinessDatabase(int lostMails) implements Fault {
     }
 
     @Override
+    public boolean losesCommits() {
+        return true;
+    }
+
+    @Override
     public boolean strike(ShopRun run) {
         Environment environment = run.environment();
         // without keys, only synchronous replication protects its delivery table

@@ -30,4 +30,9 @@ public interface Fault {
      * @return whether the fault had an effect; otherwise it proves nothing
      */
     boolean strike(ShopRun run);
+
+    /** Whether the sinks' database loses commits, and with them claims and rows of the delivery table. */
+    default boolean losesCommits() {
+        return false;
+    }
 }

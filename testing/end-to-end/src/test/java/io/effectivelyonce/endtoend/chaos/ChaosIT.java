@@ -67,6 +67,7 @@ class ChaosIT {
 
         assertThat(round.result().report().violations()).isEmpty();
         assertThat(round.result().report().counts()).hasSize(ViolationKind.values().length);
+        assertThat(round.result().alarms()).isEmpty();
         assertThat(round.result().failedSinks()).isEmpty();
         assertThat(round.result().report().doubledByControl())
                 .as("invoices that the sink without claims has doubled, which shows that the faults were effective")

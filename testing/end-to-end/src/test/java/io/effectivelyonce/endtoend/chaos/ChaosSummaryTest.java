@@ -84,14 +84,15 @@ class ChaosSummaryTest {
 
     @Test
     void aSinkThatHasFailedBreaksIt() {
-        ChaosResult result = new ChaosResult(report(5), List.of("sink-business: no trace"), 1, 0, 10, 0);
+        ChaosResult result = new ChaosResult(report(5), List.of("sink-business: no trace"), 1, 0, 10, 0, List.of());
 
         assertThat(new ChaosSummary(List.of(new Round.Result(7, STRUCK, result, 60)), List.of()).holds())
                 .isFalse();
     }
 
     private static Round.Result round(long seed, Map<String, Integer> struck, long doubled, Violation... violations) {
-        return new Round.Result(seed, struck, new ChaosResult(report(doubled, violations), List.of(), 0, 0, 10, 0), 60);
+        return new Round.Result(
+                seed, struck, new ChaosResult(report(doubled, violations), List.of(), 0, 0, 10, 0, List.of()), 60);
     }
 
     private static AuditReport report(long doubled, Violation... violations) {

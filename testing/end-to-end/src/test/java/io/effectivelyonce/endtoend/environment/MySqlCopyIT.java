@@ -15,6 +15,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -74,6 +75,14 @@ class MySqlCopyIT {
         awaitEqual(ORDERS);
         assertThat(rows("select id from shop.items")).containsExactly("2");
         assertThat(rows("select id from business.items order by id")).containsExactly("1", "2");
+
+        VerifyRun verified = VerifyRun.on(stack.connect(), "sink-tables --rows --json");
+        assertThat(verified.accounts())
+                .as(verified.output())
+                .extracting(table -> Stream.of("total", "equal", "extra")
+                        .map(name -> table.path(name).asInt())
+                        .toList())
+                .containsExactly(List.of(2, 2, 0), List.of(2, 1, 1));
 
         assertThatAPartialRowImageStopsTheSource();
     }

@@ -106,6 +106,16 @@ public final class ConnectWorker extends JavaServer {
         return settings.isLater();
     }
 
+    /** The environment in which the command {@code effectively-once} runs as if on this worker's machine. */
+    public Map<String, String> commandEnvironment() {
+        Map<String, String> environment = new LinkedHashMap<>(environment());
+        environment.put("EFFECTIVELY_ONCE_CONNECT", url());
+        environment.put(
+                "EFFECTIVELY_ONCE_WORKER_CONFIG",
+                folder().resolve("worker.properties").toString());
+        return environment;
+    }
+
     @Override
     protected void prepare() throws IOException {
         Folders.delete(pluginPath());
