@@ -1,6 +1,5 @@
 package io.effectivelyonce.source;
 
-import io.effectivelyonce.mysql.MySqlDatabase;
 import io.effectivelyonce.source.config.SourceConfig;
 import io.effectivelyonce.source.mysql.MySqlDialect;
 import io.effectivelyonce.source.postgres.PostgresDialect;
@@ -11,6 +10,9 @@ final class Dialects {
     private Dialects() {}
 
     static Dialect of(SourceConfig config) {
-        return config.connection().database() instanceof MySqlDatabase ? new MySqlDialect() : new PostgresDialect();
+        return switch (config.connection().kind()) {
+            case POSTGRES -> new PostgresDialect();
+            case MYSQL -> new MySqlDialect();
+        };
     }
 }

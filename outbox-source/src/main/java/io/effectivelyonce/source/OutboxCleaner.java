@@ -44,7 +44,8 @@ final class OutboxCleaner {
             try (Connection connection = connections.open()) {
                 clean(connection);
             } catch (SQLException e) {
-                warn(SqlStateClassifier.ofStatement("deleting", e).getMessage());
+                warn(SqlStateClassifier.ofStatement(config.connection().kind(), "deleting", e)
+                        .getMessage());
             } catch (OptionException e) {
                 warn(e.getMessage());
             }

@@ -130,8 +130,8 @@ final class OutboxPoller {
     /** Only a configuration that has never worked fails the task. */
     private void failed(SQLException thrown) {
         DatabaseException failure = session == null
-                ? SqlStateClassifier.beforeAnyRecord("connecting", thrown)
-                : SqlStateClassifier.ofStatement("polling table " + config.table(), thrown);
+                ? SqlStateClassifier.beforeAnyRecord(config.connection().kind(), "connecting", thrown)
+                : SqlStateClassifier.ofStatement(config.connection().kind(), "polling table " + config.table(), thrown);
         Optional<String> grants = session == null ? Optional.empty() : session.missingGrants(thrown);
         disconnect();
         String reason = failure.getMessage() + "; " + grants.orElseGet(() -> hints.of(failure));
@@ -162,7 +162,8 @@ final class OutboxPoller {
         } catch (SQLException e) {
             LOG.warn(
                     "{}; the next task marks or repeats it",
-                    SqlStateClassifier.ofStatement("Marking the last batch", e).getMessage());
+                    SqlStateClassifier.ofStatement(config.connection().kind(), "Marking the last batch", e)
+                            .getMessage());
         } catch (ConnectException e) {
             LOG.warn("The last batch stays unmarked: {}", e.getMessage());
         } finally {

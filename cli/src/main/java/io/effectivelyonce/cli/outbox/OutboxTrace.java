@@ -13,7 +13,6 @@ import io.effectivelyonce.cli.output.Row;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.EventSearch;
-import io.effectivelyonce.database.Database;
 import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.source.OutboxInspector;
@@ -70,10 +69,7 @@ final class OutboxTrace {
             trace(outbox);
         } catch (SQLException e) {
             unanswered(SqlStateClassifier.beforeAnyRecord(
-                            Database.of(cluster.worker()
-                                            .resolve(connector.config())
-                                            .get(DatabaseOptions.URL))
-                                    .kind(),
+                            DatabaseOptions.kindOf(cluster.worker().resolve(connector.config())),
                             "asking its database from this machine",
                             e)
                     .getMessage());

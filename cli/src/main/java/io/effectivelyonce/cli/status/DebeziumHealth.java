@@ -8,6 +8,7 @@ import io.effectivelyonce.core.connector.ServerCheck;
 import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseError;
+import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.SqlStateClassifier;
 import java.sql.Connection;
@@ -97,7 +98,8 @@ final class DebeziumHealth {
             return Optional.empty();
         } catch (SQLException e) {
             // the server has answered; unlike this connection, Debezium takes a replica and has its own trust store
-            if (SqlStateClassifier.beforeAnyRecord("connecting", e).is(DatabaseError.LoginProblem.SETTING)) {
+            if (SqlStateClassifier.beforeAnyRecord(DatabaseKind.MYSQL, "connecting", e)
+                    .is(DatabaseError.LoginProblem.SETTING)) {
                 return Optional.empty();
             }
             throw e;

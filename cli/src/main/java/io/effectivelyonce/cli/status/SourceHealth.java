@@ -6,6 +6,8 @@ import io.effectivelyonce.cli.outbox.Outboxes;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.DatabaseKind;
+import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.database.SqlStateClassifier;
 import java.sql.SQLException;
 import org.apache.kafka.common.KafkaException;
@@ -29,7 +31,8 @@ public final class SourceHealth {
             return DebeziumHealth.of(connector, worker).orElseGet(() -> Health.of(Health.State.RUNNING, "", ""));
         } catch (SQLException e) {
             return refused(
-                    SqlStateClassifier.beforeAnyRecord("asking its database from this machine", e),
+                    SqlStateClassifier.beforeAnyRecord(
+                            databaseKind(connector, worker), "asking its database from this machine", e),
                     new Servers(connector, worker).names());
         } catch (CommandException | KafkaException e) {
             return Health.of(
@@ -37,6 +40,13 @@ public final class SourceHealth {
                     "its database could not be checked: " + Texts.withoutInvalidValue(String.valueOf(e.getMessage())),
                     "check the database, or ask from a worker's machine");
         }
+    }
+
+    private static DatabaseKind databaseKind(Connector connector, WorkerConfig worker) {
+        if (Outboxes.isPolled(connector)) {
+            return DatabaseOptions.kindOf(worker.resolve(connector.config()));
+        }
+        return connector.className().contains("Postgres") ? DatabaseKind.POSTGRES : DatabaseKind.MYSQL;
     }
 
     private static Health refused(DatabaseException failure, String server) {

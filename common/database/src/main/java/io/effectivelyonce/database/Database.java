@@ -47,9 +47,6 @@ public interface Database {
     /** Adds to a validation what keeps every connector from writing to this server. */
     void checkServer(Connection connection, ConnectionConfig config, DatabaseCheck check) throws SQLException;
 
-    /** Whether the exception comes from this kind of server or from its driver. */
-    boolean hasThrown(SQLException thrown);
-
     DatabaseError errorOf(SQLException thrown);
 
     IdentifierSyntax identifiers();

@@ -67,6 +67,13 @@ public final class DatabaseOptions {
                         + " passed to the driver as its property NAME.");
     }
 
+    /** The database of a configuration as its user has written it. */
+    public static DatabaseKind kindOf(Map<String, String> config) {
+        return Database.of(DriverSettingsValidator.URL_SPELLINGS.normalize(
+                        config.getOrDefault(URL, "").strip()))
+                .kind();
+    }
+
     /** The properties for the driver: the keys with the prefix that are no options of the connector. */
     public static Map<String, String> driverProperties(Map<String, String> config, Predicate<String> isOption) {
         Map<String, String> properties = new LinkedHashMap<>();

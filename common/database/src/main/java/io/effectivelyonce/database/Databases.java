@@ -1,6 +1,5 @@
 package io.effectivelyonce.database;
 
-import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
@@ -19,14 +18,5 @@ final class Databases {
         return ALL.stream()
                 .filter(database -> database.urlPrefixes().stream().anyMatch(AwsWrapper.unwrapped(url)::startsWith))
                 .findFirst();
-    }
-
-    /** An exception that no driver has thrown is judged by its SQLSTATE, as the first kind does. */
-    static DatabaseKind kindOf(SQLException thrown) {
-        return ALL.stream()
-                .filter(database -> database.hasThrown(thrown))
-                .findFirst()
-                .orElse(FIRST)
-                .kind();
     }
 }

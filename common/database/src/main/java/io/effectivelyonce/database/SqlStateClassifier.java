@@ -75,24 +75,4 @@ public final class SqlStateClassifier {
                         + error.textOf(thrown).replaceFirst("\\.$", ""),
                 "");
     }
-
-    public static FailureCause causeOf(SQLException thrown) {
-        return causeOf(Databases.kindOf(thrown), thrown);
-    }
-
-    public static DatabaseException ofStatement(String doing, SQLException thrown) {
-        return ofStatement(Databases.kindOf(thrown), doing, thrown);
-    }
-
-    public static DatabaseException ofStatement(String doing, List<BoundValue> values, SQLException thrown) {
-        return ofStatement(Databases.kindOf(thrown), doing, values, thrown);
-    }
-
-    public static DatabaseException ofClaim(String doing, SQLException thrown) {
-        return ofClaim(Databases.kindOf(thrown), doing, thrown);
-    }
-
-    public static DatabaseException beforeAnyRecord(String doing, SQLException thrown) {
-        return beforeAnyRecord(Databases.kindOf(thrown), doing, thrown);
-    }
 }

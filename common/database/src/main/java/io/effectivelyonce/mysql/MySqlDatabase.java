@@ -67,11 +67,6 @@ public final class MySqlDatabase implements Database {
     }
 
     @Override
-    public boolean hasThrown(SQLException thrown) {
-        return MySqlError.fits(thrown);
-    }
-
-    @Override
     public DatabaseError errorOf(SQLException thrown) {
         return MySqlError.of(thrown);
     }

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /** The two drivers. They are loaded by name, so that the user can add, replace or remove their jars. */
 enum MySqlDriver {
-    MARIADB("jdbc:mariadb://", "org.mariadb.jdbc.", "Driver") {
+    MARIADB("jdbc:mariadb://", "org.mariadb.jdbc.Driver") {
         @Override
         Connection connect(Target target, TlsMode tls, Properties properties) throws SQLException {
             properties.putIfAbsent("socketFactory", WatchedSocketFactory.class.getName());
@@ -34,7 +34,7 @@ enum MySqlDriver {
             }
         }
     },
-    ORACLE("jdbc:mysql://", "com.mysql.cj.", "jdbc.NonRegisteringDriver") {
+    ORACLE("jdbc:mysql://", "com.mysql.cj.jdbc.NonRegisteringDriver") {
         @Override
         Connection connect(Target target, TlsMode tls, Properties properties) throws SQLException {
             properties.setProperty("dbname", target.database());
@@ -53,25 +53,18 @@ enum MySqlDriver {
     record Target(String host, String database, boolean wrapped) {}
 
     private final String scheme;
-    private final String packagePrefix;
+
     private final String className;
 
-    MySqlDriver(String scheme, String packagePrefix, String name) {
+    MySqlDriver(String scheme, String className) {
         this.scheme = scheme;
-        this.packagePrefix = packagePrefix;
-        this.className = packagePrefix + name;
+
+        this.className = className;
     }
 
     /** Oracle's for {@code jdbc:mysql:} if the user has supplied it, otherwise the one that is shipped. */
     static MySqlDriver of(String url) {
         return !MySqlUrl.isForMariaDb(url) && DriverPlugins.isPresent(ORACLE.className) ? ORACLE : MARIADB;
-    }
-
-    /** The drivers throw the plain exceptions of {@code java.sql}, so only the stack shows where one comes from. */
-    static boolean hasThrown(SQLException thrown) {
-        return Stream.of(thrown.getStackTrace())
-                .map(StackTraceElement::getClassName)
-                .anyMatch(name -> name.startsWith(MARIADB.packagePrefix) || name.startsWith(ORACLE.packagePrefix));
     }
 
     /** Connects to one host, so that the driver never moves to another by itself. Adds the driver's own settings to the properties. */

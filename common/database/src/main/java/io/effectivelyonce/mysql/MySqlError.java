@@ -53,10 +53,6 @@ record MySqlError(
                 names(CONSTRAINT, text).stream().findFirst());
     }
 
-    static boolean fits(SQLException thrown) {
-        return thrown.getErrorCode() != 0 || MySqlDriver.hasThrown(thrown);
-    }
-
     /** The settings allow no attempt to connect. */
     static SQLException ofSettings(String problem) {
         return new SQLException(problem, "HY000", MySqlCodes.OF_DRIVER);

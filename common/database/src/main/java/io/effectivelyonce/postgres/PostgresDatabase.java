@@ -19,7 +19,6 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.postgresql.PGProperty;
-import org.postgresql.util.PSQLException;
 
 /** PostgreSQL. */
 public final class PostgresDatabase implements Database {
@@ -94,11 +93,6 @@ public final class PostgresDatabase implements Database {
                 ? Optional.of("the server accepts no writes: it is a standby, or its transactions are read-only;"
                         + " name the primary, or several hosts with targetServerType=primary")
                 : Optional.empty();
-    }
-
-    @Override
-    public boolean hasThrown(SQLException thrown) {
-        return ServerFailure.deepest(thrown) instanceof PSQLException;
     }
 
     @Override

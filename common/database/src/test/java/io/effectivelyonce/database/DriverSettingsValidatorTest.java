@@ -83,4 +83,14 @@ class DriverSettingsValidatorTest {
                         Map.of("socketFactory", "a.B", "enableIamAuth", "true")))
                 .isEmpty();
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "mysql://server/shop, MYSQL",
+        "jdbc:aws-wrapper:mariadb://server/shop, MYSQL",
+        "postgres://server/shop, POSTGRES"
+    })
+    void eachSpellingOfAUrlNamesItsDatabase(String url, DatabaseKind kind) {
+        assertThat(DatabaseOptions.kindOf(Map.of(DatabaseOptions.URL, url))).isEqualTo(kind);
+    }
 }

@@ -30,7 +30,7 @@ public final class Grants {
     /** What the user lacks and the remedy, if that may have caused the failure. It rolls back the failed transaction, and leaves another open. */
     public static Optional<String> explain(
             SQLException failure, Connection connection, Dialect dialect, SourceConfig config) {
-        if (SqlStateClassifier.causeOf(failure) != FailureCause.NO_PRIVILEGE) {
+        if (SqlStateClassifier.causeOf(config.connection().kind(), failure) != FailureCause.NO_PRIVILEGE) {
             return Optional.empty();
         }
         try {
@@ -85,7 +85,7 @@ public final class Grants {
             Sql.run(connection, statement + " WHERE false");
         } catch (SQLException e) {
             connection.rollback(before);
-            if (SqlStateClassifier.causeOf(e) == FailureCause.NO_PRIVILEGE) {
+            if (SqlStateClassifier.causeOf(database.kind(), e) == FailureCause.NO_PRIVILEGE) {
                 add(privilege, table);
             }
         }
