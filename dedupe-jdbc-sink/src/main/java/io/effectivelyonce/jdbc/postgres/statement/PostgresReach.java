@@ -58,7 +58,7 @@ public final class PostgresReach {
                 FROM tables, pg_class c JOIN pg_attribute ON attrelid = c.oid JOIN pg_type t ON t.oid = atttypid
                     LEFT JOIN pg_attrdef ON adrelid = attrelid AND adnum = attnum
                 WHERE c.oid = ANY (tops) AND attnum > 0 AND NOT attisdropped
-            UNION SELECT 'key', owner, 0, '', substring(pg_get_indexdef(indexrelid) FROM ' USING \\w+ (.*)')
+            UNION SELECT 'key', owner, 0, '', concat(substring(pg_get_indexdef(indexrelid) FROM ' USING [^ ]+ (.*)'))
                 FROM owners JOIN pg_index ON indrelid = id AND (indisunique OR indisexclusion)
             UNION SELECT 'trigger', owner, 0, proname,
                     concat('if ', substring(pg_get_triggerdef(t.oid) FROM ' WHEN (.*) EXECUTE '), ' then ', body)
