@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.postgres.statement;
 
+import java.util.stream.IntStream;
 import static io.effectivelyonce.jdbc.sql.NotCombinableException.refuseIf;
 
 import io.effectivelyonce.jdbc.sql.Expression;
@@ -126,6 +127,8 @@ final class IncrementAggregator {
                 inserted == null || increment.subtracts() || !(amount.isExcluded(column) || amount.sameAs(inserted)),
                 "it adds another amount to " + column + " than it inserts");
         amount.tokens().forEach(token -> replacements.put(token, ""));
+        // a parameter that repeats the inserted amount differs as that does
+        amount.tokens().stream().filter(Token::isParameter).forEach(token -> scales[token.parameter()] = ANY_SCALE);
         replacements.put(amount.tokens().get(0), "EXCLUDED." + SqlIdentifier.quoted(column));
         return inserted;
     }
@@ -152,6 +155,12 @@ final class IncrementAggregator {
         }
         int scale = modifier == -1 ? ANY_SCALE : (modifier - 4) & 2047;
         return scale <= ANY_SCALE ? scale : -1;
+    }
+
+    /** The indexes of the parameters that are neither amounts nor the key. Executions that differ in one of them aren't summed. */
+    IntStream others() {
+        return IntStream.range(0, scales.length)
+                .filter(i -> scales[i] < 0 && key.parts().stream().noneMatch(part -> part.parameter() == i));
     }
 
     /** The integers that have to be multiplied by the number of executions. */

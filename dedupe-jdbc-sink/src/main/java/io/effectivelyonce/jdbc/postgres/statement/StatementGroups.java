@@ -163,6 +163,6 @@ final class StatementGroups {
                 .findFirst()
                 .map(each -> "In a batch with " + (each.one() == statement ? each.other() : each.one())
                         + " it runs event by event, which is slow, because " + each.reason()
-                        + "; if their order doesn't matter, set batch.order=statement.");
+                        + "; if no statement depends on what another wrote for an earlier event, set batch.order=statement.");
     }
 }

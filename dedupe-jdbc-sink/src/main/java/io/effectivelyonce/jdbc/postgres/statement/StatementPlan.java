@@ -1,5 +1,7 @@
 package io.effectivelyonce.jdbc.postgres.statement;
 
+import java.util.stream.Collectors;
+import java.util.Set;
 import static io.effectivelyonce.jdbc.sql.NotCombinableException.refuseIf;
 
 import io.effectivelyonce.jdbc.config.StatementConfig;
@@ -166,6 +168,25 @@ final class StatementPlan {
         } else if (arrays.or(() -> sums.flatMap(Sums::arrays)).isPresent()) {
             method = StatementExplanation.Method.ARRAYS;
         }
-        return new StatementExplanation(config.name(), method, sums.isPresent(), List.copyOf(limits));
+        String others = sums.map(this::otherParameters).orElse("");
+        return new StatementExplanation(config.name(), method, sums.isPresent() && others.isEmpty(), List.copyOf(limits))
+                .with(others.isEmpty()
+                        ? List.of()
+                        : List.of("Its amounts are summed only while the executions on a row have the same " + others + "."));
+    }
+
+    /** The parameters whose values can keep executions on one row from being summed. */
+    private String otherParameters(Sums known) {
+        List<String> names = config.sql().parameters().stream().map(parameter -> ":" + parameter).toList();
+        Set<String> keys = independentKey.stream()
+                .flatMap(key -> key.parts().stream())
+                .map(part -> names.get(part.parameter()))
+                .collect(Collectors.toSet());
+        return known.aggregator()
+                .others()
+                .mapToObj(names::get)
+                .filter(name -> !keys.contains(name))
+                .distinct()
+                .collect(Collectors.joining(" and "));
     }
 }
