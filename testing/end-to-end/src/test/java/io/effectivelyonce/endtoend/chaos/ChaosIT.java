@@ -44,6 +44,7 @@ class ChaosIT {
                 OutboxSource.DEBEZIUM,
                 "offsets reset to the beginning",
                 "table of the sink renamed",
+                "business database fails over and loses commits",
                 "answer to a bulk request lost",
                 "search server answers 429",
                 "business database shut down immediately during a batch",
