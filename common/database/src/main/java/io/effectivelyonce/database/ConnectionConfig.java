@@ -14,6 +14,7 @@ import org.apache.kafka.common.config.types.Password;
  * @param driver further properties for the driver
  * @param applicationName the name that the server shows for the session
  * @param timeoutSeconds replaces the driver's timeouts
+ * @param severalStatements whether one message may have several statements, which MySQL refuses by default
  */
 public record ConnectionConfig(
         String url,
@@ -21,7 +22,8 @@ public record ConnectionConfig(
         Optional<Password> password,
         Map<String, String> driver,
         String applicationName,
-        OptionalInt timeoutSeconds) {
+        OptionalInt timeoutSeconds,
+        boolean severalStatements) {
 
     public ConnectionConfig(
             String url,
@@ -29,7 +31,7 @@ public record ConnectionConfig(
             Optional<Password> password,
             Map<String, String> driver,
             String applicationName) {
-        this(url, user, password, driver, applicationName, OptionalInt.empty());
+        this(url, user, password, driver, applicationName, OptionalInt.empty(), false);
     }
 
     public Database database() {
@@ -46,7 +48,12 @@ public record ConnectionConfig(
 
     /** The same database with short timeouts, for a quick check. */
     public ConnectionConfig within(int seconds) {
-        return new ConnectionConfig(url, user, password, driver, applicationName, OptionalInt.of(seconds));
+        return new ConnectionConfig(
+                url, user, password, driver, applicationName, OptionalInt.of(seconds), severalStatements);
+    }
+
+    public ConnectionConfig withSeveralStatements() {
+        return new ConnectionConfig(url, user, password, driver, applicationName, timeoutSeconds, true);
     }
 
     /** Leaves out the password. */

@@ -130,6 +130,7 @@ final class MySqlConnectionFactory implements ConnectionFactory {
             properties.setProperty("connectTimeout", Integer.toString(seconds * 1000));
             properties.setProperty("socketTimeout", Integer.toString(seconds * 1000));
         });
+        properties.setProperty("allowMultiQueries", Boolean.toString(config.severalStatements()));
         config.user().ifPresent(name -> properties.setProperty("user", name));
         config.password().ifPresent(secret -> properties.setProperty("password", secret.value()));
         return properties;

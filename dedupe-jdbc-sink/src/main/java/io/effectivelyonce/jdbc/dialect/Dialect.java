@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.dialect;
 
+import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseCheck;
 import io.effectivelyonce.database.DatabaseException;
@@ -39,6 +40,11 @@ public interface Dialect {
      */
     WriteSession open(Connection connection, RefreshableConnectionConfig others, boolean connectedBefore)
             throws SQLException, DatabaseException;
+
+    /** How a connection for {@link #open} is made. */
+    default ConnectionConfig forWriting(ConnectionConfig connection) {
+        return connection;
+    }
 
     /** Lets the server check the statements, and executes none. Must be called outside of transactions. */
     Statements describe(Connection connection) throws DatabaseException;

@@ -41,7 +41,7 @@ public final class JdbcSessionSource implements SessionSource {
         Connection opened = null;
         WriteSession ready = null;
         try {
-            opened = ConnectionFactory.connect(connectionConfig.current());
+            opened = ConnectionFactory.connect(dialect.forWriting(connectionConfig.current()));
             // at once, so that another thread can close it if a later step hangs
             connection = opened;
             if (stopped) {

@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.mysql;
 
+import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseCheck;
 import io.effectivelyonce.database.DatabaseException;
@@ -63,6 +64,11 @@ public final class MySqlDialect implements Dialect {
                     .prepareGuardTable(connectedBefore || OffsetsTable.consumerHasWritten(connection, offsetsTable()));
         }
         return new MySqlSession(config, connection, describe(connection), writer);
+    }
+
+    @Override
+    public ConnectionConfig forWriting(ConnectionConfig connection) {
+        return config.statements().isEmpty() ? connection : connection.withSeveralStatements();
     }
 
     @Override

@@ -26,6 +26,13 @@ abstract class AbstractMySqlGuaranteesIT extends AbstractGuaranteesIT {
     }
 
     @Nested
+    class MySqlMessages extends AbstractMySqlMessagesIT {
+        MySqlMessages() {
+            super(server());
+        }
+    }
+
+    @Nested
     class MySqlTables extends AbstractMySqlTablesIT {
         MySqlTables() {
             super(server());

@@ -16,9 +16,13 @@ import io.effectivelyonce.sink.selector.SelectedValue;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -50,24 +54,49 @@ final class MySqlStatement {
     }
 
     /**
-     * Executes the statement for each run, in this order.
+     * The commands that execute the statement for each run, in this order.
      *
      * @param oneByOne whether the runs must not be combined
      */
-    void run(List<StatementRun> runs, boolean oneByOne, PacketLimit packets, RunningStatements running)
-            throws SQLException {
-        long text = sql.getBytes(StandardCharsets.UTF_8).length;
+    List<Command> commands(List<StatementRun> runs, boolean oneByOne, PacketLimit packets) {
+        long text = sql.getBytes(StandardCharsets.UTF_8).length + Messages.OVERHEAD;
+        ToLongFunction<Object[]> bytes = row -> text + size(row);
+        List<Command> commands = new ArrayList<>();
         for (List<Object[]> rows :
-                packets.split(runs.stream().map(this::arguments).toList(), row -> text + size(row))) {
+                packets.split(runs.stream().map(this::arguments).toList(), bytes)) {
             if (insert.isPresent() && !oneByOne) {
                 // each row is inserted or the statement fails, so there is no number of rows to check
-                running.execute(connection, insert.get().sql(rows), joined(rows));
+                commands.add(new Command(
+                        this,
+                        insert.get().sql(rows),
+                        joined(rows),
+                        rows.stream().mapToLong(bytes).sum(),
+                        affected -> {}));
             } else {
                 for (Object[] row : rows) {
-                    config.checkRows(running.execute(connection, sqlFor(row), joined(List.<Object[]>of(row))));
+                    commands.add(new Command(
+                            this,
+                            sqlFor(row),
+                            joined(List.<Object[]>of(row)),
+                            bytes.applyAsLong(row),
+                            config::checkRows));
                 }
             }
         }
+        return commands;
+    }
+
+    boolean isCall() {
+        return config.sql().verb().equals("CALL");
+    }
+
+    boolean takesManyRows() {
+        return insert.isPresent();
+    }
+
+    /** Whether it asks for the count of the command before it, so that no other may come between them. */
+    boolean readsCount() {
+        return !Collections.disjoint(new Expression(config.sql().tokens()).calls(), Set.of("row_count", "found_rows"));
     }
 
     private String sqlFor(Object[] row) {

@@ -30,15 +30,15 @@ import java.util.Optional;
 public final class MySqlStatements implements Statements {
     private final List<MySqlStatement> byPosition = new ArrayList<>();
     private final PacketLimit packets;
-    private final RunningStatements running;
+    private final Messages messages;
     private final Optional<SharedState> shared;
 
     public MySqlStatements(Connection connection, JdbcSinkConfig config, RunningStatements running)
             throws DatabaseException {
-        this.running = running;
         String doing = "looking at the server";
         try {
             this.packets = PacketLimit.read(connection);
+            this.messages = new Messages(connection, packets, running);
             for (StatementConfig statement : config.statements()) {
                 doing = "statement '" + statement + "'";
                 Optional<String> problem = StatementCheck.problem(connection, statement);
@@ -63,13 +63,14 @@ public final class MySqlStatements implements Statements {
 
     @Override
     public void run(List<StatementRun> inEventOrder, BatchOrder order, boolean alone) throws DatabaseException {
-        Iterator<List<StatementRun>> parts = RunOrder.adjacent(
-                        RunOrder.arranged(shared.isPresent() ? BatchOrder.EVENT : order, inEventOrder))
-                .iterator();
         try {
-            while (parts.hasNext()) {
-                List<StatementRun> same = parts.next();
-                runAdjacent(same, alone || shared.isPresent(), parts.hasNext());
+            List<Command> commands = commands(
+                    RunOrder.arranged(shared.isPresent() ? BatchOrder.EVENT : order, inEventOrder),
+                    alone || shared.isPresent());
+            if (alone || byPosition.stream().anyMatch(MySqlStatement::readsCount)) {
+                messages.sendEach(commands);
+            } else {
+                messages.sendTogether(commands);
             }
         } catch (RecordException e) {
             demandUnaltered(inEventOrder);
@@ -80,19 +81,18 @@ public final class MySqlStatements implements Statements {
         }
     }
 
-    /** @param followed whether another statement follows, which may ask for the LAST_INSERT_ID() of the last execution */
-    private void runAdjacent(List<StatementRun> same, boolean alone, boolean followed) throws DatabaseException {
-        MySqlStatement statement = statementOf(same.get(0));
-        int together = same.size() - (followed ? 1 : 0);
-        try {
-            for (List<StatementRun> runs : List.of(same.subList(0, together), same.subList(together, same.size()))) {
-                if (!runs.isEmpty()) {
-                    statement.run(runs, alone, packets, running);
-                }
-            }
-        } catch (SQLException e) {
-            throw SqlStateClassifier.ofStatement(DatabaseKind.MYSQL, statement.nameFor(e), e);
+    private List<Command> commands(List<StatementRun> runs, boolean oneByOne) {
+        List<Command> commands = new ArrayList<>();
+        Iterator<List<StatementRun>> parts = RunOrder.adjacent(runs).iterator();
+        while (parts.hasNext()) {
+            List<StatementRun> same = parts.next();
+            MySqlStatement statement = statementOf(same.get(0));
+            // a hidden trigger of the next statement may ask for the LAST_INSERT_ID() of the last execution
+            int together = same.size() - (parts.hasNext() ? 1 : 0);
+            commands.addAll(statement.commands(same.subList(0, together), oneByOne, packets));
+            commands.addAll(statement.commands(same.subList(together, same.size()), oneByOne, packets));
         }
+        return commands;
     }
 
     /** The sink has converted or refused the values by the types that it knew. */
@@ -138,10 +138,10 @@ public final class MySqlStatements implements Statements {
     public List<StatementExplanation> explain(BatchOrder order) {
         List<String> limits = order == BatchOrder.EVENT && byPosition.size() > 1
                 ? List.of(
-                        "In a batch with other statements it runs event by event, which is slow; if their order doesn't matter, set batch.order=statement.")
+                        "In a batch with other statements it takes turns with them, and so gets few rows at a time. If no statement depends on what another wrote for an earlier event, set batch.order=statement.")
                 : List.of();
         return byPosition.stream()
-                .map(each -> each.explanation().with(limits))
+                .map(each -> each.explanation().with(each.takesManyRows() ? limits : List.of()))
                 .map(each -> shared.map(each::separated).orElse(each))
                 .toList();
     }

@@ -37,15 +37,18 @@ public final class RunningStatements {
 
     public int run(Connection connection, String sql, Object[] arguments, Execution execution) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            // two thirds of the socket timeout, so that the server ends the statement and frees its locks before the
-            // sink gives up
-            statement.setQueryTimeout(connection.getNetworkTimeout() / 1_500);
+            statement.setQueryTimeout(seconds(connection));
             Sql.bind(statement, arguments);
             running.put(connection, statement);
             return execution.of(statement);
         } finally {
             running.remove(connection);
         }
+    }
+
+    /** Two thirds of the socket timeout, so that the server ends a statement and frees its locks before the sink gives up. */
+    static int seconds(Connection connection) throws SQLException {
+        return connection.getNetworkTimeout() / 1_500;
     }
 
     public void cancel(Connection connection) throws SQLException {

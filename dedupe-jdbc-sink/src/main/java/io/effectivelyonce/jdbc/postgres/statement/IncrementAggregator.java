@@ -1,6 +1,5 @@
 package io.effectivelyonce.jdbc.postgres.statement;
 
-import java.util.stream.IntStream;
 import static io.effectivelyonce.jdbc.sql.NotCombinableException.refuseIf;
 
 import io.effectivelyonce.jdbc.sql.Expression;
@@ -19,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Replaces successive executions on a row that differ only in the amounts they add with one that adds the sums.

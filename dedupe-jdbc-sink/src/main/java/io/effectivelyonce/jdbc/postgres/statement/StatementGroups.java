@@ -161,8 +161,9 @@ final class StatementGroups {
         return Stream.concat(dependencies.stream(), joined)
                 .filter(each -> each.one() == statement || each.other() == statement)
                 .findFirst()
-                .map(each -> "In a batch with " + (each.one() == statement ? each.other() : each.one())
-                        + " it runs event by event, which is slow, because " + each.reason()
-                        + "; if no statement depends on what another wrote for an earlier event, set batch.order=statement.");
+                .map(
+                        each -> "In a batch with " + (each.one() == statement ? each.other() : each.one())
+                                + " it runs event by event, which is slow, because " + each.reason()
+                                + "; if no statement depends on what another wrote for an earlier event, set batch.order=statement.");
     }
 }

@@ -1,7 +1,5 @@
 package io.effectivelyonce.jdbc.postgres.statement;
 
-import java.util.stream.Collectors;
-import java.util.Set;
 import static io.effectivelyonce.jdbc.sql.NotCombinableException.refuseIf;
 
 import io.effectivelyonce.jdbc.config.StatementConfig;
@@ -16,6 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The ways in which executions of a statement can be combined, as far as the catalog proves them harmless, and why the others can't. */
 final class StatementPlan {
@@ -169,15 +169,20 @@ final class StatementPlan {
             method = StatementExplanation.Method.ARRAYS;
         }
         String others = sums.map(this::otherParameters).orElse("");
-        return new StatementExplanation(config.name(), method, sums.isPresent() && others.isEmpty(), List.copyOf(limits))
-                .with(others.isEmpty()
-                        ? List.of()
-                        : List.of("Its amounts are summed only while the executions on a row have the same " + others + "."));
+        return new StatementExplanation(
+                        config.name(), method, sums.isPresent() && others.isEmpty(), List.copyOf(limits))
+                .with(
+                        others.isEmpty()
+                                ? List.of()
+                                : List.of("Its amounts are summed only while the executions on a row have the same "
+                                        + others + "."));
     }
 
     /** The parameters whose values can keep executions on one row from being summed. */
     private String otherParameters(Sums known) {
-        List<String> names = config.sql().parameters().stream().map(parameter -> ":" + parameter).toList();
+        List<String> names = config.sql().parameters().stream()
+                .map(parameter -> ":" + parameter)
+                .toList();
         Set<String> keys = independentKey.stream()
                 .flatMap(key -> key.parts().stream())
                 .map(part -> names.get(part.parameter()))

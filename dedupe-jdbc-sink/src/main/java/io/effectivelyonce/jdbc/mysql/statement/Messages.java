@@ -1,0 +1,123 @@
+package io.effectivelyonce.jdbc.mysql.statement;
+
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.DatabaseKind;
+import io.effectivelyonce.database.FailureCause;
+import io.effectivelyonce.database.SqlStateClassifier;
+import io.effectivelyonce.jdbc.mysql.value.PacketLimit;
+import io.effectivelyonce.jdbc.statement.AffectedRows;
+import io.effectivelyonce.mysql.MySqlSessions;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.SQLWarning;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.StringJoiner;
+
+/**
+ * Sends many commands in one message. The server runs them in order and stops at the first error, so that nothing runs after a deadlock has undone
+ * the claims. It keeps only the last command's warnings, so SHOW WARNINGS follows each.
+ */
+final class Messages {
+
+    /** Room for what a message adds to each command. */
+    static final int OVERHEAD = 80;
+
+    /** More would save nothing, and MySQL's time limit is for the whole message. */
+    private static final int MOST_COMMANDS = 1_000;
+
+    private final Connection connection;
+    private final PacketLimit packets;
+    private final RunningStatements running;
+    private final boolean mariaDb;
+    private final Set<Integer> harmlessWarnings = new HashSet<>();
+
+    Messages(Connection connection, PacketLimit packets, RunningStatements running) throws SQLException {
+        this.connection = connection;
+        this.packets = packets;
+        this.running = running;
+        this.mariaDb = MySqlSessions.isMariaDb(connection);
+    }
+
+    /** Sends each command alone, which shows the one that failed. */
+    void sendEach(List<Command> commands) throws DatabaseException {
+        for (Command command : commands) {
+            try {
+                command.rows().accept(running.execute(connection, command.sql(), command.arguments()));
+            } catch (SQLException e) {
+                throw SqlStateClassifier.ofStatement(
+                        DatabaseKind.MYSQL, command.statement().nameFor(e), e);
+            }
+        }
+    }
+
+    void sendTogether(List<Command> commands) throws DatabaseException {
+        for (List<Command> fitting : packets.split(commands, Command::bytes)) {
+            for (int from = 0; from < fitting.size(); from += MOST_COMMANDS) {
+                send(fitting.subList(from, Math.min(fitting.size(), from + MOST_COMMANDS)));
+            }
+        }
+    }
+
+    private void send(List<Command> commands) throws DatabaseException {
+        if (commands.size() == 1) {
+            sendEach(commands);
+            return;
+        }
+        Object[] arguments = commands.stream()
+                .flatMap(command -> Arrays.stream(command.arguments()))
+                .toArray();
+        try {
+            running.run(connection, text(commands), arguments, message -> execute(message, commands));
+        } catch (SQLException e) {
+            MySqlStatement first = commands.get(0).statement();
+            boolean same = commands.stream().allMatch(command -> command.statement() == first);
+            throw SqlStateClassifier.ofStatement(
+                    DatabaseKind.MYSQL, same ? first.toString() : "one of the statements", e);
+        }
+    }
+
+    private String text(List<Command> commands) throws SQLException {
+        // MariaDB's driver puts its time limit before the first command, and the limit ends with that
+        String limit =
+                mariaDb ? "SET STATEMENT max_statement_time=" + RunningStatements.seconds(connection) + " FOR " : "";
+        StringJoiner text = new StringJoiner(";SHOW WARNINGS;" + limit, "", ";SHOW WARNINGS");
+        commands.forEach(command -> text.add(command.sql()));
+        return text.toString();
+    }
+
+    private int execute(PreparedStatement message, List<Command> commands) throws SQLException {
+        boolean rows = message.execute();
+        for (Command command : commands) {
+            int affected = AffectedRows.of(message, rows);
+            // a procedure's own results end with a count
+            while (rows && command.statement().isCall()) {
+                rows = message.getMoreResults();
+            }
+            message.getMoreResults();
+            checkWarnings(message);
+            command.rows().accept(affected);
+            rows = message.getMoreResults();
+        }
+        return commands.size();
+    }
+
+    private void checkWarnings(PreparedStatement message) throws SQLException {
+        try (ResultSet warnings = message.getResultSet()) {
+            while (warnings.next()) {
+                int code = warnings.getInt(2);
+                if (!harmlessWarnings.contains(code)) {
+                    SQLWarning warning = new SQLWarning(warnings.getString(3), null, code);
+                    if (SqlStateClassifier.causeOf(DatabaseKind.MYSQL, warning) == FailureCause.MISREAD_VALUE) {
+                        throw warning;
+                    }
+                    harmlessWarnings.add(code);
+                }
+            }
+        }
+    }
+}

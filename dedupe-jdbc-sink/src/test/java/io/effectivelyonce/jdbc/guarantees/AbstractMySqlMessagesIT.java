@@ -1,0 +1,91 @@
+package io.effectivelyonce.jdbc.guarantees;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
+import io.effectivelyonce.localstack.proxy.TcpProxy;
+import io.effectivelyonce.sink.testing.SinkRecords;
+import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.junit.jupiter.api.Test;
+
+/** The executions of a batch share messages, and each is still checked. */
+abstract class AbstractMySqlMessagesIT extends SuitePart {
+
+    AbstractMySqlMessagesIT(ServerUnderTest server) {
+        super(server);
+    }
+
+    private static JdbcSinkProperties inBatchesOf(int size, JdbcSinkProperties setup) {
+        return setup.set("batch.size", Integer.toString(size)).set("linger.ms", "2000");
+    }
+
+    @Test
+    void roundTripsGrowWithBatchesAndNotWithEvents() {
+        AtomicInteger trips = new AtomicInteger();
+        AtomicBoolean answered = new AtomicBoolean(true);
+        TcpProxy.Filter counting = new TcpProxy.Filter() {
+            @Override
+            public boolean passesRequest(byte[] bytes, int length) {
+                trips.addAndGet(answered.getAndSet(false) ? 1 : 0);
+                return true;
+            }
+
+            @Override
+            public boolean passesAnswer(byte[] bytes, int length) {
+                answered.set(true);
+                return true;
+            }
+        };
+        try (TcpProxy proxy = new TcpProxy(db.server().port(), socket -> counting);
+                SinkTaskHarness task = inBatchesOf(1500, server.payments())
+                        .set("connection.url", server.url(proxy.port()))
+                        .start()) {
+            task.write(payments(0, 1500));
+            trips.set(0);
+            task.write(payments(1500, 3000));
+
+            assertThat(trips.get()).isBetween(1, 60);
+        }
+        eachAppliedOnceInOrder(3000);
+    }
+
+    @Test
+    void aWrongCountAWarningAndAnErrorInAMessageEachRejectTheirOwnRecord() {
+        db.run("CREATE PROCEDURE show_twice() BEGIN SELECT 1; SELECT 2, 3, 4; END");
+        Map<Integer, Map<String, Object>> odd = Map.of(
+                7, Map.of("account", "9", "amount", 1),
+                20, Map.of("account", "1x", "amount", 1),
+                33, Map.of("account", "1", "amount", 5000));
+        List<SinkRecord> events = IntStream.range(0, 40)
+                .mapToObj(n -> SinkRecords.event(
+                        n, SinkRecords.id(n), "Paid", odd.getOrDefault(n, Map.of("account", "1", "amount", 1))))
+                .toList();
+        JdbcSinkProperties setup = inBatchesOf(40, server.payments())
+                .set("statements", "payment,call,find,balance")
+                .set("statements.call.sql", "CALL show_twice()")
+                .set("statements.find.sql", "SELECT 1 FROM accounts WHERE id = concat(:account) + 0 -- a comment")
+                .set("statements.find.rows", "one")
+                .set(
+                        "statements.balance.sql",
+                        "UPDATE accounts SET balance = balance + :amount, trail = concat(trail, '1;') WHERE id = 1");
+
+        List<String> rejected = new ArrayList<>();
+        try (SinkTaskHarness task = setup.start()) {
+            task.write(events).deadLetters().forEach(letter -> rejected.add(letter.reason()));
+        }
+
+        assertThat(rejected)
+                .satisfiesExactly(
+                        count -> assertThat(count).contains("offset 7", "statement 'find'"),
+                        warning -> assertThat(warning).contains("offset 20", "statement 'find'", "1292"),
+                        error -> assertThat(error).contains("offset 33", "statement 'payment'"));
+        eachAppliedOnceInOrder(37);
+    }
+}
