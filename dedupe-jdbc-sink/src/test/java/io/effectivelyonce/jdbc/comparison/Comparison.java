@@ -49,7 +49,7 @@ public final class Comparison {
     /** Starts a task on new tables. It lingers, so that batches are full even on a busy machine. */
     public SinkTaskHarness start(Case given, int batchSize) {
         if (db instanceof PostgresExtension) {
-            db.run("SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots");
+            db.run("SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE slot_name = 's'");
             db.run("DROP PUBLICATION IF EXISTS p; DROP SCHEMA public CASCADE; CREATE SCHEMA public; "
                     + TABLES.replace("varchar(999)", "text"));
         } else {

@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.postgres.statement;
 
+import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.IdentifierSyntax;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.sharing.Reach;
@@ -9,6 +10,8 @@ import io.effectivelyonce.jdbc.sharing.SqlText;
 import io.effectivelyonce.jdbc.sharing.SqlText.Kind;
 import java.sql.Array;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -26,9 +29,10 @@ public final class PostgresReach {
 
     /**
      * One step. A partition counts for the table through which it was reached. A name without a schema is also looked for in every schema that
-     * is mentioned, since a function may have its own search path.
+     * is mentioned, since a function may have its own search path. Compiling the query would take longer than running it.
      */
     private static final String STEP = """
+            SELECT set_config('jit', 'off', true);
             WITH RECURSIVE given AS (SELECT ?::text[]::name[] AS words, ?::text[]::name[] AS calls),
             written (id, top) AS (
                 SELECT c.oid, c.oid FROM given, unnest(?::text[], ?::text[]) AS named (space, name)
@@ -52,7 +56,8 @@ public final class PostgresReach {
                     CASE WHEN lanname IN ('c', 'internal') THEN '' WHEN prosrc = '' THEN pg_get_functiondef(p.oid) ELSE prosrc END) AS body,
                     lanname NOT IN ('c', 'internal') AS readable
                 FROM pg_proc p JOIN pg_language l ON l.oid = prolang WHERE p.oid >= 16384)
-            SELECT 'table' AS kind, '' AS owner, 0 AS place, top::regclass::text AS name, '' AS sql FROM written
+            SELECT 'table' AS kind, '' AS owner, 0 AS place, top::regclass::text AS name, '' AS sql
+                FROM written JOIN pg_class c ON c.oid = top WHERE has_schema_privilege(relnamespace, 'USAGE')
             UNION SELECT CASE WHEN atttypid = 'date'::regtype THEN 'date' ELSE 'column' END, relname, attnum, attname,
                     coalesce(pg_get_expr(adbin, adrelid), typdefault, '')
                 FROM tables, pg_class c JOIN pg_attribute ON attrelid = c.oid JOIN pg_type t ON t.oid = atttypid
@@ -122,25 +127,33 @@ public final class PostgresReach {
                 .flatMap(text -> text.written().stream())
                 .distinct()
                 .toList();
-        return new PostgresReach(
-                statements,
-                Sql.query(
-                        connection,
-                        STEP,
-                        row -> new Entry(
-                                row.getString(1), row.getString(2), row.getInt(3), row.getString(4), row.getString(5)),
-                        array(
-                                connection,
-                                texts.stream()
-                                        .flatMap(text -> text.spelt().stream())
-                                        .distinct()),
-                        array(
-                                connection,
-                                texts.stream()
-                                        .flatMap(text -> text.calls().stream())
-                                        .distinct()),
-                        array(connection, written.stream().map(name -> name.size() == 1 ? "" : name.get(0))),
-                        array(connection, written.stream().map(name -> name.get(name.size() - 1)))));
+        List<Entry> found = new ArrayList<>();
+        try (PreparedStatement query = connection.prepareStatement(STEP)) {
+            query.setFetchSize(ConnectionFactory.ALL_ROWS);
+            Sql.bind(
+                    query,
+                    array(
+                            connection,
+                            texts.stream()
+                                    .flatMap(text -> text.spelt().stream())
+                                    .distinct()),
+                    array(
+                            connection,
+                            texts.stream()
+                                    .flatMap(text -> text.calls().stream())
+                                    .distinct()),
+                    array(connection, written.stream().map(name -> name.size() == 1 ? "" : name.get(0))),
+                    array(connection, written.stream().map(name -> name.get(name.size() - 1))));
+            query.execute();
+            query.getMoreResults();
+            try (ResultSet row = query.getResultSet()) {
+                while (row.next()) {
+                    found.add(new Entry(
+                            row.getString(1), row.getString(2), row.getInt(3), row.getString(4), row.getString(5)));
+                }
+            }
+        }
+        return new PostgresReach(statements, found);
     }
 
     private static Array array(Connection connection, Stream<String> texts) throws SQLException {
@@ -175,7 +188,7 @@ public final class PostgresReach {
                         SqlText.of(place.getKey(), place.getValue(), entry.owner(), sql, IdentifierSyntax.POSTGRES));
     }
 
-    /** The names in SQL of the tables that may be written. */
+    /** The names in SQL of the tables that may be written, without those that the role can't name. */
     public Set<String> tables() {
         return entries("table").map(Entry::name).collect(Collectors.toCollection(TreeSet::new));
     }
