@@ -77,6 +77,7 @@ nav:
       - operating/errors.md
       - operating/command.md
       - operating/verify.md
+      - operating/evidence.md
       - operating/by-rest.md
       - operating/jdbc-outages.md
       - operating/claims.md

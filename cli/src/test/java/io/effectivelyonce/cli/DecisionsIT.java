@@ -168,6 +168,41 @@ class DecisionsIT extends AbstractCommandIT {
                 .hasSize(100);
     }
 
+    @Test
+    void theScriptPassesKafkaOptsOnAndWrapsSentences() throws Exception {
+        jdbcSink();
+        useQueue();
+        pay(700);
+        deploy();
+        awaitOffset(1);
+        ProcessBuilder dismiss = stack.unpacked("dead-letters dismiss " + name + " --all --execute");
+        dismiss.environment().put("KAFKA_OPTS", "-javaagent:missing.jar -Duser.name=ann");
+        ProcessBuilder list = stack.unpacked("dead-letters list " + name);
+        list.environment().put("COLUMNS", "80");
+
+        assertThat(list.start().inputReader(UTF_8).lines())
+                .anyMatch(line -> line.contains("23514"))
+                .allMatch(line -> line.length() <= 80);
+        assertThat(dismiss.redirectOutput(ProcessBuilder.Redirect.DISCARD).start().waitFor()).isZero();
+        run("decisions NAME").prints("by: ann");
+    }
+
+    @Test
+    void aSinkThatCannotBeReadHereHidesNoOtherAnswer() throws Exception {
+        jdbcSink();
+        // the worker ignores this option too, so the command's own transform will do
+        set(
+                "transforms=card",
+                "transforms.card.type=org.apache.kafka.connect.transforms.ReplaceField$Value",
+                "transforms.card.blacklist=card");
+        pay(1);
+        deploy();
+        awaitOffset(1);
+        set("name=other", "transforms.card.type=com.example.Missing");
+
+        assertThat(trace(configFile() + " --key k1")).containsExactlyInAnyOrder("applied", "cannot-know");
+    }
+
     /** As the runbook says. */
     private void rebuild() throws SQLException {
         connect().stop(name);

@@ -13,6 +13,8 @@ class PreviewTest {
     @TempDir
     private Path folder;
 
+    private String value = "{}";
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             event.id.from=header.id                | header id    | --header id=
@@ -37,6 +39,13 @@ class PreviewTest {
     }
 
     @Test
+    void aValueThatIsNoJsonIsNamedWithThePosition() throws IOException {
+        value = "{\"name\": secret}";
+
+        preview("").exits(1).prints("column").hides("secret");
+    }
+
+    @Test
     void aSourceIsWrongUsage() throws IOException {
         preview("connector.class=PollingOutboxSourceConnector").exits(2).prints("is for the sinks", "use status");
     }
@@ -54,9 +63,9 @@ class PreviewTest {
                 idempotency.key.header=Idempotency-Key
                 http.api.url=http://localhost/orders
                 """ + option);
-        Path value = Files.writeString(folder.resolve("value.json"), "{}");
+        Path file = Files.writeString(folder.resolve("value.json"), value);
         return Run.of(
-                Stream.concat(Stream.of("preview", connector.toString(), "--value-file=" + value), Stream.of(more))
+                Stream.concat(Stream.of("preview", connector.toString(), "--value-file=" + file), Stream.of(more))
                         .toArray(String[]::new));
     }
 }

@@ -5,6 +5,8 @@ import io.effectivelyonce.cli.connect.WorkerConfig;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.core.config.OptionText;
 import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.json.ExactJsonConverter;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +17,7 @@ import java.util.function.UnaryOperator;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.data.SchemaAndValue;
+import org.apache.kafka.connect.errors.DataException;
 import org.apache.kafka.connect.header.ConnectHeaders;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.storage.Converter;
@@ -115,8 +118,17 @@ final class RecordDecoder {
             return work.get();
         } catch (RuntimeException e) {
             throw new RecordException(name + " fails with " + e.getClass().getSimpleName()
-                    + ConfigFiles.positionIn(e).map(position -> ": " + position).orElse(""));
+                    + detailOf(e).map(detail -> ": " + detail).orElse(""));
         }
+    }
+
+    /** Our own converter's messages have the position, and quote nothing. */
+    private static Optional<String> detailOf(RuntimeException failure) {
+        boolean own = failure instanceof DataException
+                && Arrays.stream(failure.getStackTrace())
+                        .limit(1)
+                        .anyMatch(frame -> frame.getClassName().equals(ExactJsonConverter.class.getName()));
+        return own ? Optional.of(failure.getMessage()) : ConfigFiles.positionIn(failure);
     }
 
     /** A connector that names a converter inherits none of the worker's options for it. */
