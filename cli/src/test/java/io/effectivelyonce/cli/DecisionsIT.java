@@ -183,7 +183,10 @@ class DecisionsIT extends AbstractCommandIT {
         assertThat(list.start().inputReader(UTF_8).lines())
                 .anyMatch(line -> line.contains("23514"))
                 .allMatch(line -> line.length() <= 80);
-        assertThat(dismiss.redirectOutput(ProcessBuilder.Redirect.DISCARD).start().waitFor()).isZero();
+        assertThat(dismiss.redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                        .start()
+                        .waitFor())
+                .isZero();
         run("decisions NAME").prints("by: ann");
     }
 

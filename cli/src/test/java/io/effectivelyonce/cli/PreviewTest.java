@@ -64,8 +64,7 @@ class PreviewTest {
                 http.api.url=http://localhost/orders
                 """ + option);
         Path file = Files.writeString(folder.resolve("value.json"), value);
-        return Run.of(
-                Stream.concat(Stream.of("preview", connector.toString(), "--value-file=" + file), Stream.of(more))
-                        .toArray(String[]::new));
+        return Run.of(Stream.concat(Stream.of("preview", connector.toString(), "--value-file=" + file), Stream.of(more))
+                .toArray(String[]::new));
     }
 }

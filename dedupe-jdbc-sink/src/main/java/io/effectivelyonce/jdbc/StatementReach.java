@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
@@ -84,15 +83,24 @@ final class StatementReach {
         }
         while (!rest.isEmpty()) {
             Expression part = rest.part(0, rest.find("AND"));
-            if (Stream.of(part.part(0, part.find("<", "<=")), part.part(part.find(">", ">=") + 1, part.size()))
-                    .filter(side -> side.size() < part.size())
-                    .flatMap(side -> side.column(statement.alias()).stream())
-                    .anyMatch(statement.assignments()::containsKey)) {
+            if (lowerSide(part)
+                    .column(statement.alias())
+                    .filter(statement.assignments()::containsKey)
+                    .isPresent()) {
                 return true;
             }
             rest = rest.part(part.size() + 1, rest.size());
         }
         return false;
+    }
+
+    /** The side of a comparison that has to be lower; empty for any other condition. Each sign is a token of its own. */
+    private static Expression lowerSide(Expression comparison) {
+        int sign = comparison.find("<", ">");
+        if (comparison.has(sign, ">") && !comparison.has(sign - 1, "-")) {
+            return comparison.part(sign + (comparison.has(sign + 1, "=") ? 2 : 1), comparison.size());
+        }
+        return comparison.part(0, comparison.has(sign, "<") && !comparison.has(sign + 1, ">", "@", "<") ? sign : 0);
     }
 
     /** The table with the values that ON CONFLICT or WHERE identify the row by. */

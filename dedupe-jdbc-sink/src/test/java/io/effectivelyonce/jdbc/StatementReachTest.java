@@ -24,6 +24,8 @@ class StatementReachTest {
             true  | update t set n = :n where id = :id
             true  | update t set n = :n where id = :id or n < :n
             true  | update t set n = :n + 1 where id = :id
+            true  | update t set n = :n where id = :id and n <> :n
+            true  | update t set n = :n where id = :id and n > :n
             true  | delete from t where id = :id
             true  | call change(:id, :n)
             """)

@@ -49,8 +49,11 @@ final class Trace {
         List<Row> rows = new ArrayList<>();
         Set<String> otherIds = new LinkedHashSet<>(search.ids(sink.events()));
         for (Assessment each : assessor.assess(List.copyOf(records.values()))) {
-            Row row = row(Optional.of(each.place()), each.id(), each.facts()).below("invalid", each.event().unreadable().filter(why -> !each.why().contains(why)))
-.below("next", each.remedy(sink.name()));
+            Row row = row(Optional.of(each.place()), each.id(), each.facts())
+                    .below(
+                            "invalid",
+                            each.event().unreadable().filter(why -> !each.why().contains(why)))
+                    .below("next", each.remedy(sink.name()));
             rows.add(values ? each.event().addValuesTo(row) : row);
             each.id().ifPresent(otherIds::remove);
         }
