@@ -15,7 +15,7 @@ class RunbookCommandsIT extends AbstractCommandIT {
         pay(1, 701, 702);
         deploy();
         awaitStatus("idle");
-        runUnpacked(printed("README", "status")).exits(0).prints("idle");
+        runUnpacked(printed("README", "status")).exits(1).prints("idle", "open dead letters: 2");
         run(printed("redrive", "list")).exits(1).prints("23514");
         sql("alter table NAME drop constraint small");
 
