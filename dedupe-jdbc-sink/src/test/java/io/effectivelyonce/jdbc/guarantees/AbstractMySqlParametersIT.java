@@ -51,6 +51,8 @@ abstract class AbstractMySqlParametersIT extends SuitePart {
             SET sku = coalesce(:v, sku)                                          | true  | sku  | true
             SET sku = concat('is ', :v)                                          | true  | sku  | is true
             SET uid = coalesce(:v, uid)         | "3f2504e0-4f89-41d3-9a0c-0305e82c3301" | hex(uid) | 3F2504E04F8941D39A0C0305E82C3301
+            SET n = n = 1 && sku <> :v                                           | "abc" | n    | 1
+            SET n = (SELECT (count(*)) FROM accounts a WHERE a.trail = :v)       | 0     | n    | 0
             SET n = lower(sku) = :v                                              | 7     | n    | 0
             SET n = sku = coalesce(:v, '')                                       | 7     | n    | 0
             SET n = (sku, 1) = (:v, 1)                                           | 7     | n    | 0

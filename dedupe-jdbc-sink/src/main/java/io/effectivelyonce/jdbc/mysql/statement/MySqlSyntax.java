@@ -54,13 +54,13 @@ final class MySqlSyntax {
         return Math.min(next + 1, all.size());
     }
 
-    /** The conditions that AND, OR and XOR join. */
+    /** The conditions that AND, OR and XOR join, also as signs. */
     static List<Expression> conditions(Expression all) {
         boolean[] inBetween = {false};
         return split(all, at -> {
             boolean ofBetween = inBetween[0] && all.has(at, "AND");
             inBetween[0] = !ofBetween && (inBetween[0] || all.has(at, "BETWEEN"));
-            return !ofBetween && all.has(at, "AND", "OR", "XOR");
+            return !ofBetween && (all.has(at, "AND", "OR", "XOR") || (all.has(at, "&", "|") && isDoubled(all, at)));
         });
     }
 
@@ -78,9 +78,13 @@ final class MySqlSyntax {
 
     /** The lexer makes a token of each sign, also of those in arrows and shifts. */
     private static boolean compares(Expression all, int at) {
-        String sign = all.tokens().get(at).source();
-        boolean doubled = all.has(at, "<", ">") && (all.has(at - 1, sign) || all.has(at + 1, sign));
+        boolean doubled = all.has(at, "<", ">") && isDoubled(all, at);
         return all.has(at, COMPARISON) && !doubled && !(all.has(at, ">") && all.has(at - 1, "-"));
+    }
+
+    private static boolean isDoubled(Expression all, int at) {
+        String sign = all.tokens().get(at).source();
+        return all.has(at - 1, sign) || all.has(at + 1, sign);
     }
 
     /** The operands of plus and minus. A sign has an empty one before it. */
@@ -110,7 +114,7 @@ final class MySqlSyntax {
     }
 
     static boolean isQuery(Expression all) {
-        return all.has(0, "SELECT", "WITH", "VALUES") && !all.has(1, "(");
+        return all.has(0, "SELECT", "WITH");
     }
 
     /** The items of the first SELECT of a query, with their aliases. */
