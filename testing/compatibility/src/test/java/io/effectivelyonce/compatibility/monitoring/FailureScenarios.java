@@ -73,8 +73,10 @@ final class FailureScenarios {
                         "dedupe.retention.ms", Long.toString(Duration.ofDays(1).toMillis()),
                         "event.time.from", "uuidv7",
                         "behavior.on.too.old", "apply"));
-        toDatabase("recreated")
-                .putAll(Map.of(
+        Map<String, String> recreated = toDatabase("recreated");
+        recreated.computeIfPresent(
+                "statements.email.sql", (option, sql) -> sql.replace(":event.id", "md5(:event.id)::uuid"));
+        recreated.putAll(Map.of(
                         "dedupe.table.create",
                         "true",
                         "dedupe.table.name",
