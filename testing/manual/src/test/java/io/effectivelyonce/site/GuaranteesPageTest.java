@@ -60,7 +60,7 @@ class GuaranteesPageTest {
         if (proof.group(2) != null) {
             assertThat(tests.get(proof.group(1)))
                     .as(proof.group())
-                    .containsPattern("\\bvoid " + Pattern.quote(proof.group(2)) + "\\(");
+                    .containsPattern("\\b(void|Stream<DynamicTest>) " + Pattern.quote(proof.group(2)) + "\\(");
         }
     }
 }

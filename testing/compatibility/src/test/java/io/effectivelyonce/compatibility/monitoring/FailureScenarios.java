@@ -77,14 +77,14 @@ final class FailureScenarios {
         recreated.computeIfPresent(
                 "statements.email.sql", (option, sql) -> sql.replace(":event.id", "md5(:event.id)::uuid"));
         recreated.putAll(Map.of(
-                        "dedupe.table.create",
-                        "true",
-                        "dedupe.table.name",
-                        "claims",
-                        "event.id.from",
-                        "topic,partition,offset",
-                        "event.id.type",
-                        "text"));
+                "dedupe.table.create",
+                "true",
+                "dedupe.table.name",
+                "claims",
+                "event.id.from",
+                "topic,partition,offset",
+                "event.id.type",
+                "text"));
         toIndex("frozen");
         toIndex("broken").put("errors.tolerance", "none");
         toMailServer("doubtful");
