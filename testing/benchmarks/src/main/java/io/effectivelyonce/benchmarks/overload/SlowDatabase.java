@@ -5,7 +5,7 @@ import io.effectivelyonce.localstack.database.Database;
 import java.sql.SQLException;
 import java.util.Map;
 
-/** PostgreSQL with a trigger that takes 25 ms for each row, one transaction at a time, under a statement_timeout of one second. */
+/** PostgreSQL with a trigger that takes 25 ms for each row, one transaction at a time, under a transaction_timeout of two seconds. */
 final class SlowDatabase implements SlowServer {
     private final Database database;
     private final Map<String, String> options;
@@ -28,7 +28,7 @@ final class SlowDatabase implements SlowServer {
                   return new;
                 end $$""",
                 "create trigger take_time before insert on events for each row execute function take_time()",
-                "alter database " + name + " set statement_timeout = '1s'");
+                "alter database " + name + " set transaction_timeout = '2s'");
         options = Map.of(
                 "connector.class", "io.effectivelyonce.jdbc.DedupeJdbcSinkConnector",
                 "connection.url", database.jdbcUrl(),

@@ -78,8 +78,10 @@ final class Trial {
         await("the limit is back at its ceiling", () -> limit() == ceiling);
         double recovery = secondsSince(fast);
         worker.rest().delete(name);
-        return new Result(
+        Result result = new Result(
                 (double) (after - before) / seconds / capacity, (double) after / secondsFromStart / capacity, recovery);
+        System.out.printf("%-20s %s%n", name, result);
+        return result;
     }
 
     private long limit() throws IOException {
