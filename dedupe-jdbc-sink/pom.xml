@@ -16,7 +16,7 @@
 
   <properties>
     <mutation.classes>*.FailurePolicy*History,*.FailurePolicy,*.FollowerTrial,*.CommitFence</mutation.classes>
-    <mutation.tests>*.VerdictsTest,*.CommitFenceTest,*.RareLivesTest,*.SlowServerTest</mutation.tests>
+    <mutation.tests>*.VerdictsTest,*.CommitFenceTest,*.FollowerTrialTest,*.RareLivesTest,*.SlowServerTest</mutation.tests>
   </properties>
 
   <dependencies>

@@ -1,5 +1,8 @@
 package io.effectivelyonce.jdbc.simulation;
 
+import java.util.concurrent.CompletableFuture;
+import java.util.HashMap;
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
@@ -13,19 +16,22 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(WithoutLog.class)
 class SimulationTest {
     private static final long FIRST = Long.getLong("seed", 22) * 1_000_000;
-    private static final int LIVES = Integer.getInteger("lives", 3_000);
+    private static final int LIVES = 3_000;
+
+/** On a busy machine, a life mostly waits until its next thread gets a processor. */
+private static final int AT_ONCE = 8;
 
     private final Simulation simulation = new Simulation(SimulatedScheduler.POOL);
 
     @Test
     void theGuaranteesHoldInEveryLife() {
-        for (long seed = FIRST; seed < FIRST + LIVES; seed++) {
-            Optional<AssertionError> broken = simulation.run(Scenario.random(seed));
-            if (broken.isPresent()) {
-                fail("bin/simulate --lives 1 --seed " + seed + " shrinks this life", broken.get());
-            }
-        }
-        assertThat(simulation.seen())
+        List<CompletableFuture<Map<String, Long>>> shares = IntStream.range(0, AT_ONCE)
+                .mapToObj(share -> CompletableFuture.supplyAsync(() -> runShare(share), SimulatedScheduler.POOL))
+                .toList();
+        Map<String, Long> seen = new HashMap<>();
+        shares.forEach(share -> seen.putAll(share.join()));
+
+        assertThat(seen)
                 .as("the lives reach every fault and every way to write")
                 .containsKeys(Stream.of(Fault.Kind.values()).map(Enum::name).toArray(String[]::new))
                 .containsKeys(
@@ -46,9 +52,20 @@ class SimulationTest {
                         "reports a dead letter");
     }
 
+    private static Map<String, Long> runShare(int share) {
+        Simulation lives = new Simulation(SimulatedScheduler.POOL);
+        for (long seed = FIRST + share; seed < FIRST + LIVES; seed += AT_ONCE) {
+            Optional<AssertionError> broken = lives.run(Scenario.random(seed));
+            if (broken.isPresent()) {
+                fail("bin/simulate --lives 1 --seed " + seed + " shrinks this life", broken.get());
+            }
+        }
+        return lives.seen();
+    }
+
     @Test
     void aSeedRepeatsItsLifeExactlyAndSoDoesItsText() {
-        for (long seed = FIRST; seed < FIRST + Math.min(LIVES, 50); seed++) {
+        for (long seed = FIRST; seed < FIRST + 50; seed++) {
             Scenario scenario = Scenario.random(seed);
             assertThat(Simulation.report(Scenario.parse(scenario.toString())))
                     .isEqualTo(Simulation.report(Scenario.random(seed)));

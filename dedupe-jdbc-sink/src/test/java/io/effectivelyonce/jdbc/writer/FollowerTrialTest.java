@@ -1,0 +1,70 @@
+package io.effectivelyonce.jdbc.writer;
+
+import org.junit.jupiter.params.provider.CsvSource;
+import org.apache.kafka.connect.sink.SinkRecord;
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.api.Test;
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.sink.PendingRecord;
+import io.effectivelyonce.sink.Outcome;
+import org.apache.kafka.common.TopicPartition;
+import java.util.stream.Stream;
+import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
+import java.util.Iterator;
+import java.util.List;
+import io.effectivelyonce.sink.RecordConverter;
+import io.effectivelyonce.sink.testing.SinkRecords;
+import io.effectivelyonce.database.FailureCause;
+import io.effectivelyonce.sink.testing.PendingRecords;
+import io.effectivelyonce.sink.WriteResult;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.effectivelyonce.jdbc.writer.FailurePolicy.Followers;
+
+class FollowerTrialTest {
+    private final JdbcRecordConverter converter = new JdbcRecordConverter(JdbcSinkConfig.of(
+            Map.of("name", "rows", "insert.mode", "insert", "topics", "orders,lines", "connection.url", "jdbc:postgresql:unused")));
+
+    private PendingRecord<JdbcEvent> record(String table, int id) {
+        SinkRecord record = SinkRecords.topic(table).id(SinkRecords.id(id)).value(Map.of("n", id));
+        PendingRecords<JdbcEvent> records =
+                new PendingRecords<>(((RecordConverter.Converted<JdbcEvent>) converter.convert(record)).event());
+        records.assign(new TopicPartition(table, 0));
+        return records.deliver(record);
+    }
+
+    /** The word is the cause of a failure, or the outcome of a record that can be written. */
+    private static TransactionResult result(PendingRecord<JdbcEvent> record, String word) {
+        return word.equals("APPLIED") || word.equals("DUPLICATE")
+                ? new TransactionResult.Committed(List.of(new WriteResult.Done<>(record, Outcome.valueOf(word))), 0)
+                : FailurePolicy.classify(new DatabaseException(FailureCause.valueOf(word), "", "refused"), true, false);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "APPLIED APPLIED NO_DEFAULT,      WRITTEN",
+        "APPLIED MISCONFIGURED DUPLICATE, REFUSED",
+        "DUPLICATE INVALID_DATA DUPLICATE, NONE",
+        "APPLIED APPLIED UNAVAILABLE,     NONE",
+        "CONFLICT APPLIED DUPLICATE DUPLICATE, WRITTEN"
+    })
+    void theTableIsRightOnlyIfItTakesMoreFollowersThanItRefuses(String results, Followers expected) {
+        Iterator<String> next = List.of(results.split(" ", -1)).iterator();
+
+        Followers followers = FollowerTrial.of(
+                record("orders", 0),
+                Stream.of(record("orders", 1), record("orders", 2), record("orders", 3)),
+                record -> result(record, next.next()));
+
+        assertThat(followers).isEqualTo(expected);
+    }
+
+    @Test
+    void recordsOfOtherTablesAndCopiesOfTheEventAreNotTried() {
+        Followers followers = FollowerTrial.of(
+                record("orders", 0), Stream.of(record("lines", 1), record("orders", 0)), record -> result(record, "APPLIED"));
+
+        assertThat(followers).isEqualTo(Followers.NONE);
+    }
+}
