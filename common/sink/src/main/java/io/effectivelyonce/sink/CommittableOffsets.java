@@ -70,9 +70,11 @@ final class CommittableOffsets<E> {
         toReadAgain.clear();
     }
 
-    private void rewind(PartitionAssignment assignment, long offset) {
+    private void rewind(PartitionAssignment assignment, long stored) {
         if (assignment.isActive()) {
             TopicPartition partition = assignment.partition();
+            // the server's offset may have passed a record whose dead letter isn't in the queue yet
+            long offset = Math.min(stored, tracker.lowestPending(partition).orElse(stored));
             tracker.rewind(partition, offset);
             writer.revoke(Set.of(assignment), Duration.ZERO);
             rewinds.put(partition, offset);

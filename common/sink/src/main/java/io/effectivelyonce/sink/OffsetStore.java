@@ -25,8 +25,8 @@ public interface OffsetStore<E> {
     OptionalLong storedOffset(PartitionAssignment assignment);
 
     /**
-     * Assignments whose commits the server has lost, with the offset to rewind to. That is never above the lowest offset without an
-     * outcome, or the records in between would be skipped. Each assignment is returned once, but the next task finds it again, because this
+     * Assignments whose commits the server has lost, with the offset to rewind to. The task goes further back if an earlier
+     * record has no outcome. Each assignment is returned once, but the next task finds it again, because this
      * one may die before the offset is committed.
      */
     Map<PartitionAssignment, Long> lostCommits();

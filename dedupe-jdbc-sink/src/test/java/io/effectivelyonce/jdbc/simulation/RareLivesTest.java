@@ -68,6 +68,17 @@ class RareLivesTest {
     }
 
     @Test
+    void aRewindDoesNotPassAnOldEventWhoseDeadLetterIsOnItsWay() {
+        holds(100, """
+                Schedule[seed=998064]
+                Setup[mode=STATEMENTS, tasks=1, writers=1, batch=16, linger=0, offsets=true, retention=true, tolerant=true, slow=false, begin=0]
+                Event[n=10, partition=0, key=0, kind=WRONG_TYPE, parent=0, age=6]
+                Event[n=14, partition=0, key=0, kind=VALID, parent=0, age=3]
+                Event[n=15, partition=0, key=0, kind=BREAKS_CHECK, parent=0, age=3]
+                Fault[after=35, kind=FAILOVER, choice=11]""");
+    }
+
+    @Test
     void anIdleSinkPausesBetweenItsAttemptsToReachADatabaseThatIsDown() {
         holds(5, """
                 Schedule[seed=1]

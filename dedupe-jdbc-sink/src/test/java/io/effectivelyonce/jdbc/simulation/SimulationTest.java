@@ -1,13 +1,13 @@
 package io.effectivelyonce.jdbc.simulation;
 
-import java.util.concurrent.CompletableFuture;
-import java.util.HashMap;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -18,8 +18,8 @@ class SimulationTest {
     private static final long FIRST = Long.getLong("seed", 22) * 1_000_000;
     private static final int LIVES = 3_000;
 
-/** On a busy machine, a life mostly waits until its next thread gets a processor. */
-private static final int AT_ONCE = 8;
+    /** On a busy machine, a life mostly waits until its next thread gets a processor. */
+    private static final int AT_ONCE = 8;
 
     private final Simulation simulation = new Simulation(SimulatedScheduler.POOL);
 

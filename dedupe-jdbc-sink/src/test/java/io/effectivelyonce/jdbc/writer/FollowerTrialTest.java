@@ -1,30 +1,37 @@
 package io.effectivelyonce.jdbc.writer;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.apache.kafka.connect.sink.SinkRecord;
-import java.util.Map;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Test;
-import io.effectivelyonce.database.DatabaseException;
-import io.effectivelyonce.sink.PendingRecord;
-import io.effectivelyonce.sink.Outcome;
-import org.apache.kafka.common.TopicPartition;
-import java.util.stream.Stream;
-import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
-import java.util.Iterator;
-import java.util.List;
-import io.effectivelyonce.sink.RecordConverter;
-import io.effectivelyonce.sink.testing.SinkRecords;
-import io.effectivelyonce.database.FailureCause;
-import io.effectivelyonce.sink.testing.PendingRecords;
-import io.effectivelyonce.sink.WriteResult;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.FailureCause;
+import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.writer.FailurePolicy.Followers;
+import io.effectivelyonce.sink.Outcome;
+import io.effectivelyonce.sink.PendingRecord;
+import io.effectivelyonce.sink.RecordConverter;
+import io.effectivelyonce.sink.WriteResult;
+import io.effectivelyonce.sink.testing.PendingRecords;
+import io.effectivelyonce.sink.testing.SinkRecords;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class FollowerTrialTest {
-    private final JdbcRecordConverter converter = new JdbcRecordConverter(JdbcSinkConfig.of(
-            Map.of("name", "rows", "insert.mode", "insert", "topics", "orders,lines", "connection.url", "jdbc:postgresql:unused")));
+    private final JdbcRecordConverter converter = new JdbcRecordConverter(JdbcSinkConfig.of(Map.of(
+            "name",
+            "rows",
+            "insert.mode",
+            "insert",
+            "topics",
+            "orders,lines",
+            "connection.url",
+            "jdbc:postgresql:unused")));
 
     private PendingRecord<JdbcEvent> record(String table, int id) {
         SinkRecord record = SinkRecords.topic(table).id(SinkRecords.id(id)).value(Map.of("n", id));
@@ -63,7 +70,9 @@ class FollowerTrialTest {
     @Test
     void recordsOfOtherTablesAndCopiesOfTheEventAreNotTried() {
         Followers followers = FollowerTrial.of(
-                record("orders", 0), Stream.of(record("lines", 1), record("orders", 0)), record -> result(record, "APPLIED"));
+                record("orders", 0),
+                Stream.of(record("lines", 1), record("orders", 0)),
+                record -> result(record, "APPLIED"));
 
         assertThat(followers).isEqualTo(Followers.NONE);
     }
