@@ -19,6 +19,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
@@ -97,8 +98,12 @@ class ParallelWritersIT {
             cluster.append(payment(2, 1, waiting), payment(3, 2, 1 - waiting));
             await().until(() -> task.poll().count(Outcome.APPLIED) == 3);
 
-            tables.forEach(
-                    table -> postgres.run("DELETE FROM %1$s; INSERT INTO %1$s TABLE standby_%1$s".formatted(table)));
+            // no transaction outlasts a failover, so none may have read the offsets before this and commit after it
+            postgres.run("BEGIN; LOCK TABLE processed_offsets; "
+                    + tables.stream()
+                            .map(table -> "DELETE FROM %1$s; INSERT INTO %1$s TABLE standby_%1$s; ".formatted(table))
+                            .collect(Collectors.joining())
+                    + "COMMIT");
             postgres.run("INSERT INTO known VALUES (3)");
             task.awaitOutcomes();
 
