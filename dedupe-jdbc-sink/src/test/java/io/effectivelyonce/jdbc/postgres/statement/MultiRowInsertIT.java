@@ -61,7 +61,7 @@ class MultiRowInsertIT {
         {"a_varchar", "varchar(5)", "abc", "abc       ", "|", "abcdef"},
         {"a_char", "char(4)", "ab", "abcd  ", "|", "abcde"},
         {"a_byte_char", "\"char\"", "x", ""},
-        {"a_name", "name", "n".repeat(70)},
+        {"a_name", "name", "n".repeat(63), "|", "n".repeat(70)},
         {"some_bytes", "bytea", "\\xdeadbeef", "", "|", "\\xg0"},
         {"a_bool", "boolean", "t", "off", "yes", "|", "maybe"},
         {"a_small", "smallint", "-7", " 8 ", "|", "40000", "1.5"},
