@@ -165,6 +165,24 @@ abstract class AbstractMySqlSourceIT extends AbstractSourceIT {
         assertThat(database.count("outbox_source_batches")).isZero();
     }
 
+    @Test
+    void aStoredBatchWithDigestsMarksOnlyTheRowsThatStillHaveThem() throws Exception {
+        try (SourceHarness first = start()) {
+            first.drain();
+        }
+        insert("same", "changed");
+        database.run("""
+                insert into outbox_source_batches (id, outbox, `keys`)
+                select 'b-1', 'outbox_event', concat(group_concat(lower(hex(id)), ',',
+                  left(sha2(concat(sha2(id, 256), ',', sha2('same', 256), ','), 256), 24), char(10) separator ''),
+                  ',id%2Ctype%2Cpublished_at', char(10))
+                from outbox_event""");
+        try (SourceHarness source =
+                new SourceHarness(SourceHarness.config(database), Map.of("batch", "b-1", "rows", 2L))) {
+            assertThat(source.drain()).containsExactly("changed");
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({"datetime(6), now()", "bit(1) not null default 0, 1"})
     void afterTheRecommendedStatementsAPollReadsNeitherMarkedRowsNorTheBacklog(String type, String mark)

@@ -204,6 +204,23 @@ class PostgresSourceIT extends AbstractSourceIT {
         assertThat(postgres.count("outbox_source_batches")).isZero();
     }
 
+    @Test
+    void aStoredBatchWithDigestsMarksOnlyTheRowsThatStillHaveThem() throws Exception {
+        try (SourceHarness first = start()) {
+            first.drain();
+        }
+        insert("same", "changed");
+        postgres.run("""
+                insert into outbox_source_batches (id, outbox, keys)
+                select 'b-1', 'outbox_event', array_agg(array[id::text,
+                  to_hex(hashtextextended(id::text, 1) # hashtextextended('same', 2))]) || array[['', 'id,type,published_at']]
+                from outbox_event""");
+        try (SourceHarness source =
+                new SourceHarness(SourceHarness.config(postgres), Map.of("batch", "b-1", "rows", 2L))) {
+            assertThat(source.drain()).containsExactly("changed");
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({"0102, 0 9", "102, 0 1 2 3 4 5 6 7 8 9 10", "no, 0 1 2 3 4 5 6 7 8 9 10"})
     void aStoredOffsetMarksNoDroppedRowAndAnUnreadableOneMarksNone(String dropped, String published) throws Exception {
