@@ -19,6 +19,9 @@ import org.slf4j.LoggerFactory;
 final class Marking {
     private static final Logger LOG = LoggerFactory.getLogger(Marking.class);
 
+    /** Of a large batch whose rows were all changed, only so many are read again. A later row that still waits leads the next batch. */
+    private static final int CHECKED = 128;
+
     private final RepeatedWarning changed = new RepeatedWarning(InstantSource.system());
     private final Connection connection;
     private final Dialect dialect;
@@ -41,7 +44,8 @@ final class Marking {
         ReadRows rows = known ? read : read.withoutVersions();
         RowMarker marker = outbox.marker();
         int marked = marker.mark(connection, rows);
-        if (!marker.pending(connection, rows.keys()).isEmpty()) {
+        ReadRows checked = marked == rows.ids().size() ? rows.only(i -> i < CHECKED) : rows;
+        if (!marker.pending(connection, checked.keys()).isEmpty()) {
             // Either others have changed these rows, or the mark doesn't work. Only the state before the mark tells
             // which.
             connection.rollback();

@@ -15,6 +15,8 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -72,6 +74,24 @@ class PostgresSourceIT extends AbstractSourceIT {
             source.confirm(source.poll());
             assertThatThrownBy(source::poll).hasMessageContaining("still wait after their DELETE");
         }
+    }
+
+    @Test
+    void aRowDeepInABacklogWhoseMarkIsUndoneComesAtMostTwice() throws Exception {
+        insert(IntStream.range(0, 700).mapToObj(Integer::toString).toArray(String[]::new));
+        postgres.run("""
+                create function undo() returns trigger language plpgsql as 'begin return old; end';
+                create trigger undo before update on outbox_event for each row when (old.type = '350') execute function undo()""");
+        List<String> published = new ArrayList<>();
+        try (SourceHarness source = start()) {
+            assertThatThrownBy(() -> {
+                        for (int polls = 0; polls < 20; polls++) {
+                            published.addAll(source.confirm(source.poll()));
+                        }
+                    })
+                    .hasMessageContaining("still wait");
+        }
+        assertThat(Collections.frequency(published, "350")).isBetween(1, 2);
     }
 
     @Test
