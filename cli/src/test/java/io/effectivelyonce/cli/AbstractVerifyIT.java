@@ -3,6 +3,10 @@ package io.effectivelyonce.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
@@ -65,5 +69,13 @@ abstract class AbstractVerifyIT extends AbstractOffsetsIT {
                 "topic.creation.default.partitions", "2",
                 "topic.creation.default.replication.factor", "1"));
         return source;
+    }
+
+    void deleteDocument(String id) throws Exception {
+        URI document = URI.create(stack.servers.elasticsearch().url() + "/" + name + "/_doc/" + id + "?refresh=true");
+        assertThat(HttpClient.newHttpClient()
+                        .send(HttpRequest.newBuilder(document).DELETE().build(), HttpResponse.BodyHandlers.discarding())
+                        .statusCode())
+                .isEqualTo(200);
     }
 }

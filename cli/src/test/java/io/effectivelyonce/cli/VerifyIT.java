@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -59,6 +63,33 @@ class VerifyIT extends AbstractVerifyIT {
         connect().resume(name);
         await().atMost(LIMIT).until(() -> committed() == 6);
         verify("NAME", 1, "applied=1 missing=2").prints(name + ":0:3 to 4", "no command can repair this");
+    }
+
+    @Test
+    void aDeletedDocumentIsMissing() throws Exception {
+        searchSink();
+        set("behavior.on.null.values=ignore");
+        send("a", "{\"v\":1}");
+        send("a", "{\"v\":2}");
+        send("b", "{\"v\":1}");
+        deploy();
+        await().atMost(LIMIT).until(() -> committed() == 3);
+        verify("NAME", 0, "applied=2 superseded=1");
+
+        deleteDocument("b");
+        Run found = verify("NAME", 1, "applied=1 superseded=1 missing=1").prints("index.gc_deletes");
+        URI settings = URI.create(stack.servers.elasticsearch().url() + "/" + name + "/_settings");
+        HttpClient.newHttpClient()
+                .send(
+                        HttpRequest.newBuilder(settings)
+                                .header("Content-Type", "application/json")
+                                .PUT(HttpRequest.BodyPublishers.ofString("{\"index.gc_deletes\":\"0s\"}"))
+                                .build(),
+                        HttpResponse.BodyHandlers.discarding());
+        await().atMost(LIMIT).untilAsserted(() -> {
+            follow(found);
+            verify("NAME", 0, "applied=2 superseded=1");
+        });
     }
 
     @Test

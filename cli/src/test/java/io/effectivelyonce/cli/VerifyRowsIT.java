@@ -4,10 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.effectivelyonce.database.Sql;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
@@ -96,11 +92,11 @@ class VerifyRowsIT extends AbstractVerifyIT {
         await().atMost(LIMIT).ignoreExceptions().untilAsserted(() -> sql("select pg_drop_replication_slot('NAME')"));
         sql(
                 "insert into NAME (tenant, id) values ('b', 1); update NAME set note = 'x' where id = 2; delete from NAME where id = 3");
-        delete("4%7Ca%5C%7C1");
+        deleteDocument("4%7Ca%5C%7C1");
         verify("NAME --rows", 1, "equal=1197 missing=2 extra=1 different=1").prints("it differs in note");
 
         takeASnapshot();
-        delete("3%7Ca%5C%7C0");
+        deleteDocument("3%7Ca%5C%7C0");
         await().atMost(LIMIT).untilAsserted(() -> verify("NAME --rows", 0, "equal=1200"));
     }
 
@@ -121,13 +117,5 @@ class VerifyRowsIT extends AbstractVerifyIT {
     private void takeASnapshot() {
         connect().resetOffsets(source());
         connect().resume(source());
-    }
-
-    private void delete(String id) throws Exception {
-        URI document = URI.create(stack.servers.elasticsearch().url() + "/" + name + "/_doc/" + id + "?refresh=true");
-        assertThat(HttpClient.newHttpClient()
-                        .send(HttpRequest.newBuilder(document).DELETE().build(), HttpResponse.BodyHandlers.discarding())
-                        .statusCode())
-                .isEqualTo(200);
     }
 }

@@ -46,6 +46,9 @@ final class SinkCheck {
             account.note("For all that are missing, see: effectively-once replay " + sink.name() + " --from "
                     + Instant.ofEpochMilli(firstMissing).truncatedTo(ChronoUnit.SECONDS));
         }
+        if (missing > 0 && sink.inspector().cluster().isPresent()) {
+            account.note("For the time of its index.gc_deletes, an index refuses the version of a deleted document");
+        }
         if (account.count(Outcome.CANNOT_KNOW) > 0
                 && sink.option("version.from").equals("offset")) {
             account.note(
