@@ -164,6 +164,7 @@ class RetentionStatusIT extends AbstractOffsetsIT {
 
         removeBefore(queue, 1);
         run("status NAME").exits(1).prints("Kafka has removed 1 of the dead letters");
+        run("dead-letters list NAME").exits(1).prints("Kafka has removed 1 of the dead letters");
     }
 
     @Test

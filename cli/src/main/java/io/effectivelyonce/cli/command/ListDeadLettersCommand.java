@@ -10,12 +10,15 @@ import io.effectivelyonce.cli.output.Row;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.Event;
 import io.effectivelyonce.cli.sink.Sink;
+import io.effectivelyonce.cli.status.Notice;
+import io.effectivelyonce.cli.status.QueueRetention;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -53,6 +56,10 @@ final class ListDeadLettersCommand extends AbstractCommand {
                 report.note("cannot-know which dead letters of " + sink.name() + " are open, so all are counted: "
                         + evidence.hidden().get() + ".");
             }
+            // with no letter taken for open, only the letters that are gone are urgent
+            Optional<Notice> removed = QueueRetention.of(sink, false).filter(Notice::urgent);
+            removed.ifPresent(notice -> report.note(notice.text() + "."));
+            known &= removed.isEmpty();
             chosen.stream()
                     .filter(Assessment::isOpen)
                     .map(each ->
