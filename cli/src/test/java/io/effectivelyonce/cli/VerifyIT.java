@@ -4,10 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -77,19 +73,7 @@ class VerifyIT extends AbstractVerifyIT {
         verify("NAME", 0, "applied=2 superseded=1");
 
         deleteDocument("b");
-        Run found = verify("NAME", 1, "applied=1 superseded=1 missing=1").prints("index.gc_deletes");
-        URI settings = URI.create(stack.servers.elasticsearch().url() + "/" + name + "/_settings");
-        HttpClient.newHttpClient()
-                .send(
-                        HttpRequest.newBuilder(settings)
-                                .header("Content-Type", "application/json")
-                                .PUT(HttpRequest.BodyPublishers.ofString("{\"index.gc_deletes\":\"0s\"}"))
-                                .build(),
-                        HttpResponse.BodyHandlers.discarding());
-        await().atMost(LIMIT).untilAsserted(() -> {
-            follow(found);
-            verify("NAME", 0, "applied=2 superseded=1");
-        });
+        verify("NAME", 1, "applied=1 superseded=1 missing=1").prints("index.gc_deletes");
     }
 
     @Test

@@ -16,6 +16,7 @@ import io.effectivelyonce.sink.inspect.InspectorProvider;
 import io.effectivelyonce.sink.inspect.Reach;
 import io.effectivelyonce.sink.inspect.SearchCluster;
 import io.effectivelyonce.sink.inspect.SinkInspector;
+import io.effectivelyonce.sink.replay.TooOldBehavior;
 import io.effectivelyonce.sink.task.DetachedTask;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -102,7 +103,10 @@ public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
 
     @Override
     protected DetachedTask newTask(Map<String, String> props) {
-        return new DetachedTask(new VersionedElasticsearchSinkTask(), props);
+        // an index can't be made to take a version that it refuses, so this sink has no choice "apply"
+        Map<String, String> own = new LinkedHashMap<>(props);
+        own.replace(TooOldBehavior.OPTION, "apply", "reject");
+        return new DetachedTask(new VersionedElasticsearchSinkTask(), own);
     }
 
     @Override

@@ -303,7 +303,7 @@ public abstract class AbstractSinkIT {
                     .isFalse();
             assertThat(effectsIn(target)).isEqualTo(1);
 
-            try (DetachedTask detached = inspector.startTask(false)) {
+            try (DetachedTask detached = inspector.startTask(true)) {
                 assertThat(detached.write(second, Duration.ofMinutes(1)).outcome())
                         .isEqualTo(Outcome.APPLIED);
             }
