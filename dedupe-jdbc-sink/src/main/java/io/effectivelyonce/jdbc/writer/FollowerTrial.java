@@ -65,7 +65,11 @@ final class FollowerTrial {
 
     private static boolean isSimilar(JdbcEvent event, JdbcEvent other) {
         return event.row().isPresent()
-                ? other.row().filter(row -> row.sameTable(event.row().get())).isPresent()
+                ? other.row()
+                        .filter(row -> row.sameTable(event.row().get()))
+                        // a table that refuses every new row still takes deletions
+                        .filter(row -> !row.deletion() || event.row().get().deletion())
+                        .isPresent()
                 : other.runs().stream()
                         .map(StatementRun::statement)
                         .anyMatch(statement -> event.runs().stream()

@@ -79,6 +79,17 @@ class RareLivesTest {
     }
 
     @Test
+    void deletionsDoNotShowThatATableTakesRows() {
+        holds(10, """
+                Schedule[seed=538537]
+                Setup[mode=VERSIONS, tasks=1, writers=1, batch=1, linger=0, offsets=true, retention=false, tolerant=true, slow=false, begin=0]
+                Event[n=4, partition=0, key=1, kind=VALID, parent=100, age=0]
+                Event[n=5, partition=0, key=3, kind=DELETION, parent=0, age=0]
+                Event[n=7, partition=0, key=5, kind=DELETION, parent=0, age=0]
+                Fault[after=2, kind=REFUSING_TABLE, choice=11]""");
+    }
+
+    @Test
     void anIdleSinkPausesBetweenItsAttemptsToReachADatabaseThatIsDown() {
         holds(5, """
                 Schedule[seed=1]
