@@ -73,7 +73,8 @@ final class BatchQueue {
     /** Drops the records of revoked partitions. */
     synchronized void dropRevoked() {
         waiting.removeIf(record -> !record.assignment().isActive());
-        notifyAll();
+        // their transaction would also have stored the offsets of other partitions
+        wakeUp();
     }
 
     synchronized void close() {

@@ -90,6 +90,18 @@ class RareLivesTest {
     }
 
     @Test
+    void offsetsAreStoredAlthoughTheRecordsThatWouldHaveCarriedThemAreRevoked() {
+        holds(10, """
+                Schedule[seed=436634]
+                Setup[mode=OVERWRITES, tasks=2, writers=2, batch=16, linger=0, offsets=true, retention=false, tolerant=true, slow=false, begin=0]
+                Event[n=1, partition=1, key=1, kind=VALID, parent=0, age=0]
+                Event[n=5, partition=0, key=0, kind=VALID, parent=0, age=0]
+                Fault[after=22, kind=CRASH, choice=2]
+                Fault[after=7, kind=REBALANCE, choice=10]
+                Fault[after=5, kind=REBALANCE, choice=0]""");
+    }
+
+    @Test
     void anIdleSinkPausesBetweenItsAttemptsToReachADatabaseThatIsDown() {
         holds(5, """
                 Schedule[seed=1]
