@@ -191,9 +191,10 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
         boolean intact = true;
         for (OffsetUpdate update : updates.all()) {
             StoredPartition<E> partition = partitions.get(update.assignment());
-            if (partition != null && partition.isRewinding()) {
+            // the offset of a revoked partition can no longer be checked, and could cover a loss
+            if (partition == null || partition.isRewinding()) {
                 intact = false;
-            } else if (partition != null) {
+            } else {
                 OptionalLong target = rewindTarget(partition, update, updates);
                 target.ifPresent(offset -> {
                     partition.rewind();

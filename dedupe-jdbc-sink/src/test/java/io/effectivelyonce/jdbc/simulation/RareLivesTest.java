@@ -102,6 +102,17 @@ class RareLivesTest {
     }
 
     @Test
+    void theOffsetOfARevokedPartitionIsNotStoredUnchecked() {
+        holds(30, """
+                Schedule[seed=103678]
+                Setup[mode=ROWS, tasks=1, writers=1, batch=4, linger=0, offsets=true, retention=false, tolerant=true, slow=false, begin=0]
+                Event[n=11, partition=2, key=2, kind=VALID, parent=0, age=0]
+                Fault[after=28, kind=FAILOVER, choice=2]
+                Fault[after=4, kind=CRASH, choice=7]
+                Fault[after=5, kind=REBALANCE, choice=4]""");
+    }
+
+    @Test
     void anIdleSinkPausesBetweenItsAttemptsToReachADatabaseThatIsDown() {
         holds(5, """
                 Schedule[seed=1]
