@@ -57,7 +57,9 @@ nav:
       - Databases:
           - guides/jdbc-statements.md
           - guides/jdbc-table-mode.md
+          - guides/jdbc-batches.md
           - guides/change-capture.md
+          - guides/kafka-to-kafka.md
           - guides/mysql.md
           - guides/cloud-databases.md
       - guides/elasticsearch-sink.md
