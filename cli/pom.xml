@@ -228,6 +228,33 @@
           <scope>test</scope>
         </dependency>
         <dependency>
+          <!-- tests install its archive -->
+          <groupId>io.effectivelyonce</groupId>
+          <artifactId>outbox-smt</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.effectivelyonce</groupId>
+          <artifactId>part-worker-3.9</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
           <groupId>io.effectivelyonce</groupId>
           <artifactId>part-worker-secured</artifactId>
           <version>${project.version}</version>
