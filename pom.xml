@@ -48,7 +48,6 @@
     <module>outbox-source</module>
     <module>bundle/plugin</module>
     <module>bundle</module>
-    <!-- end-to-end runs its archive -->
     <module>cli</module>
     <!-- the slowest module begins first -->
     <module>testing/end-to-end</module>

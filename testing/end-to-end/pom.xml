@@ -131,6 +131,20 @@
       <version>${slf4j.version}</version>
       <scope>runtime</scope>
     </dependency>
+    <dependency>
+      <!-- tests run its archive -->
+      <groupId>io.effectivelyonce</groupId>
+      <artifactId>cli</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 
   <build>
@@ -211,22 +225,6 @@
           <name>it.test</name>
         </property>
       </activation>
-      <dependencies>
-        <!-- Fault runs call its archive. A whole build has made it long before, and needn't wait for its tests. -->
-        <dependency>
-          <groupId>io.effectivelyonce</groupId>
-          <artifactId>cli</artifactId>
-          <version>${project.version}</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-      </dependencies>
       <build>
         <plugins>
           <plugin>

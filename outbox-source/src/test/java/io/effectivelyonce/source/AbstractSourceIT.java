@@ -353,7 +353,8 @@ abstract class AbstractSourceIT extends SourceFixture {
 
     @Test
     void rowsWhoseMarksAreRemovedArePublishedAgainInTheirOrder() throws Exception {
-        insert("a", "b");
+        insert("a");
+        insert("b");
         try (SourceHarness source = start()) {
             source.drain();
             insert("waiting");

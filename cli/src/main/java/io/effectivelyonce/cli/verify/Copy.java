@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 
 /** The table or index that follows a source table. Keys are the source's, in their canonical form. */
 interface Copy extends AutoCloseable {
-    /** @param values by the names of the source's columns; null is SQL's null */
+    /** A row of the copy, with its values by the names of the source's columns. Null is SQL's null. */
     record CopiedRow(Map<String, String> values, String version) {}
 
     /** How this column of the source is compared; empty if it can't be. */

@@ -35,9 +35,12 @@ record FollowedTable(
         CHANGES_COPY.stream()
                 .filter(option ->
                         !OptionText.text(sink.connector().config(), option).isEmpty())
-                .forEach(option -> refuse(sink.name() + " has the option " + option));
+                .findFirst()
+                .ifPresent(option -> {
+                    throw refusal(sink.name() + " has the option " + option);
+                });
         if (sink.option("delete.mode").equalsIgnoreCase("soft")) {
-            refuse(sink.name() + " has delete.mode=soft");
+            throw refusal(sink.name() + " has delete.mode=soft");
         }
         List<Connector> writers = connectors.stream()
                 .filter(each -> each.className().startsWith("io.debezium.") && !OutboxCheck.isFor(each))
@@ -52,26 +55,29 @@ record FollowedTable(
                     .toList();
         }
         if (writers.size() != 1) {
-            refuse(writers.size() + " connectors of Debezium write " + topic
+            throw refusal(writers.size() + " connectors of Debezium write " + topic
                     + "; name its source, or that one's file, after the sink");
         }
         Connector debezium = writers.get(0);
         debezium.config().keySet().stream()
                 .filter(CHANGES_ROWS.asMatchPredicate())
-                .forEach(option -> refuse(debezium + " has the option " + option));
+                .findFirst()
+                .ifPresent(option -> {
+                    throw refusal(debezium + " has the option " + option);
+                });
         if (!Stream.of(debezium, sink.connector())
                 .anyMatch(each -> transforms(each).contains(UNWRAP))) {
-            refuse("no " + UNWRAP + " takes the rows out of the change events");
+            throw refusal("no " + UNWRAP + " takes the rows out of the change events");
         }
         if (!routed(debezium, topic).equals(topic) || transforms(debezium).contains("RegexRouter")) {
-            refuse(debezium + " renames its topics");
+            throw refusal(debezium + " renames its topics");
         }
         Optional<ConnectionConfig> login =
                 DebeziumLogin.of(debezium.className(), cluster.worker().resolve(debezium.config()));
         List<String> parts =
                 List.of(topic.substring(prefix(debezium, cluster).length()).split("\\.", -1));
         if (login.isEmpty() || parts.size() != 2) {
-            refuse(topic + " names no table of PostgreSQL, MySQL or MariaDB");
+            throw refusal(topic + " names no table of PostgreSQL, MySQL or MariaDB");
         }
         return new FollowedTable(
                 sink,
@@ -106,14 +112,14 @@ record FollowedTable(
             } else if (!type.endsWith(UNWRAP)
                     || options.keySet().stream().anyMatch(key -> key.matches("route\\..*|drop\\.fields\\..*"))
                     || options.values().stream().anyMatch(value -> value.startsWith("rewrite"))) {
-                refuse("the transform " + name + " of " + connector + " may change or drop rows");
+                throw refusal("the transform " + name + " of " + connector + " may change or drop rows");
             }
         }
         return routed;
     }
 
-    static void refuse(String reason) {
-        throw CommandException.refused("the copy can't be compared with a source: " + reason);
+    static CommandException refusal(String reason) {
+        return CommandException.refused("the copy can't be compared with a source: " + reason);
     }
 
     /** As Debezium matches its lists of names. */

@@ -43,14 +43,16 @@ final class IndexCopy implements Copy {
                 .sorted(Comparator.comparing(place -> key.get(place).name()))
                 .toList();
         if (!sink.option("document.id.from").matches("|key") || Boolean.parseBoolean(sink.option("key.ignore"))) {
-            FollowedTable.refuse("the ids of its documents aren't the records' keys");
+            throw FollowedTable.refusal("the ids of its documents aren't the records' keys");
         }
         key.stream()
                 .filter(column -> column.type().matches("(?i)bool.*|bpchar")
                         || !Set.of(ValueKind.NUMBER, ValueKind.TEXT, ValueKind.UUID)
                                 .contains(column.kind()))
-                .forEach(column ->
-                        FollowedTable.refuse("a key of the type " + column.type() + " can't be found as an id"));
+                .findFirst()
+                .ifPresent(column -> {
+                    throw FollowedTable.refusal("a key of the type " + column.type() + " can't be found as an id");
+                });
     }
 
     private static String index(Sink sink, String topic) {
@@ -65,7 +67,7 @@ final class IndexCopy implements Copy {
                         .replace("${topic}", lower)
                         .replace("${topic.table}", lower.substring(lower.lastIndexOf('.') + 1)));
         if (index.contains("${")) {
-            FollowedTable.refuse("index.name.format depends on the record");
+            throw FollowedTable.refusal("index.name.format depends on the record");
         }
         return index;
     }

@@ -65,7 +65,7 @@ final class RowCheck {
         this.source = new SqlTable(database, followed.source());
         this.key = source.primaryKey();
         if (key.isEmpty()) {
-            FollowedTable.refuse(source + " has no primary key");
+            throw FollowedTable.refusal(source + " has no primary key");
         }
         this.copy = followed.sink()
                 .inspector()

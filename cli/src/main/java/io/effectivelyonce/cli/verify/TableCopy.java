@@ -35,7 +35,7 @@ final class TableCopy implements Copy {
         if (fields.isEmpty()
                 ? !sink.option("pk.mode").equalsIgnoreCase("record_key")
                 : !fields.equals(sourceKey.stream().map(SqlTable.Column::name).collect(Collectors.toSet()))) {
-            FollowedTable.refuse("pk.mode and pk.fields don't name the source's primary key");
+            throw FollowedTable.refusal("pk.mode and pk.fields don't name the source's primary key");
         }
         ConnectionConfig login = login(sink);
         List<String> name = sink.inspector().tableOf(followed.routed()).orElseThrow();

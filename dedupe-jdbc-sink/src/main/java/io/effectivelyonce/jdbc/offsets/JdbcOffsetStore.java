@@ -220,9 +220,8 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
         if (!lost && !(update.isMarker() && partition.isOverwritten(update, before.getAsLong()))) {
             return OptionalLong.empty();
         }
-        // A marker doesn't show how much was lost. Without a row, nothing is known about commits before this task, and
-        // during a
-        // replay the row is ahead.
+        // A marker doesn't show how much was lost. Without a row, nothing is known about commits before this task,
+        // and during a replay the row is ahead.
         OptionalLong known =
                 partition.alwaysInRow() ? updates.before(partition.assignment().partition()) : OptionalLong.empty();
         long confirmed = partition.confirmed().orElse(partition.begin());

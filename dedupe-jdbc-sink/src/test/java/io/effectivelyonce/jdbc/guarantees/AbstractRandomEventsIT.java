@@ -3,6 +3,7 @@ package io.effectivelyonce.jdbc.guarantees;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
+import io.effectivelyonce.sink.testing.FakeCluster;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.time.Duration;
@@ -63,12 +64,15 @@ abstract class AbstractRandomEventsIT extends SuitePart {
 
     private void deliver(List<Payment> log, List<Poll> polls, JdbcSinkProperties setup) {
         List<SinkTaskHarness> zombies = new ArrayList<>();
-        SinkTaskHarness task = setup.start();
+        // Each task has its own view of the topic, in which it goes back if it finds that another task has written.
+        FakeCluster topic = new FakeCluster();
+        SinkTaskHarness task = setup.start(topic, 0);
         long committed = 0;
         int at = 0;
         for (Poll poll : polls) {
             int end = Math.min(log.size(), at + poll.size());
-            task.put(records(log, at, end));
+            topic.append(records(log, at, end));
+            task.poll();
             at = end;
             committed = Math.max(committed, task.committable());
             if (poll.after() == Interruption.BACKEND_DIES) {
@@ -79,11 +83,13 @@ abstract class AbstractRandomEventsIT extends SuitePart {
                 } else {
                     zombies.add(task);
                 }
-                task = setup.start();
                 at = (int) committed;
+                topic = new FakeCluster().append(records(log, 0, at));
+                task = setup.start(topic, committed);
             }
         }
-        task.write(records(log, at, log.size()));
+        topic.append(records(log, at, log.size()));
+        task.awaitOutcomes();
         zombies.add(task);
         zombies.forEach(SinkTaskHarness::awaitOutcomes);
         zombies.forEach(SinkTaskHarness::stop);

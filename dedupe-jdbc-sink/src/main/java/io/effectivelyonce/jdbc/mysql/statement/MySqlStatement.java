@@ -59,7 +59,7 @@ final class MySqlStatement {
      * @param oneByOne whether the runs must not be combined
      */
     List<Command> commands(List<StatementRun> runs, boolean oneByOne, PacketLimit packets) {
-        long text = sql.getBytes(StandardCharsets.UTF_8).length + Messages.OVERHEAD;
+        long text = (long) sql.getBytes(StandardCharsets.UTF_8).length + Messages.OVERHEAD;
         ToLongFunction<Object[]> bytes = row -> text + size(row);
         List<Command> commands = new ArrayList<>();
         for (List<Object[]> rows :
