@@ -373,6 +373,7 @@
           <executions>
             <execution>
               <id>tools</id>
+              <inherited>false</inherited>
               <goals>
                 <goal>enforce</goal>
               </goals>
@@ -384,10 +385,6 @@
                   <requireJavaVersion>
                     <version>[17,)</version>
                   </requireJavaVersion>
-                  <requirePluginVersions>
-                    <!-- a lifecycle that nobody runs here -->
-                    <unCheckedPluginList>org.apache.maven.plugins:maven-site-plugin</unCheckedPluginList>
-                  </requirePluginVersions>
                 </rules>
               </configuration>
             </execution>
@@ -399,6 +396,10 @@
               </goals>
               <configuration>
                 <rules>
+                  <requirePluginVersions>
+                    <!-- a lifecycle that nobody runs here -->
+                    <unCheckedPluginList>org.apache.maven.plugins:maven-site-plugin</unCheckedPluginList>
+                  </requirePluginVersions>
                   <requireProperty>
                     <property>project.name</property>
                     <regex>Effectively Once.*</regex>
