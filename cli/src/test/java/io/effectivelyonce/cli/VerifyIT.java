@@ -115,9 +115,10 @@ class VerifyIT extends AbstractVerifyIT {
                 "poll.interval.ms",
                 "50")));
         sql("insert into NAME (aggregateid) select 'a' from generate_series(1, 1500)");
-        sql("insert into NAME (aggregateid, published_at) values ('forgotten', now())");
         sql(
-                "insert into NAME (aggregateid, published_at, created_at) values ('old', now(), now() - interval '2 days')");
+                "insert into NAME (aggregateid, published_at, created_at) values ('forgotten', now(), now() - interval '2 days')");
+        sql(
+                "insert into NAME (aggregateid, published_at, created_at) values ('old', now() - interval '2 days', now() - interval '2 days')");
         connect().put(source(), source);
         await().atMost(LIMIT).until(this::unmarked, List::isEmpty);
         connect().stop(source());

@@ -127,14 +127,14 @@ final class OutboxCheck {
     }
 
     private void check(SqlTable table, Map<String, String> router, Instant since) {
-        OutboxEvents events = new OutboxEvents(router, table);
+        OutboxEvents events = new OutboxEvents(router, table, laterTimes());
         List<SqlTable.Column> primaryKey = table.primaryKey();
         long size = table.size();
         table.pages(primaryKey.isEmpty() ? events.columns().subList(0, 1) : primaryKey, events.columns(), page -> {
             run.rate.take(page.size());
             page.stream()
+                    .filter(row -> !events.isBefore(row, since))
                     .map(events::of)
-                    .filter(event -> event.time().filter(since::isAfter).isEmpty())
                     .forEach(event -> chunk.put(event.id(), event));
             read += page.size();
             run.report.progress("Reading " + table, read, Math.max(size, read + 1));
@@ -143,6 +143,16 @@ final class OutboxCheck {
             }
         });
         settle(table, events);
+    }
+
+    /** A polled row can be published long after it was written. */
+    private List<String> laterTimes() {
+        if (!polls(connector)) {
+            return List.of();
+        }
+        SourceConfig source = SourceConfig.of(config);
+        return Stream.concat(source.publishedColumn().stream(), source.dueColumn().stream())
+                .toList();
     }
 
     /** Whether the source is done with a row is asked before the last search, so that what it publishes meanwhile isn't missed. */
@@ -215,9 +225,9 @@ final class OutboxCheck {
                     Outcome.MISSING,
                     table,
                     event,
-                    ", though the source has passed it",
+                    polls(connector) ? ", though it is marked as published" : ", though the source has passed it",
                     polls(connector)
-                            ? "clear the row's mark; the source then publishes it"
+                            ? "unless an earlier relay has sent it or given it up, clear the row's mark and reset any status; the source then publishes it"
                             : "delete the row and insert it again, with the same id");
         }
     }

@@ -25,9 +25,11 @@ final class OutboxEvents {
     private final SqlTable.Column id;
     private final Optional<SqlTable.Column> route;
     private final Optional<SqlTable.Column> time;
+    private final List<SqlTable.Column> laterTimes;
     private final Pattern routeRegex;
 
-    OutboxEvents(Map<String, String> options, SqlTable table) {
+    /** {@code laterTimes} names the columns that may say when a row was due or published. */
+    OutboxEvents(Map<String, String> options, SqlTable table, List<String> laterTimes) {
         this.options = options;
         this.id = table.column(options.getOrDefault("table.field.event.id", "id"))
                 .orElseThrow(() -> new CommandException(table + " lacks the column of table.field.event.id"));
@@ -39,11 +41,17 @@ final class OutboxEvents {
                                         CREATION.matcher(column.name()).matches()))
                 .filter(column -> column.kind() == ValueKind.TIMESTAMP)
                 .findFirst();
+        this.laterTimes = laterTimes.stream()
+                .flatMap(name -> table.column(name).stream())
+                .filter(column -> column.kind() == ValueKind.TIMESTAMP)
+                .toList();
         this.routeRegex = Pattern.compile(options.getOrDefault("route.topic.regex", "(?<routedByValue>.*)"));
     }
 
     List<SqlTable.Column> columns() {
-        return Stream.of(Optional.of(id), route, time).flatMap(Optional::stream).toList();
+        return Stream.concat(Stream.of(Optional.of(id), route, time).flatMap(Optional::stream), laterTimes.stream())
+                .distinct()
+                .toList();
     }
 
     Optional<String> quarantine() {
@@ -57,10 +65,26 @@ final class OutboxEvents {
         String topic = routed.matches()
                 ? routed.replaceFirst(options.getOrDefault("route.topic.replacement", "outbox.event.${routedByValue}"))
                 : route.map(column -> row.values().get(column.name())).orElse("");
-        Optional<Instant> written = time.map(column -> row.values().get(column.name()))
+        return new OutboxEvent(text, topic.intern(), written(row));
+    }
+
+    /** Whether a row was written, due and published before this time. One that doesn't tell when it was written never is. */
+    boolean isBefore(SqlTable.TableRow row, Instant since) {
+        return written(row).filter(since::isAfter).isPresent()
+                && laterTimes.stream()
+                        .flatMap(column -> instant(row, column).stream())
+                        .allMatch(since::isAfter);
+    }
+
+    private Optional<Instant> written(SqlTable.TableRow row) {
+        return time.flatMap(column -> instant(row, column))
+                .or(() -> timeIn(id(String.valueOf(row.values().get(id.name())))));
+    }
+
+    private static Optional<Instant> instant(SqlTable.TableRow row, SqlTable.Column column) {
+        return Optional.ofNullable(row.values().get(column.name()))
                 .flatMap(ValueKind.TIMESTAMP::canonical)
                 .map(Instant::parse);
-        return new OutboxEvent(text, topic.intern(), written.or(() -> timeIn(text)));
     }
 
     private String id(String stored) {
