@@ -34,7 +34,7 @@ public final class WritePlanner {
         this.steps = steps;
     }
 
-    /** The rows that are new. */
+    /** The first write of each row that was missing. No lock kept others from inserting and deleting such a row in the meantime. */
     List<EncodedChange> inserted() {
         return List.copyOf(inserted.values());
     }
@@ -84,10 +84,8 @@ public final class WritePlanner {
                     row,
                     initial.key(),
                     update ? Kind.UPDATE : config.mode() == InsertMode.INSERT ? Kind.INSERT : upsert(row, state));
-            if (!state.exists()) {
-                inserted.put(initial.key(), row);
-            } else {
-                inserted.computeIfPresent(initial.key(), (key, before) -> row);
+            if (!initial.exists()) {
+                inserted.putIfAbsent(initial.key(), row);
             }
             states.put(initial.key(), state.written(row.version()));
         }
@@ -138,7 +136,6 @@ public final class WritePlanner {
         } else {
             deletesMissingRow = true;
         }
-        inserted.remove(key);
         deleted.put(key, row);
         return state.gone(row.version());
     }

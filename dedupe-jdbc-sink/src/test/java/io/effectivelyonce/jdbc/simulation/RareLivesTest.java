@@ -113,6 +113,16 @@ class RareLivesTest {
     }
 
     @Test
+    void aRowThatAnotherTaskHasJustDeletedIsNotInsertedAgainByABatchThatAlsoDeletesIt() {
+        holds(300, """
+                Schedule[seed=141543]
+                Setup[mode=VERSIONS, tasks=1, writers=1, batch=8, linger=0, offsets=false, retention=false, tolerant=true, slow=false, begin=0]
+                Event[n=13, partition=0, key=4, kind=VALID, parent=0, age=0]
+                Event[n=14, partition=0, key=4, kind=DELETION, parent=0, age=0]
+                Fault[after=6, kind=STUCK_TASK, choice=8]""");
+    }
+
+    @Test
     void anIdleSinkPausesBetweenItsAttemptsToReachADatabaseThatIsDown() {
         holds(5, """
                 Schedule[seed=1]

@@ -95,11 +95,11 @@ class WritePlannerTest {
         WritePlanner planner = planner(InsertMode.UPSERT);
         planner.add(change(2, "two"), MISSING);
         planner.add(change(3, null), MISSING);
-        assertThat(planner.inserted()).isEmpty();
         assertThat(planner.deleted()).extracting(EncodedChange::version).containsExactly(OptionalLong.of(3));
         assertThat(planner.add(change(2, "two"), MISSING)).isEqualTo(RowOutcome.LATE);
         assertThat(planner.add(change(4, "four"), MISSING)).isEqualTo(RowOutcome.WRITTEN);
         assertThat(kinds()).containsExactly(Kind.UPSERT, Kind.DELETE, Kind.UPSERT);
+        assertThat(planner.inserted()).extracting(EncodedChange::version).containsExactly(OptionalLong.of(2));
     }
 
     @Test
