@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.writer;
 
+import io.effectivelyonce.jdbc.dialect.SessionSource;
 import io.effectivelyonce.core.Scheduler;
 import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PendingRecord;
@@ -17,13 +18,15 @@ import java.util.stream.Collectors;
  */
 final class CommitFence {
     private final Scheduler scheduler;
+    private final SessionSource sessions;
     private Set<PartitionAssignment> committing = Set.of();
     private boolean inProgress;
     private boolean cancelled;
     private boolean closed;
 
-    CommitFence(Scheduler scheduler) {
+    CommitFence(Scheduler scheduler, SessionSource sessions) {
         this.scheduler = scheduler;
+        this.sessions = sessions;
     }
 
     /** Whether the transaction with these records may be committed. If so, {@link #exit()} has to follow. */
@@ -34,12 +37,6 @@ final class CommitFence {
         inProgress = true;
         committing = records.stream().map(PendingRecord::assignment).collect(Collectors.toUnmodifiableSet());
         return true;
-    }
-
-    /** Prevents any further COMMIT. Returns whether one is in progress. */
-    synchronized boolean close() {
-        closed = true;
-        return inProgress;
     }
 
     /** Called after COMMIT has succeeded or failed. Returns whether its result is reliable. */
@@ -53,17 +50,41 @@ final class CommitFence {
     }
 
     /**
-     * Marks a COMMIT with records of these partitions as cancelled, if there is one. Its result is then not reliable: if a COMMIT
-     * that waits for a standby is cancelled, the server reports success, although a failover would lose the transaction.
+     * Waits for a COMMIT with records of these partitions. If it hasn't started yet, it never will.
+     *
+     * @param cancelsLate whether the COMMIT is cancelled if it takes too long
      */
-    synchronized boolean cancel(Set<PartitionAssignment> revoked) {
-        boolean cancels = committing.stream().anyMatch(revoked::contains);
+    void finishCommits(Set<PartitionAssignment> revoked, Duration atMost, boolean cancelsLate) {
+        Duration wait = cancelsLate ? atMost.dividedBy(2) : atMost;
+        if (!awaitCommits(revoked, wait) && cancelsLate && markCancelled(revoked)) {
+            sessions.cancelStatement();
+            awaitCommits(revoked, wait);
+        }
+    }
+
+    private boolean awaitCommits(Set<PartitionAssignment> revoked, Duration atMost) {
+        try {
+            return scheduler.await(this, () -> Collections.disjoint(committing, revoked), atMost);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    /** If a COMMIT that waits for a standby is cancelled, the server reports success, although a failover would lose the transaction. */
+    private synchronized boolean markCancelled(Set<PartitionAssignment> revoked) {
+        boolean cancels = !Collections.disjoint(committing, revoked);
         cancelled |= cancels;
         return cancels;
     }
 
-    /** Waits until no COMMIT with records of these partitions is in progress. Returns false if one still is. */
-    boolean awaitCommits(Set<PartitionAssignment> revoked, Duration atMost) throws InterruptedException {
-        return scheduler.await(this, () -> Collections.disjoint(committing, revoked), atMost);
+    /** Ends the current transaction, and prevents any further COMMIT. One that has started may still succeed; its records are redelivered. */
+    void close() {
+        boolean commits;
+        synchronized (this) {
+            closed = true;
+            commits = inProgress;
+        }
+        sessions.stop(commits);
     }
 }

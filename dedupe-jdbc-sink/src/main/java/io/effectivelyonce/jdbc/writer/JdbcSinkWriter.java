@@ -40,12 +40,14 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
     private final JdbcSinkConfig config;
     private final Optional<JdbcOffsetStore<JdbcEvent>> offsets;
     private final Optional<ClaimsCleanerThread> cleaner;
-    private final List<SlowTransactionMonitor> monitors = new ArrayList<>();
 
     /** One for each thread, in the same order. */
     private final List<BatchQueue> queues = new ArrayList<>();
 
-    private final List<WriterThread> threads = new ArrayList<>();
+    private final List<Writer> writers = new ArrayList<>();
+
+    /** What the task's thread uses of a writer. */
+    private record Writer(BatchWriter batches, CommitFence fence, SlowTransactionMonitor monitor, Scheduler.Started thread) {}
 
     /**
      * Creates the writers and starts their threads. A writer connects when it has something to write.
@@ -95,15 +97,14 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
                     session.warnOfSharedConsumer();
                 }
             });
-            CommitFence fence = new CommitFence(scheduler());
+            CommitFence fence = new CommitFence(scheduler(), source);
             SlowTransactionMonitor monitor = new SlowTransactionMonitor(scheduler());
             shown.waiting().add(monitor::slowSince, () -> WaitCause.LOCK);
             TransactionWriter transactions =
                     new TransactionWriter(new NewEventFilter(context, tooOld, recreatedTopics), config, fence, monitor);
             BatchWriter batches = new BatchWriter(queues.get(i), sessions, transactions, context, i);
-            monitors.add(monitor);
-            threads.add(new WriterThread(
-                    "dedupe-jdbc-sink-" + task + (first ? "" : "-" + (i + 1)), batches, fence, source, context));
+            String name = "dedupe-jdbc-sink-" + task + (first ? "" : "-" + (i + 1));
+            writers.add(new Writer(batches, fence, monitor, scheduler().start(name, batches::run, results::fail)));
         }
     }
 
@@ -129,7 +130,7 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
 
     @Override
     public List<PendingRecord<JdbcEvent>> heldUp() {
-        return threads.stream().flatMap(thread -> thread.heldUp().stream()).toList();
+        return writers.stream().flatMap(writer -> writer.batches().heldUp().stream()).toList();
     }
 
     @Override
@@ -139,7 +140,7 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
 
     @Override
     public List<WriteResult<JdbcEvent>> takeResults() {
-        monitors.forEach(SlowTransactionMonitor::logIfSlow);
+        writers.forEach(writer -> writer.monitor().logIfSlow());
         return results.takeResults();
     }
 
@@ -150,28 +151,20 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
     @Override
     public void revoke(Set<PartitionAssignment> revoked, Duration atMost) {
         queues.forEach(BatchQueue::dropRevoked);
-        threads.forEach(thread -> thread.finishCommits(
-                revoked, atMost.dividedBy(threads.size()), config.claims().isEmpty()));
+        Duration each = atMost.dividedBy(writers.size());
+        writers.forEach(writer -> writer.fence().finishCommits(revoked, each, config.claims().isEmpty()));
     }
 
     @Override
     public void close(Duration atMost) {
         queues.forEach(BatchQueue::close);
         cleaner.ifPresent(ClaimsCleanerThread::close);
-        Duration half = atMost.dividedBy(2);
-        List<WriterThread> late = stillRunningAfter(half, threads);
-        late.forEach(WriterThread::stopNow);
-        stillRunningAfter(half, late);
+        stillRunningAfter(atMost.dividedBy(2)).forEach(writer -> writer.fence().close());
+        stillRunningAfter(atMost.dividedBy(2));
     }
 
-    private List<WriterThread> stillRunningAfter(Duration atMost, List<WriterThread> threads) {
+    private List<Writer> stillRunningAfter(Duration atMost) {
         long until = scheduler().nanoTime() + atMost.toNanos();
-        List<WriterThread> running = new ArrayList<>();
-        for (WriterThread thread : threads) {
-            if (!thread.join(Duration.ofNanos(until - scheduler().nanoTime()))) {
-                running.add(thread);
-            }
-        }
-        return running;
+        return writers.stream().filter(writer -> !writer.thread().join(Duration.ofNanos(until - scheduler().nanoTime()))).toList();
     }
 }

@@ -2,6 +2,12 @@ package io.effectivelyonce.jdbc.writer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.jdbc.simulation.SimulatedScheduler;
+import io.effectivelyonce.core.TaskThread;
+import io.effectivelyonce.sink.PartitionAssignment;
+import java.util.ArrayList;
+import io.effectivelyonce.jdbc.dialect.WriteSession;
+import io.effectivelyonce.jdbc.dialect.SessionSource;
 import io.effectivelyonce.core.Scheduler;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.testing.PendingRecords;
@@ -15,7 +21,24 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class CommitFenceTest {
-    private final CommitFence fence = new CommitFence(Scheduler.system());
+    private final List<String> asked = new ArrayList<>();
+    private final SessionSource sessions = new SessionSource() {
+        @Override
+        public WriteSession open(boolean connectedBefore) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public void cancelStatement() {
+            asked.add("cancel");
+        }
+
+        @Override
+        public void stop(boolean finishStatement) {
+            asked.add(finishStatement ? "stop after the statement" : "stop");
+        }
+    };
+    private final CommitFence fence = new CommitFence(Scheduler.system(), sessions);
     private final PendingRecords<JdbcEvent> records =
             new PendingRecords<>(new JdbcEvent(Optional.empty(), Optional.empty(), List.of(), Optional.empty()));
     private PendingRecord<JdbcEvent> record;
@@ -34,33 +57,54 @@ class CommitFenceTest {
         assertThat(fence.tryEnter(List.of(record))).isFalse();
     }
 
+    /** Returns how many seconds the revocation waits, of at most ten, for a COMMIT that takes this many. */
+    private long waited(int commit, Set<PartitionAssignment> revoked, boolean cancelsLate) {
+        SimulatedScheduler scheduler = new SimulatedScheduler(1);
+        CommitFence simulated = new CommitFence(scheduler, sessions);
+        scheduler.run(() -> {
+            simulated.tryEnter(List.of(record));
+            TaskThread.Work writer = () -> {
+                scheduler.sleep(Duration.ofSeconds(commit).toNanos());
+                simulated.exit();
+            };
+            scheduler.start("writer", writer, error -> {});
+            simulated.finishCommits(revoked, Duration.ofSeconds(10), cancelsLate);
+        });
+        return Duration.ofNanos(scheduler.nanoTime()).toSeconds();
+    }
+
     @Test
-    void aRevocationWaitsOnlyForTheCommitsOfItsPartitions() throws InterruptedException {
-        fence.tryEnter(List.of(record));
-        assertThat(fence.awaitCommits(Set.of(record.assignment()), Duration.ZERO))
-                .isFalse();
-        assertThat(fence.awaitCommits(Set.of(), Duration.ZERO)).isTrue();
-        fence.exit();
-        assertThat(fence.awaitCommits(Set.of(record.assignment()), Duration.ZERO))
-                .isTrue();
+    void aRevocationWaitsOnlyForTheCommitsOfItsPartitions() {
+        assertThat(waited(3, Set.of(), true)).isZero();
+        assertThat(waited(3, Set.of(record.assignment()), true)).isEqualTo(3);
+        assertThat(waited(60, Set.of(record.assignment()), false)).isEqualTo(10);
+        assertThat(asked).isEmpty();
+    }
+
+    @Test
+    void aLateCommitIsCancelledAfterHalfOfTheTime() {
+        assertThat(waited(7, Set.of(record.assignment()), true)).isEqualTo(7);
+        assertThat(asked).containsExactly("cancel");
+        assertThat(waited(60, Set.of(record.assignment()), true)).isEqualTo(10);
     }
 
     @Test
     void theResultOfACancelledCommitIsNotReliableAndThatOfTheNextOneIs() {
         fence.tryEnter(List.of(record));
-        assertThat(fence.cancel(Set.of(record.assignment()))).isTrue();
+        fence.finishCommits(Set.of(record.assignment()), Duration.ZERO, true);
         assertThat(fence.exit()).isFalse();
         fence.tryEnter(List.of(record));
-        assertThat(fence.cancel(Set.of())).isFalse();
+        fence.finishCommits(Set.of(), Duration.ZERO, true);
         assertThat(fence.exit()).isTrue();
     }
 
     @Test
-    void nothingIsCommittedAfterClose() {
+    void closingLetsACommitFinishAndAllowsNoOther() {
         fence.tryEnter(List.of(record));
-        assertThat(fence.close()).as("a commit is in progress").isTrue();
+        fence.close();
         fence.exit();
-        assertThat(fence.close()).isFalse();
+        fence.close();
+        assertThat(asked).containsExactly("stop after the statement", "stop");
         assertThat(fence.tryEnter(List.of(record))).isFalse();
     }
 }
