@@ -55,7 +55,6 @@ final class BatchWriter {
     /** What remains of the batch. Records of different parts never share a transaction. */
     private final Deque<List<PendingRecord<JdbcEvent>>> parts = new ArrayDeque<>();
 
-    private boolean stopped;
     private boolean hasWritten;
     private int pauses;
 
@@ -102,7 +101,7 @@ final class BatchWriter {
     }
 
     private boolean isRunning() {
-        return !stopped && !queue.closed();
+        return !queue.closed();
     }
 
     /** The time until there is something to write, unless records arrive earlier. */
@@ -215,8 +214,7 @@ final class BatchWriter {
         pauses = 0;
         outage.end();
         references.written(records);
-        task.metrics().committed(committed.results(), took);
-        task.metrics().versionTies(committed.versionTies());
+        task.metrics().committed(committed, took);
         task.results().put(committed.results());
     }
 
@@ -323,7 +321,7 @@ final class BatchWriter {
     }
 
     private void fail(DatabaseException error) {
-        stopped = true;
+        queue.close();
         task.results()
                 .fail(new ConnectException(error.getMessage() + ". Nothing has been written; "
                         + DatabaseHints.BY_SQLSTATE.of(error) + ". Then restart the task"));

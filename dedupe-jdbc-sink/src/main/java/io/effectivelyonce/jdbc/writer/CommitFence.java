@@ -1,7 +1,7 @@
 package io.effectivelyonce.jdbc.writer;
 
-import io.effectivelyonce.jdbc.dialect.SessionSource;
 import io.effectivelyonce.core.Scheduler;
+import io.effectivelyonce.jdbc.dialect.SessionSource;
 import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PendingRecord;
 import java.time.Duration;

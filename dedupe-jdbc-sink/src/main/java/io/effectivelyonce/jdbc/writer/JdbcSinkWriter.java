@@ -47,7 +47,8 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
     private final List<Writer> writers = new ArrayList<>();
 
     /** What the task's thread uses of a writer. */
-    private record Writer(BatchWriter batches, CommitFence fence, SlowTransactionMonitor monitor, Scheduler.Started thread) {}
+    private record Writer(
+            BatchWriter batches, CommitFence fence, SlowTransactionMonitor monitor, Scheduler.Started thread) {}
 
     /**
      * Creates the writers and starts their threads. A writer connects when it has something to write.
@@ -130,7 +131,9 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
 
     @Override
     public List<PendingRecord<JdbcEvent>> heldUp() {
-        return writers.stream().flatMap(writer -> writer.batches().heldUp().stream()).toList();
+        return writers.stream()
+                .flatMap(writer -> writer.batches().heldUp().stream())
+                .toList();
     }
 
     @Override
@@ -152,7 +155,8 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
     public void revoke(Set<PartitionAssignment> revoked, Duration atMost) {
         queues.forEach(BatchQueue::dropRevoked);
         Duration each = atMost.dividedBy(writers.size());
-        writers.forEach(writer -> writer.fence().finishCommits(revoked, each, config.claims().isEmpty()));
+        writers.forEach(writer ->
+                writer.fence().finishCommits(revoked, each, config.claims().isEmpty()));
     }
 
     @Override
@@ -165,6 +169,9 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
 
     private List<Writer> stillRunningAfter(Duration atMost) {
         long until = scheduler().nanoTime() + atMost.toNanos();
-        return writers.stream().filter(writer -> !writer.thread().join(Duration.ofNanos(until - scheduler().nanoTime()))).toList();
+        return writers.stream()
+                .filter(writer -> !writer.thread()
+                        .join(Duration.ofNanos(until - scheduler().nanoTime())))
+                .toList();
     }
 }

@@ -10,7 +10,6 @@ import io.effectivelyonce.core.metrics.WindowedStat;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.sink.BatchMetrics;
-import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.WriteResult;
 import java.time.Duration;
@@ -62,7 +61,6 @@ public final class WriterMetrics {
     private final WindowedStat eventToCommit = new WindowedStat();
     private final TaggedCounter retries;
     private final TaskMetrics metrics;
-    private final WaitingMetrics waiting;
 
     public WriterMetrics(TaskMetrics metrics) {
         this.metrics = metrics;
@@ -70,7 +68,6 @@ public final class WriterMetrics {
         this.batches = new BatchMetrics(metrics);
         metrics.show(DEADLOCKS, deadlocks::sum);
         metrics.show(TIES, ties::sum);
-        this.waiting = metrics.waiting();
 
         metrics.show(EVENT_TO_COMMIT_AVG, eventToCommit::average);
         metrics.show(EVENT_TO_COMMIT_MAX, eventToCommit::max);
@@ -88,28 +85,24 @@ public final class WriterMetrics {
     }
 
     WaitingMetrics waiting() {
-        return waiting;
+        return metrics.waiting();
     }
 
     /** Called after a transaction was committed. */
-    void committed(List<WriteResult<JdbcEvent>> outcomes, Duration took) {
-
+    void committed(TransactionResult.Committed committed, Duration took) {
+        List<WriteResult<JdbcEvent>> outcomes = committed.results();
         if (outcomes.isEmpty()) {
             // a transaction with only offsets would make batches look smaller and faster than they are
             return;
         }
         batches.confirmed(outcomes.size(), took);
+        ties.add(committed.versionTies());
         long now = System.currentTimeMillis();
         for (WriteResult<JdbcEvent> settled : outcomes) {
-            if (settled instanceof WriteResult.Done<JdbcEvent> done && done.outcome() == Outcome.APPLIED) {
-                time(done.entry()).ifPresent(at -> eventToCommit.add((double) Math.max(0, now - at)));
+            if (TransactionWriter.isApplied(settled)) {
+                time(settled.entry()).ifPresent(at -> eventToCommit.add((double) Math.max(0, now - at)));
             }
         }
-    }
-
-    /** Adds the number of version ties in a committed transaction. */
-    void versionTies(int more) {
-        ties.add(more);
     }
 
     private static Optional<Long> time(PendingRecord<JdbcEvent> entry) {

@@ -2,17 +2,17 @@ package io.effectivelyonce.jdbc.writer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.effectivelyonce.jdbc.simulation.SimulatedScheduler;
-import io.effectivelyonce.core.TaskThread;
-import io.effectivelyonce.sink.PartitionAssignment;
-import java.util.ArrayList;
-import io.effectivelyonce.jdbc.dialect.WriteSession;
-import io.effectivelyonce.jdbc.dialect.SessionSource;
 import io.effectivelyonce.core.Scheduler;
+import io.effectivelyonce.core.TaskThread;
+import io.effectivelyonce.jdbc.dialect.SessionSource;
+import io.effectivelyonce.jdbc.dialect.WriteSession;
+import io.effectivelyonce.jdbc.simulation.SimulatedScheduler;
+import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.testing.PendingRecords;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
