@@ -64,6 +64,11 @@ public final class Report {
         });
     }
 
+    /** Adds to a candidate's row which converter it has, and how many events a round. */
+    public void describe(String candidate, String converter, int events) {
+        report.withObject("/" + RATES + "/" + candidate).put("converter", converter).put("events", events);
+    }
+
     private static double[] sorted(List<Double> all) {
         return all.stream().mapToDouble(Double::doubleValue).sorted().toArray();
     }
@@ -137,11 +142,12 @@ public final class Report {
         report.path(table)
                 .properties()
                 .forEach(row -> System.out.printf(
-                        "%-40s %12s %12s %12s%n",
+                        "%-40s %12s %12s %12s  %s%n",
                         row.getKey(),
                         shown(row.getValue().path("median")),
                         shown(row.getValue().path("min")),
-                        shown(row.getValue().path("max"))));
+                        shown(row.getValue().path("max")),
+                        row.getValue().path("converter").asText()));
     }
 
     private static String shown(JsonNode number) {

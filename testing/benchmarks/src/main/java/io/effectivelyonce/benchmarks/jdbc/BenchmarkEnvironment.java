@@ -55,7 +55,9 @@ final class BenchmarkEnvironment implements AutoCloseable {
         try {
             BenchmarkEnvironment environment =
                     new BenchmarkEnvironment(target, new BenchmarkWorkers(stack, builds.get(0), oneWorker));
-            environment.execute(target.tables());
+            for (String statement : target.tables()) {
+ environment.execute(statement);
+}
             return environment;
         } catch (SQLException | RuntimeException e) {
             stack.close();
@@ -115,6 +117,11 @@ final class BenchmarkEnvironment implements AutoCloseable {
         for (String statement : target.clearing()) {
             execute(statement);
         }
+        flush();
+    }
+
+    void flush() throws SQLException {
+        execute(target.flushing());
     }
 
     long growth(String table) throws SQLException {

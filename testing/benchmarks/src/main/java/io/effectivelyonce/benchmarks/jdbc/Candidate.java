@@ -7,9 +7,19 @@ interface Candidate {
     /** The name in the report. */
     String name();
 
+    /** The connector that it runs; empty if it needs no worker. */
+    default Optional<SinkConnector> connector() {
+        return Optional.empty();
+    }
+
+    /** The topic that it reads; empty if it makes its events itself. */
+    default Optional<Topic> source() {
+        return connector().map(SinkConnector::topic);
+    }
+
     /** The kind of worker that it runs on; empty if it doesn't need one. */
     default Optional<String> worker() {
-        return Optional.empty();
+        return connector().map(sink -> BenchmarkWorkers.kind(sink.config()));
     }
 
     /** Whether it runs the plugins, and so is measured with each build. */

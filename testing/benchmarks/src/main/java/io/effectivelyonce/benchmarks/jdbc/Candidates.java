@@ -1,5 +1,7 @@
 package io.effectivelyonce.benchmarks.jdbc;
 
+import java.util.stream.IntStream;
+import java.util.stream.Collectors;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.effectivelyonce.benchmarks.jdbc.JdbcBench.Length;
 import io.effectivelyonce.benchmarks.jdbc.OrderEvents.Form;
@@ -32,6 +34,7 @@ final class Candidates {
     private static final String COLUMNS = "(id, customer, status, total, placed_at, lines)";
     private static final String VALUES = "(:id, :customer, :status, :total, :placed_at, :lines)";
     private static final String INSERT = "insert into orders " + COLUMNS + " values " + VALUES;
+    private static final String UPDATE = "update stock set reserved = reserved + :item.quantity where sku = :item.sku";
     private static final Map<String, String> UNNEST = Map.of("dialect.postgres.unnest.insert.enabled", "true");
 
     private final Length length;
@@ -44,16 +47,22 @@ final class Candidates {
 
     List<Candidate> all() throws IOException {
         SinkConnector insert = ours("ours-insert", Form.SCHEMA, 1, INSERT);
+        SinkConnector plain = orderAndStock("ours-order-and-stock", INSERT, UPDATE);
+        SinkConnector guard = fewer(4, orderAndStock("ours-stock-with-guard", INSERT, UPDATE + " and reserved >= 0"));
+        SinkConnector trigger = fewer(
+                8, orderAndStock("ours-stock-with-trigger", INSERT, UPDATE.replace("stock", "stock_with_trigger")));
         return List.of(
                 new CopyBoth("copy-into-both", length.events()),
-                new Conversion("bare-converter", length.events(), Form.SCHEMA),
+                new Conversion("bare-converter", topic(Form.SCHEMA, 1)),
                 new BareLoop("bare-arrays", length.events(), BareLoop.Way.ARRAYS),
                 new BareLoop("bare-copy", length.events(), BareLoop.Way.COPY),
                 insert,
-                orderAndStock(),
+                WithTables.after(fillStock("stock"), plain),
+                WithTables.after(fillStock("stock"), guard),
+                WithTables.after(fillStock("stock_with_trigger"), trigger),
                 peer("debezium-unnest", 1, tuned(UNNEST)),
                 peer("debezium-rewrite", 1, tuned(Map.of("connection.url", "?reWriteBatchedInserts=true"))),
-                peer("debezium-default", 1, Map.of()),
+                fewer(4, peer("debezium-default", 1, Map.of())),
                 perEvent("per-event", 0),
                 new Redelivery("ours-redelivery", insert),
                 ours("ours-schemaless", Form.SCHEMALESS, 1, INSERT),
@@ -72,9 +81,13 @@ final class Candidates {
                 business(),
                 accumulate(),
                 ours("ours-insert-4-tasks", Form.SCHEMA, 4, INSERT),
+                new OnlyThisBuild(exact(ours("ours-exact-4-tasks", Form.SCHEMA, 4, INSERT))),
                 peer("debezium-unnest-4-tasks", 4, tuned(UNNEST)),
                 away(insert, "ours-insert-1ms", 1),
                 perEvent("per-event-1ms", 1),
+                WithTables.after(fillStock("stock"), away(plain, "ours-order-and-stock-1ms", 1)),
+                WithTables.after(fillStock("stock"), away(guard, "ours-stock-with-guard-1ms", 1)),
+                WithTables.after(fillStock("stock_with_trigger"), away(trigger, "ours-stock-with-trigger-1ms", 1)),
                 away(insert, "ours-insert-3ms", 3),
                 perEvent("per-event-3ms", 3),
                 counting("orders", ours("ours-time-ordered", Form.TIME_ORDERED, 1, INSERT)),
@@ -85,19 +98,28 @@ final class Candidates {
 
     /** The candidates on MySQL, where {@code lines} is a reserved word. */
     List<Candidate> onMySql() {
-        SinkConnector insert =
-                counting("orders", ours("ours-insert", Form.SCHEMA, 1, INSERT.replace(" lines", " `lines`")));
+        String order = INSERT.replace(" lines", " `lines`");
+        String adding = "insert into stock (sku, reserved) values (:item.sku, :item.quantity)"
+                + " on duplicate key update reserved = reserved + values(reserved)";
+        SinkConnector insert = fewer(4, counting("orders", ours("ours-insert", Form.SCHEMA, 1, order)));
+        SinkConnector update = fewer(16, counting("orders", orderAndStock("ours-order-and-stock", order, UPDATE)));
+        SinkConnector upsert = fewer(16, counting("orders", orderAndStock("ours-order-and-upsert", order, adding)));
         Map<String, String> rewrite =
                 tuned(Map.of("connection.url", "&rewriteBatchedStatements=true", "quote.identifiers", "true"));
         SinkConnector peerUpsert = peer("debezium-upsert", 1, rewrite);
         peerUpsert.config().put("insert.mode", "upsert");
         return List.of(
                 insert,
-                peer("debezium-rewrite", 1, rewrite),
-                table("ours-table-insert", "orders", Map.of("insert.mode", "insert")),
-                table("ours-table-upsert", "orders", Map.of()),
-                peerUpsert,
-                new Redelivery("ours-redelivery", insert));
+                fewer(4, peer("debezium-rewrite", 1, rewrite)),
+                WithTables.after(fillStock("stock"), update),
+                WithTables.after(fillStock("stock"), upsert),
+                fewer(4, table("ours-table-insert", "orders", Map.of("insert.mode", "insert"))),
+                fewer(4, table("ours-table-upsert", "orders", Map.of())),
+                fewer(4, peerUpsert),
+                new Redelivery("ours-redelivery", insert),
+                // with a round trip for each execution, a round would take minutes
+                new OnlyThisBuild(WithTables.after(fillStock("stock"), away(update, "ours-order-and-stock-1ms", 1))),
+                new OnlyThisBuild(WithTables.after(fillStock("stock"), away(upsert, "ours-order-and-upsert-1ms", 1))));
     }
 
     private static String guardedUpsert() {
@@ -107,17 +129,19 @@ final class Candidates {
                 + " version = excluded.version where orders_versioned.version < excluded.version";
     }
 
-    private Candidate orderAndStock() {
-        SinkConnector sink = ours("ours-order-and-stock", Form.TREE, 1, INSERT);
+    /** An order, and a statement for each of its two lines. */
+    private SinkConnector orderAndStock(String name, String order, String stock) {
+        SinkConnector sink = ours(name, Form.TREE, 1, order);
         sink.config().put("statements", "order,stock");
         sink.config().put("statements.stock.for.each", "value.lines");
-        sink.config()
-                .put(
-                        "statements.stock.sql",
-                        "update stock set reserved = reserved + :item.quantity where sku = :item.sku");
-        return WithTables.after(
-                "insert into stock select 'sku-' || n, 0 from generate_series(0, " + (OrderEvents.SKUS - 1) + ") n",
-                sink);
+        sink.config().put("statements.stock.sql", stock);
+        return sink;
+    }
+
+    private static String fillStock(String table) {
+        return IntStream.range(0, OrderEvents.SKUS)
+                .mapToObj(sku -> "('sku-" + sku + "', 0)")
+                .collect(Collectors.joining(", ", "insert into " + table + " values ", ""));
     }
 
     /** The sample with its tables, in a schema of their own. An invalid record ends the run. */
@@ -125,7 +149,7 @@ final class Candidates {
         Map<String, String> config = base(OURS, Form.BUSINESS, 1);
         new ObjectMapper()
                 .readTree(samples.resolve("sink-business.json").toFile()).path("config").properties().stream()
-                        .filter(option -> !option.getKey().matches("(connection|errors)[.].*"))
+                        .filter(option -> !option.getKey().matches("(connection|errors)[.].*|topics"))
                         .forEach(option -> config.putIfAbsent(
                                 option.getKey(), option.getValue().asText()));
         config.put("connection.url", "?currentSchema=business");
@@ -133,7 +157,7 @@ final class Candidates {
                 "drop publication if exists email_outbox_publication; drop schema if exists business cascade;"
                         + " create schema business; set search_path = business;\n"
                         + Files.readString(samples.resolve("sql/business.sql")) + "\nreset search_path",
-                new SinkConnector("ours-business", "business.processed_events", length.events(), 0, config));
+                new SinkConnector("ours-business", "business.processed_events", topic(Form.BUSINESS, 1), 0, config));
     }
 
     private SinkConnector tableUpsert(String name) {
@@ -163,7 +187,7 @@ final class Candidates {
         config.putAll(Map.of(
                 "table.name.format", table, "insert.mode", "upsert", "pk.mode", "record_key", "pk.fields", "id"));
         config.putAll(changes);
-        return new SinkConnector(name, table, length.events(), 0, config);
+        return new SinkConnector(name, table, topic(Form.SCHEMA, 1), 0, config);
     }
 
     private SinkConnector peerUpsert(String name) {
@@ -188,7 +212,18 @@ final class Candidates {
         Map<String, String> config = base(OURS, form, tasks);
         config.put("statements", "order");
         config.put("statements.order.sql", sql);
-        return new SinkConnector(name, "processed_events", length.events(), 0, config);
+        return new SinkConnector(name, "processed_events", topic(form, tasks), 0, config);
+    }
+
+    /** A slow candidate reads a topic with a part of the events, so that its round takes no longer than the others'. */
+    private static SinkConnector fewer(int divisor, SinkConnector all) {
+        return new SinkConnector(
+                all.name(), all.table(), all.topic().part(divisor), all.roundTripMillis(), all.config());
+    }
+
+    private static SinkConnector exact(SinkConnector plain) {
+        plain.config().put("value.converter", "io.effectivelyonce.sink.json.ExactJsonConverter");
+        return plain;
     }
 
     private static SinkConnector writers(SinkConnector plain, int writers) {
@@ -197,7 +232,7 @@ final class Candidates {
     }
 
     private static SinkConnector away(SinkConnector near, String name, int roundTripMillis) {
-        return new SinkConnector(name, near.table(), near.events(), roundTripMillis, near.config());
+        return new SinkConnector(name, near.table(), near.topic(), roundTripMillis, near.config());
     }
 
     private PerEventConsumer perEvent(String name, int roundTripMillis) {
@@ -214,7 +249,7 @@ final class Candidates {
 
     /** Measures a sink by the rows in its target table, for example because counting a large claims table takes long. */
     private static SinkConnector counting(String table, SinkConnector plain) {
-        return new SinkConnector(plain.name(), table, plain.events(), plain.roundTripMillis(), plain.config());
+        return new SinkConnector(plain.name(), table, plain.topic(), plain.roundTripMillis(), plain.config());
     }
 
     private SinkConnector peer(String name, int tasks, Map<String, String> changes) {
@@ -224,7 +259,7 @@ final class Candidates {
         config.put("primary.key.fields", "id");
         config.put("collection.name.format", "orders");
         config.putAll(changes);
-        return new SinkConnector(name, "orders", length.events(), 0, config);
+        return new SinkConnector(name, "orders", topic(Form.SCHEMA, tasks), 0, config);
     }
 
     private static Map<String, String> tuned(Map<String, String> changes) {
@@ -239,7 +274,6 @@ final class Candidates {
     private static Map<String, String> base(String type, Form form, int tasks) {
         Map<String, String> config = new HashMap<>();
         config.put("connector.class", type);
-        config.put("topics", topic(form, tasks));
         config.put("tasks.max", Integer.toString(tasks));
         config.put("key.converter", "org.apache.kafka.connect.storage.StringConverter");
         config.put("value.converter", "org.apache.kafka.connect.json.JsonConverter");
@@ -247,7 +281,7 @@ final class Candidates {
         return config;
     }
 
-    static String topic(Form form, int partitions) {
-        return "orders-" + form.title() + "-" + partitions;
+    private Topic topic(Form form, int partitions) {
+        return new Topic(form, partitions, length.events());
     }
 }

@@ -1,17 +1,23 @@
 package io.effectivelyonce.benchmarks.jdbc;
 
+import java.util.Optional;
 import io.effectivelyonce.benchmarks.BareConsumer;
 import io.effectivelyonce.benchmarks.jdbc.OrderEvents.Form;
 
 /** The upper limit of one task: only the worker's converter, without a database. */
-record Conversion(String name, int events, Form form) implements Candidate {
+record Conversion(String name, Topic topic) implements Candidate {
+    @Override
+    public Optional<Topic> source() {
+        return Optional.of(topic);
+    }
+
     @Override
     public double run(BenchmarkEnvironment environment, int round) {
         return new BareConsumer(
                         environment.stack().kafka().bootstrapServers(),
-                        Candidates.topic(form, 1),
-                        events,
-                        form.withSchema())
+                        topic.name(),
+                        topic.events(),
+                        topic.form().withSchema())
                 .measure()
                 .perSecond();
     }

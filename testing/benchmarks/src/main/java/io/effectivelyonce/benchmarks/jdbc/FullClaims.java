@@ -84,8 +84,8 @@ record FullClaims(Layout layout, SinkConnector into) implements Candidate {
     }
 
     @Override
-    public Optional<String> worker() {
-        return into.worker();
+    public Optional<SinkConnector> connector() {
+        return Optional.of(into);
     }
 
     @Override

@@ -116,7 +116,10 @@ public final class JdbcBench implements Callable<Integer> {
                 options.folder(),
                 options.quick(),
                 Optional.of(recording).filter(file -> profile))) {
-            exitCode = options.tell(report(length, claims, run(environment, length, claims)));
+            List<Candidate> candidates = target().candidates(new Candidates(length, options.root())).stream()
+                    .filter(each -> takesPart(each.name()))
+                    .toList();
+            exitCode = options.tell(report(length, claims, candidates, run(environment, candidates, length, claims)));
         }
         if (profile) {
             FlameGraph.of(recording, warm, THREADS).write(options.beside(".svg"));
@@ -138,21 +141,12 @@ public final class JdbcBench implements Callable<Integer> {
         figures.computeIfAbsent(candidate, name -> new ArrayList<>()).add(figure);
     }
 
-    private Map<String, List<Double>> run(BenchmarkEnvironment environment, Length length, long claims)
+    private Map<String, List<Double>> run(BenchmarkEnvironment environment, List<Candidate> chosen, Length length, long claims)
             throws Exception {
-        List<Candidate> candidates = target().candidates(new Candidates(length, options.root())).stream()
-                .filter(each -> takesPart(each.name()))
-                .collect(Collectors.toCollection(ArrayList::new));
+        List<Candidate> candidates = new ArrayList<>(chosen);
         FullClaims.fill(
                 environment, claims, candidates.stream().map(Candidate::name).toList()::contains);
-        for (Form form : target().forms()) {
-            for (int partitions : form == Form.SCHEMA ? new int[] {1, 4} : new int[] {1}) {
-                String topic = Candidates.topic(form, partitions);
-                environment.stack().kafka().createTopic(topic, partitions);
-                OrderEvents.send(
-                        environment.stack().kafka().bootstrapServers(), topic, partitions, length.events(), form);
-            }
-        }
+        candidates.stream().flatMap(each -> each.source().stream()).distinct().forEach(topic -> topic.fill(environment));
         warmUp(environment, candidates, warming == null ? length.warming() : warming);
         warm = Instant.now();
         Map<String, List<Double>> rates = new LinkedHashMap<>();
@@ -210,10 +204,13 @@ public final class JdbcBench implements Callable<Integer> {
         return outcome;
     }
 
-    private Report report(Length length, long claims, Map<String, List<Double>> rates) {
+    private Report report(Length length, long claims, List<Candidate> candidates, Map<String, List<Double>> rates) {
         Report report = new Report(target().benchmark(), length.name(), rates);
         report.table("serverSeconds", serverSeconds);
         report.table("workerSeconds", workerSeconds);
+        for (Candidate each : candidates) {
+            each.connector().ifPresent(sink -> report.describe(each.name(), sink.converter(), sink.events()));
+        }
         report.figure("events", length.events());
         report.figure("claims", (double) claims);
         Ratios.addTo(report);

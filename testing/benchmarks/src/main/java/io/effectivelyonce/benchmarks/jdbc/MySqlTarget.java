@@ -9,7 +9,7 @@ import java.util.List;
 /** MySQL 8.4 with a binary log and durable commits. Each sink uses the driver that it ships, without TLS. */
 final class MySqlTarget implements TargetDatabase {
     /** MySQL keeps no commit time for a row, so written_at has the start of its statement. */
-    private static final String TABLES = """
+    private static final String ORDERS = """
             create table orders (
                 id         char(36) character set ascii primary key,
                 customer   bigint not null,
@@ -31,11 +31,6 @@ final class MySqlTarget implements TargetDatabase {
     }
 
     @Override
-    public List<OrderEvents.Form> forms() {
-        return List.of(OrderEvents.Form.SCHEMA);
-    }
-
-    @Override
     public LocalStackBuilder addTo(LocalStackBuilder plan) {
         return plan.mysql(
                 MySqlVersion.MYSQL_8_4,
@@ -53,13 +48,18 @@ final class MySqlTarget implements TargetDatabase {
     }
 
     @Override
-    public String tables() {
-        return TABLES;
+    public List<String> tables() {
+        return List.of(ORDERS, "create table stock (sku varchar(20) primary key, reserved bigint not null)");
     }
 
     @Override
     public List<String> clearing() {
-        return List.of("truncate orders", "drop table if exists processed_events", "reset binary logs and gtids");
+        return List.of("truncate orders", "truncate stock", "drop table if exists processed_events");
+    }
+
+    @Override
+    public String flushing() {
+        return "reset binary logs and gtids";
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.effectivelyonce.benchmarks.jdbc;
 
+import java.util.Optional;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.charset.StandardCharsets;
@@ -19,7 +20,12 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
  * A typical hand-written consumer: one transaction for each event, with a row in processed_events. It processes fewer events because it is
  * slow.
  */
-record PerEventConsumer(String name, String topic, int events, int roundTripMillis) implements Candidate {
+record PerEventConsumer(String name, Topic topic, int events, int roundTripMillis) implements Candidate {
+    @Override
+    public Optional<Topic> source() {
+        return Optional.of(topic);
+    }
+
     @Override
     public double run(BenchmarkEnvironment environment, int round) throws Exception {
         environment.clear();
@@ -30,7 +36,7 @@ record PerEventConsumer(String name, String topic, int events, int roundTripMill
                 PreparedStatement insert = connection.prepareStatement(
                         "insert into orders values (?::uuid, ?, ?, ?, ?::timestamptz, ?::jsonb)")) {
             connection.setAutoCommit(false);
-            consumer.assign(List.of(new TopicPartition(topic, 0)));
+            consumer.assign(List.of(new TopicPartition(topic.name(), 0)));
             consumer.seekToBeginning(consumer.assignment());
             ObjectMapper json = new ObjectMapper();
             int done = 0;

@@ -19,6 +19,9 @@ final class PostgresTarget implements TargetDatabase {
             );
             create table orders_versioned (like orders including all, version bigint not null);
             create table stock (sku text primary key, reserved bigint not null) with (fillfactor = 50);
+            create table stock_with_trigger (like stock including all) with (fillfactor = 50);
+            create function unchanged() returns trigger language plpgsql as 'begin return new; end';
+            create trigger unchanged before update on stock_with_trigger for each row execute function unchanged();
             create table processed_events (
                 consumer     text        not null,
                 event_id     uuid        not null,
@@ -34,11 +37,6 @@ final class PostgresTarget implements TargetDatabase {
     @Override
     public List<Candidate> candidates(Candidates candidates) throws IOException {
         return candidates.all();
-    }
-
-    @Override
-    public List<OrderEvents.Form> forms() {
-        return List.of(OrderEvents.Form.values());
     }
 
     @Override
@@ -60,16 +58,20 @@ final class PostgresTarget implements TargetDatabase {
     }
 
     @Override
-    public String tables() {
-        return TABLES;
+    public List<String> tables() {
+        return List.of(TABLES);
     }
 
     @Override
     public List<String> clearing() {
         return List.of(
-                "truncate orders, orders_versioned, stock, processed_events",
-                "drop table if exists offset_claims",
-                "checkpoint");
+                "truncate orders, orders_versioned, stock, stock_with_trigger, processed_events",
+                "drop table if exists offset_claims");
+    }
+
+    @Override
+    public String flushing() {
+        return "checkpoint";
     }
 
     @Override

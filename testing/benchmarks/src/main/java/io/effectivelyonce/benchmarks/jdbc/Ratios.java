@@ -29,6 +29,14 @@ final class Ratios {
         report.ratio("bare_copy_vs_arrays", "bare-copy", "bare-arrays");
         report.ratio("upsert_vs_insert", "ours-upsert", "ours-insert");
         report.ratio("order_and_stock_vs_insert", "ours-order-and-stock", "ours-insert");
+        report.ratio("order_and_upsert_vs_insert", "ours-order-and-upsert", "ours-insert");
+        for (String away : List.of("", "-1ms")) {
+            String ending = "_vs_plain" + away.replace('-', '_');
+            report.ratio("stock_with_guard" + ending, "ours-stock-with-guard" + away, "ours-order-and-stock" + away);
+            report.ratio("stock_with_trigger" + ending, "ours-stock-with-trigger" + away, "ours-order-and-stock" + away);
+        }
+        report.ratio("order_and_stock_1ms_vs_near", "ours-order-and-stock-1ms", "ours-order-and-stock");
+        report.ratio("order_and_upsert_1ms_vs_near", "ours-order-and-upsert-1ms", "ours-order-and-upsert");
         report.ratio("business_vs_insert", "ours-business", "ours-insert");
         report.ratio("table_insert_vs_insert", "ours-table-insert", "ours-insert");
         for (String rows : List.of("", "-existing")) {
@@ -42,6 +50,7 @@ final class Ratios {
         report.ratio("schemaless_vs_schemad", "ours-schemaless", "ours-insert");
         report.ratio("two_writers_vs_schemad", "ours-schemaless-2-writers", "ours-insert");
         report.ratio("four_tasks_vs_one", "ours-insert-4-tasks", "ours-insert");
+        report.ratio("exact_converter_vs_kafkas", "ours-exact-4-tasks", "ours-insert-4-tasks");
         report.ratio("four_tasks_vs_peer", "ours-insert-4-tasks", "debezium-unnest-4-tasks");
         report.ratio("with_10m_claims", "ours-time-ordered-full", "ours-time-ordered");
         report.ratio("with_10m_random_claims", "ours-random-full", "ours-insert");

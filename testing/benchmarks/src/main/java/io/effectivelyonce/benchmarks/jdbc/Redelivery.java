@@ -12,8 +12,8 @@ record Redelivery(String name, SinkConnector first) implements Candidate {
     private static final Duration POLL = Duration.ofMillis(50);
 
     @Override
-    public Optional<String> worker() {
-        return first.worker();
+    public Optional<SinkConnector> connector() {
+        return Optional.of(first);
     }
 
     @Override
@@ -21,8 +21,8 @@ record Redelivery(String name, SinkConnector first) implements Candidate {
         String consumer = name + "-" + round;
         Map<String, String> config = new HashMap<>(first.config());
         config.put("dedupe.consumer", consumer);
-        new SinkConnector(name + "-first", first.table(), first.events(), 0, config).run(environment, round);
-        SinkConnector again = new SinkConnector(name, first.table(), first.events(), 0, config);
+        new SinkConnector(name + "-first", first.table(), first.topic(), 0, config).run(environment, round);
+        SinkConnector again = new SinkConnector(name, first.table(), first.topic(), 0, config);
         ConnectWorker worker = environment.workers().of(config);
         worker.rest().put(consumer, again.whole(environment));
         try {

@@ -13,15 +13,24 @@ import java.util.Optional;
  * @param table the table whose rows are counted
  * @param roundTripMillis the round-trip time to the database
  */
-record SinkConnector(String name, String table, int events, int roundTripMillis, Map<String, String> config)
+record SinkConnector(String name, String table, Topic topic, int roundTripMillis, Map<String, String> config)
         implements Candidate {
     private static final Duration START = Duration.ofSeconds(60);
     private static final Duration LIMIT = Duration.ofMinutes(5);
     private static final Duration POLL = Duration.ofMillis(250);
 
     @Override
-    public Optional<String> worker() {
-        return Optional.of(BenchmarkWorkers.kind(config));
+    public Optional<SinkConnector> connector() {
+        return Optional.of(this);
+    }
+
+    int events() {
+        return topic.events();
+    }
+
+    /** The simple name of the converter for values. */
+    String converter() {
+        return config.get("value.converter").replaceFirst(".*[.]", "");
     }
 
     @Override
@@ -44,6 +53,7 @@ record SinkConnector(String name, String table, int events, int roundTripMillis,
 
     Map<String, String> whole(BenchmarkEnvironment environment) throws IOException {
         Map<String, String> whole = new LinkedHashMap<>(config);
+        whole.put("topics", topic.name());
         String user = config.containsKey("primary.key.mode") ? "connection.username" : "connection.user";
         whole.putIfAbsent(user, environment.server().user());
         whole.put("connection.password", environment.server().password());
@@ -60,7 +70,7 @@ record SinkConnector(String name, String table, int events, int roundTripMillis,
         long before = -1;
         while (true) {
             long size = environment.growth(table);
-            if (size == before && environment.number("select count(*) from " + table) >= events) {
+            if (size == before && environment.number("select count(*) from " + table) >= events()) {
                 return;
             }
             before = size;

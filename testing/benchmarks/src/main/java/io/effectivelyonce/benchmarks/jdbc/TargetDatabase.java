@@ -13,20 +13,20 @@ interface TargetDatabase {
 
     List<Candidate> candidates(Candidates candidates) throws IOException;
 
-    /** The formats of the events that its candidates read. */
-    List<OrderEvents.Form> forms();
-
     LocalStackBuilder addTo(LocalStackBuilder plan);
 
     DatabaseServer server(LocalStack stack);
 
     String jdbcUrl(int port, String database);
 
-    /** The SQL that creates the tables. */
-    String tables();
+    /** The statements that create the tables. */
+    List<String> tables();
 
-    /** The statements that empty the tables, so that no earlier writes remain to be done. */
+    /** The statements that empty the tables. */
     List<String> clearing();
+
+    /** The statement after which no earlier writes remain to be done. */
+    String flushing();
 
     /** A cheap query for a number that changes while the table is written. */
     String growthQuery(String table);

@@ -51,15 +51,15 @@ record WithTables(SinkConnector sink, Setup setup) implements Candidate {
     }
 
     @Override
-    public Optional<String> worker() {
-        return sink.worker();
+    public Optional<SinkConnector> connector() {
+        return Optional.of(sink);
     }
 
     @Override
     public void prepare(BenchmarkEnvironment environment) throws SQLException, IOException {
         environment.clear();
         setup.run(environment);
-        environment.execute("checkpoint");
+        environment.flush();
     }
 
     @Override
