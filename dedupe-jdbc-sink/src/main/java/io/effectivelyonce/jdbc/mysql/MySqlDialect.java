@@ -63,7 +63,7 @@ public final class MySqlDialect implements Dialect {
             writer.get()
                     .prepareGuardTable(connectedBefore || OffsetsTable.consumerHasWritten(connection, offsetsTable()));
         }
-        return new MySqlSession(config, connection, describe(connection), writer);
+        return new MySqlSession(config, connection, others, describe(connection), writer);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.effectivelyonce.jdbc.mysql;
 
+import io.effectivelyonce.core.TaskThread;
+import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.FailureCause;
@@ -31,9 +33,11 @@ final class MySqlSession extends JdbcSession {
     private final Optional<TableWriter> tables;
 
     private final Optional<String> warning;
+    private final ConnectionFactory others;
+    private final Optional<ServerThread> thread;
     private long lastUse = System.nanoTime();
 
-    MySqlSession(JdbcSinkConfig config, Connection connection, Statements statements, Optional<TableWriter> tables)
+    MySqlSession(JdbcSinkConfig config, Connection connection, ConnectionFactory others, Statements statements, Optional<TableWriter> tables)
             throws SQLException {
         super(DatabaseKind.MYSQL, connection, config.offsets().map(MySqlOffsetsTable::new));
         this.transactions = new Transactions(
@@ -46,6 +50,8 @@ final class MySqlSession extends JdbcSession {
                 ? MySqlCopyRules.apply(connection, config.table().get())
                 : Optional.empty();
 
+        this.others = others;
+        this.thread = ServerThread.of(connection);
         connection.setAutoCommit(false);
     }
 
@@ -73,6 +79,13 @@ final class MySqlSession extends JdbcSession {
     public boolean givesNoValue(Optional<RowChange> row, List<StatementRun> runs, DatabaseException failure)
             throws SQLException {
         return failure.reason() == FailureCause.DUPLICATE_KEY && AutoIncrement.isUsedUp(connection, row, runs);
+    }
+
+    @Override
+    public void cancelAbandoned() {
+        thread.ifPresent(abandoned -> TaskThread.factory("dedupe-jdbc-sink-abort")
+                .newThread(() -> abandoned.kill(others))
+                .start());
     }
 
     @Override

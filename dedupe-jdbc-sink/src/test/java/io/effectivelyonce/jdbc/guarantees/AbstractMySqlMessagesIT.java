@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.guarantees;
 
+import static org.awaitility.Awaitility.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
@@ -54,6 +55,30 @@ abstract class AbstractMySqlMessagesIT extends SuitePart {
             assertThat(trips.get()).isBetween(1, 60);
         }
         eachAppliedOnceInOrder(3000);
+    }
+
+    @Test
+    void aStatementWhoseConnectionIsCutIsEndedAtTheServer() {
+        db.run("CREATE TABLE pace AS SELECT true AS slow");
+        db.run("CREATE PROCEDURE work() BEGIN DECLARE slow boolean; SELECT pace.slow INTO slow FROM pace;"
+                + " WHILE slow DO DO SLEEP(0.05); END WHILE; END");
+        String working = "information_schema.processlist WHERE db = database() AND state = 'User sleep'";
+        try (TcpProxy proxy = new TcpProxy(db.server().port());
+                SinkTaskHarness task = server.payments()
+                        .set("connection.url", server.url(proxy.port()))
+                        .set("statements", "payment,balance,work")
+                        .set("statements.work.sql", "CALL work()")
+                        .start()) {
+            task.put(payments(0, 3));
+            await().until(() -> db.count(working) > 0);
+            db.run("UPDATE pace SET slow = false");
+            proxy.cut();
+
+            // the abandoned transaction has the claims, and would never end
+            task.awaitOutcomes();
+        }
+        assertThat(db.count(working)).isZero();
+        eachAppliedOnceInOrder(3);
     }
 
     @Test
