@@ -141,8 +141,9 @@ public record SharedState(Need need, String reason) {
     @Override
     public String toString() {
         return needsOwnTransaction()
-                ? "Each event gets a transaction of its own, which is slow, because " + reason + ". See "
-                        + TransactionPerEvent.OPTION + "."
+                ? "Each event gets a transaction of its own, which is slow, because " + reason
+                        + ". If the result is also right in a shared transaction, set " + TransactionPerEvent.OPTION
+                        + (equals(TransactionPerEvent.CONFIGURED) ? "=auto." : "=never.")
                 : "Executions run singly in the order of events, whatever batch.order says, because " + reason + ".";
     }
 }

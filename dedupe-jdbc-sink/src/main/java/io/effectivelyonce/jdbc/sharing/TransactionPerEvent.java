@@ -14,6 +14,8 @@ public enum TransactionPerEvent {
 
     public static final String OPTION = "transaction.per.event";
 
+    static final SharedState CONFIGURED = new SharedState(Need.OWN_TRANSACTION, "the configuration says so");
+
     public static TransactionPerEvent of(String word) {
         return valueOf(word.toUpperCase(Locale.ROOT));
     }
@@ -21,7 +23,7 @@ public enum TransactionPerEvent {
     /** The finding that decides how configured statements run. */
     public Optional<SharedState> forStatements(List<SharedState> found) {
         return this == ALWAYS
-                ? Optional.of(new SharedState(Need.OWN_TRANSACTION, "the configuration says so"))
+                ? Optional.of(CONFIGURED)
                 : found.stream()
                         .filter(each -> this == AUTO || !each.needsOwnTransaction())
                         .min(Comparator.comparing(SharedState::need));

@@ -45,7 +45,7 @@ public record StatementExplanation(String statement, Method method, boolean summ
     @Override
     public String toString() {
         return "Statement '" + statement + "' is sent " + method.text
-                + (summed ? ", with the amounts for each row summed first." : ".")
+                + (summed ? ", with the amounts for each row summed first while they have one sign." : ".")
                 + limits.stream().map(limit -> " " + limit).collect(Collectors.joining());
     }
 }
