@@ -37,7 +37,12 @@ final class MySqlSession extends JdbcSession {
     private final Optional<ServerThread> thread;
     private long lastUse = System.nanoTime();
 
-    MySqlSession(JdbcSinkConfig config, Connection connection, ConnectionFactory others, Statements statements, Optional<TableWriter> tables)
+    MySqlSession(
+            JdbcSinkConfig config,
+            Connection connection,
+            ConnectionFactory others,
+            Statements statements,
+            Optional<TableWriter> tables)
             throws SQLException {
         super(DatabaseKind.MYSQL, connection, config.offsets().map(MySqlOffsetsTable::new));
         this.transactions = new Transactions(

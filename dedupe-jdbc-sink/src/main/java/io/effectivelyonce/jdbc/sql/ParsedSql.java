@@ -134,6 +134,14 @@ public final class ParsedSql {
         return text.toString();
     }
 
+    /** The same up to its last token. The driver would take a comment after the semicolon for a second statement. */
+    public String bareDriverText() {
+        Token last = tokens.get(tokens.size() - 1);
+        int rest = toString().length() - last.position() - last.source().length();
+        String text = driverText();
+        return text.substring(0, text.length() - rest);
+    }
+
     /** The statement as it was configured. */
     @Override
     public String toString() {

@@ -79,6 +79,20 @@ class PoolerIT {
     }
 
     @Test
+    void theLoopOnTheServerNeedsNoSessionOfItsOwn() {
+        postgres.run(
+                "CREATE TABLE sent (query text); CREATE FUNCTION sent() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN"
+                        + " EXECUTE 'INSERT INTO sent SELECT left(btrim(current' || '_query()), 2)'; RETURN NULL; END $$;"
+                        + " CREATE TRIGGER sent AFTER INSERT ON payments EXECUTE FUNCTION sent()");
+        try (SinkTaskHarness task =
+                setup().set("batch.size", "50").set("linger.ms", "2000").start()) {
+            task.write(payments(0, 500));
+        }
+        eachAppliedOnce(500);
+        assertThat(postgres.rows("SELECT DISTINCT query FROM sent")).containsExactly("DO");
+    }
+
+    @Test
     void aRotatedPasswordIsReadAgainAndAWrongOneFailsTheTask() throws Exception {
         postgres.run("CREATE ROLE writer LOGIN PASSWORD 'first'; GRANT ALL ON SCHEMA public TO writer;"
                 + " GRANT ALL ON payments, accounts TO writer");

@@ -148,7 +148,9 @@ class ServerLimitsIT {
         List<SinkRecord> records = IntStream.range(1, 250)
                 .mapToObj(n -> event(n, id(n), "Noted", Map.of("body", large)))
                 .toList();
-        try (SinkTaskHarness task = notes("INSERT INTO notes SELECT :event.id::uuid, :body::text")
+        // the condition keeps it out of the loop on the server
+        try (SinkTaskHarness task = notes(
+                                "INSERT INTO notes SELECT :event.id::uuid, :body::text WHERE current_query() <> ''")
                         .set("connection.socketTimeout", "2")
                         .start();
                 Connection other = postgres.connection();

@@ -66,7 +66,9 @@ public final class Report {
 
     /** Adds to a candidate's row which converter it has, and how many events a round. */
     public void describe(String candidate, String converter, int events) {
-        report.withObject("/" + RATES + "/" + candidate).put("converter", converter).put("events", events);
+        report.withObject("/" + RATES + "/" + candidate)
+                .put("converter", converter)
+                .put("events", events);
     }
 
     private static double[] sorted(List<Double> all) {

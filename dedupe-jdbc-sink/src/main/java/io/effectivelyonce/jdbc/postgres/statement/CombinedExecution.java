@@ -36,19 +36,24 @@ final class CombinedExecution {
         this.plan = plan;
     }
 
-    /** Has the result of the executions one by one, or fails. It may fail although each of them would succeed. */
-    void run(List<? extends RowToInsert> rows) throws SQLException, DatabaseException {
+    /**
+     * Has the result of the executions one by one, or fails. It may fail although each of them would succeed.
+     *
+     * @return none if they have run; otherwise all, in the order in which they have to run row by row
+     */
+    List<List<String>> run(List<? extends RowToInsert> rows) throws SQLException, DatabaseException {
         if (plan.copy().isPresent() && !plan.hasOnConflict() && rows.size() >= TextCopy.FEW) {
             plan.copy().get().run(rows);
         } else if (plan.copy().isPresent() && optimistic.isDue(rows.size())) {
             // if COPY succeeds, no row existed, and ON CONFLICT would have had nothing to do
             optimistic.run(() -> plan.copy().get().run(rows));
         } else {
-            runStatements(rows.stream().map(RowToInsert::textValues).toList());
+            return runStatements(rows.stream().map(RowToInsert::textValues).toList());
         }
+        return List.of();
     }
 
-    private void runStatements(List<List<String>> rows) throws SQLException, DatabaseException {
+    private List<List<String>> runStatements(List<List<String>> rows) throws SQLException, DatabaseException {
         Optional<RowKey> key = plan.independentKey().filter(known -> mayMove(known, rows));
         Optional<List<List<String>>> summed = plan.sums()
                 .filter(sums -> key.isPresent())
@@ -67,8 +72,9 @@ final class CombinedExecution {
         } else if (summed.isPresent()) {
             runSums(plan.sums().orElseThrow().text(), executions);
         } else {
-            executor.runBatch(executions);
+            return executions;
         }
+        return List.of();
     }
 
     /**

@@ -198,6 +198,13 @@ public final class PostgresReach {
         return entries("function", "trigger").map(Entry::name).distinct().toList();
     }
 
+    /** The first place that uses one of these words, as a clause. */
+    Optional<String> useOf(List<String> words) {
+        return texts().stream()
+                .flatMap(text -> words.stream().filter(text::has).map(word -> text.place() + " uses " + word))
+                .findFirst();
+    }
+
     /** What the events of a batch would notice. */
     public List<SharedState> sharedState() {
         List<SqlText> texts = texts();

@@ -9,6 +9,7 @@ import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.sharing.SharedState;
 import io.effectivelyonce.jdbc.sharing.SqlText;
+import io.effectivelyonce.jdbc.sql.NotCombinableException;
 import io.effectivelyonce.jdbc.sql.TableStatement;
 import io.effectivelyonce.jdbc.statement.StatementExplanation;
 import io.effectivelyonce.jdbc.statement.StatementRun;
@@ -32,6 +33,8 @@ public final class PreparedStatements implements Statements {
     private final StatementGroups groups;
     private final CatalogVersion version;
     private final Optional<SharedState> shared;
+    private Optional<ServerLoop> loop = Optional.empty();
+    private List<String> withoutLoop = List.of();
 
     private PreparedStatements(
             Connection connection,
@@ -61,11 +64,25 @@ public final class PreparedStatements implements Statements {
                 throw SqlStateClassifier.beforeAnyRecord(DatabaseKind.POSTGRES, "statement '" + statement + "'", e);
             }
         }
-        return new PreparedStatements(
+        PreparedStatements described = new PreparedStatements(
                 connection,
                 executors,
                 reached.version(),
                 config.transactionPerEvent().forStatements(reached.reach().sharedState()));
+        if (!executors.isEmpty()) {
+            described.prepareLoop(reached.reach());
+        }
+        return described;
+    }
+
+    private void prepareLoop(PostgresReach reach) throws DatabaseException {
+        try {
+            loop = Optional.of(ServerLoop.of(connection, byPosition, reach));
+        } catch (NotCombinableException e) {
+            withoutLoop = List.of("It can't run in a loop on the server, because " + e.getMessage() + ".");
+        } catch (SQLException e) {
+            throw SqlStateClassifier.beforeAnyRecord(DatabaseKind.POSTGRES, "preparing the loop of statements", e);
+        }
     }
 
     /** What the statements reach, and a version of the catalog in which they do. */
@@ -124,9 +141,11 @@ public final class PreparedStatements implements Statements {
                 .map(each -> each.plan()
                         .explanation()
                         .with(
-                                order == BatchOrder.EVENT
+                                order == BatchOrder.EVENT && (each.plan().combines() || loop.isEmpty())
                                         ? groups.limit(each).stream().toList()
                                         : List.of()))
+                .map(each ->
+                        each.with(each.method() == StatementExplanation.Method.ROW_BY_ROW ? withoutLoop : List.of()))
                 .map(each -> shared.map(each::separated).orElse(each))
                 .toList();
     }
@@ -139,6 +158,10 @@ public final class PreparedStatements implements Statements {
     @Override
     public void run(List<StatementRun> inEventOrder, BatchOrder order, boolean alone) throws DatabaseException {
         new StatementBatcher(this, shared.isPresent() ? BatchOrder.EVENT : order, alone).run(inEventOrder);
+    }
+
+    Optional<ServerLoop> loop() {
+        return loop;
     }
 
     StatementGroups groups() {

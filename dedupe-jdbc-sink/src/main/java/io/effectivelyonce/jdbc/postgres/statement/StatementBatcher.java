@@ -4,6 +4,7 @@ import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.config.BatchOrder;
+import io.effectivelyonce.jdbc.postgres.statement.ServerLoop.Execution;
 import io.effectivelyonce.jdbc.statement.RunOrder;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import java.sql.PreparedStatement;
@@ -13,7 +14,7 @@ import java.util.List;
 
 /**
  * Runs statements with as few round trips as possible. Executions of the same statement are brought together ({@link StatementGroups}) and
- * become one batch of any size. Statements that have to alternate are combined into messages of limited length.
+ * combined. What has to run row by row goes to the {@link ServerLoop}, or without it into messages of limited length.
  */
 final class StatementBatcher {
     /** More would save little: a combined message is parsed each time, and the driver waits for results every 64 kB anyway. */
@@ -25,8 +26,7 @@ final class StatementBatcher {
     private final PreparedStatements statements;
     private final BatchOrder order;
     private final boolean alone;
-    private final List<StatementExecutor> executors = new ArrayList<>();
-    private final List<StatementRun> runs = new ArrayList<>();
+    private final List<Execution> pending = new ArrayList<>();
 
     /** The statement that is running, for error messages. */
     private Object running = "no statement";
@@ -75,39 +75,47 @@ final class StatementBatcher {
                 flush();
                 running = executor;
                 // a single event runs as it was configured, so that its failure is its own
-                executor.run(same, alone || statements.sharedState().isPresent());
+                boolean oneByOne = alone || statements.sharedState().isPresent();
+                add(executor, oneByOne ? executor.arguments(same) : executor.runCombined(same));
+                flush();
             } else {
-                for (StatementRun run : same) {
-                    add(executor, run);
-                }
+                add(executor, executor.arguments(same));
             }
         }
         flush();
     }
 
-    private void add(StatementExecutor executor, StatementRun run) throws SQLException {
-        executors.add(executor);
-        runs.add(run);
-        if (runs.size() >= MAX_COMBINED) {
-            flush();
-        }
+    private void add(StatementExecutor executor, List<List<String>> executions) {
+        executions.forEach(arguments -> pending.add(new Execution(executor, arguments)));
     }
 
     private void flush() throws SQLException {
-        if (!runs.isEmpty()) {
-            runCombined();
-            executors.clear();
-            runs.clear();
+        if (pending.isEmpty()) {
+            return;
         }
+        StatementExecutor first = pending.get(0).statement();
+        boolean same = pending.stream().allMatch(each -> each.statement() == first);
+        running = same ? first : "one of the statements";
+        if (!alone && pending.size() >= ServerLoop.FEW && statements.loop().isPresent()) {
+            statements.loop().get().run(pending);
+        } else if (same) {
+            first.runEach(pending.stream().map(Execution::arguments).toList());
+        } else {
+            for (int from = 0; from < pending.size(); from += MAX_COMBINED) {
+                runCombined(pending.subList(from, Math.min(pending.size(), from + MAX_COMBINED)));
+            }
+        }
+        pending.clear();
     }
 
-    private void runCombined() throws SQLException {
-        running = "one of the statements";
+    private void runCombined(List<Execution> executions) throws SQLException {
+        List<StatementExecutor> executors =
+                executions.stream().map(Execution::statement).toList();
         try (PreparedStatement combined = statements.combined(executors)) {
             int offset = 0;
-            for (int i = 0; i < executors.size(); i++) {
-                executors.get(i).bind(combined, offset, runs.get(i).arguments());
-                offset += executors.get(i).parameters();
+            for (Execution execution : executions) {
+                StatementExecutor.bind(combined, offset, execution.arguments());
+                offset += execution.arguments().size();
             }
             boolean rows = combined.execute();
             for (StatementExecutor executor : executors) {

@@ -5,10 +5,10 @@ import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
+import io.effectivelyonce.jdbc.sql.Token;
 import io.effectivelyonce.jdbc.statement.AffectedRows;
 import io.effectivelyonce.jdbc.statement.RowToInsert;
 import io.effectivelyonce.jdbc.statement.StatementRun;
-import io.effectivelyonce.sink.selector.SelectedValue;
 import java.sql.Connection;
 import java.sql.ParameterMetaData;
 import java.sql.PreparedStatement;
@@ -23,7 +23,9 @@ import java.util.stream.IntStream;
 /** A configured statement on one connection, as the server described it. */
 public final class StatementExecutor {
     private final StatementConfig statement;
+    private final String sql;
     private final PreparedStatement prepared;
+    private final List<String> types;
     private final ArgumentEncoder encoder;
     private final boolean returnsRows;
     private final StatementPlan plan;
@@ -32,11 +34,12 @@ public final class StatementExecutor {
     /** Describes and plans the statement. Must be called outside of transactions. */
     StatementExecutor(Connection connection, StatementConfig statement) throws SQLException {
         this.statement = statement;
-        this.prepared = connection.prepareStatement(statement.sql().driverText());
+        this.sql = statement.sql().bareDriverText();
+        this.prepared = connection.prepareStatement(sql);
         prepared.setFetchSize(ConnectionFactory.ALL_ROWS);
-        List<String> types = types(prepared, statement);
+        this.types = types(prepared, statement);
         this.encoder = new ArgumentEncoder(statement, PostgresType.named(connection, types));
-        this.returnsRows = returnsRows(connection, statement.sql().driverText());
+        this.returnsRows = returnsRows(connection, sql);
         this.plan = new StatementPlan(connection, statement, types);
         this.combined = new CombinedExecution(connection, this, plan);
     }
@@ -95,7 +98,24 @@ public final class StatementExecutor {
 
     /** The statement in the driver's syntax. */
     String sql() {
-        return statement.sql().driverText();
+        return sql;
+    }
+
+    List<Token> tokens() {
+        return statement.sql().tokens();
+    }
+
+    /** The types of the parameters as the driver names them. */
+    List<String> types() {
+        return types;
+    }
+
+    boolean returnsRows() {
+        return returnsRows;
+    }
+
+    boolean isCall() {
+        return statement.sql().verb().equals("CALL");
     }
 
     StatementPlan plan() {
@@ -125,11 +145,7 @@ public final class StatementExecutor {
     }
 
     /** Binds the arguments to a message that may begin with other statements, which have {@code offset} parameters. */
-    void bind(PreparedStatement target, int offset, List<SelectedValue> arguments) throws SQLException {
-        bindText(target, offset, encoder.of(arguments));
-    }
-
-    private static void bindText(PreparedStatement target, int offset, List<String> bound) throws SQLException {
+    static void bind(PreparedStatement target, int offset, List<String> bound) throws SQLException {
         for (int i = 0; i < bound.size(); i++) {
             if (bound.get(i) == null) {
                 target.setNull(offset + i + 1, Types.OTHER);
@@ -140,38 +156,39 @@ public final class StatementExecutor {
     }
 
     /**
-     * Executes the statement for each run, in this order.
+     * Executes the statement for all runs together, if it can.
      *
-     * @param oneByOne whether the runs must not be combined
+     * @return the executions that have to run row by row instead, in this order
      */
-    void run(List<StatementRun> runs, boolean oneByOne) throws SQLException, DatabaseException {
-        if (returnsRows) {
-            runOneByOne(runs);
-        } else if (oneByOne || runs.size() == 1) {
-            runBatch(runs.stream().map(run -> encoder.of(run.arguments())).toList());
-        } else {
-            combined.run(runs.stream()
-                    .<RowToInsert>map(run -> () -> encoder.of(run.arguments()))
-                    .toList());
+    List<List<String>> runCombined(List<StatementRun> runs) throws SQLException, DatabaseException {
+        if (returnsRows || runs.size() == 1) {
+            return arguments(runs);
         }
+        return combined.run(runs.stream()
+                .<RowToInsert>map(run -> () -> encoder.of(run.arguments()))
+                .toList());
     }
 
-    /** The driver refuses statements that return rows in a batch. */
-    private void runOneByOne(List<StatementRun> runs) throws SQLException {
-        for (StatementRun run : runs) {
-            bind(prepared, 0, run.arguments());
-            checkRows(AffectedRows.of(prepared, prepared.execute()));
-        }
+    List<List<String>> arguments(List<StatementRun> runs) {
+        return runs.stream().map(run -> encoder.of(run.arguments())).toList();
     }
 
     /** Executes the statement as it was configured, for each list of arguments. */
-    void runBatch(List<List<String>> executions) throws SQLException {
-        runBatch(prepared, executions);
+    void runEach(List<List<String>> executions) throws SQLException {
+        if (!returnsRows) {
+            runBatch(prepared, executions);
+            return;
+        }
+        // the driver refuses statements that return rows in a batch
+        for (List<String> arguments : executions) {
+            bind(prepared, 0, arguments);
+            readResult(prepared, prepared.execute());
+        }
     }
 
     void runBatch(PreparedStatement target, List<List<String>> executions) throws SQLException {
         for (List<String> arguments : executions) {
-            bindText(target, 0, arguments);
+            bind(target, 0, arguments);
             target.addBatch();
         }
         for (int affected : target.executeBatch()) {

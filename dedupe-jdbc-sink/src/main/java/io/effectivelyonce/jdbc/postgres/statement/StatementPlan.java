@@ -161,6 +161,11 @@ final class StatementPlan {
         return sums;
     }
 
+    /** Whether adjacent executions can be less work than single ones. */
+    boolean combines() {
+        return arrays.isPresent() || sums.isPresent();
+    }
+
     StatementExplanation explanation() {
         StatementExplanation.Method method = StatementExplanation.Method.ROW_BY_ROW;
         if (copy.isPresent()) {

@@ -56,8 +56,8 @@ final class BenchmarkEnvironment implements AutoCloseable {
             BenchmarkEnvironment environment =
                     new BenchmarkEnvironment(target, new BenchmarkWorkers(stack, builds.get(0), oneWorker));
             for (String statement : target.tables()) {
- environment.execute(statement);
-}
+                environment.execute(statement);
+            }
             return environment;
         } catch (SQLException | RuntimeException e) {
             stack.close();

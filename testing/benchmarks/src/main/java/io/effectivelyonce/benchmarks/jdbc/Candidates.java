@@ -1,7 +1,5 @@
 package io.effectivelyonce.benchmarks.jdbc;
 
-import java.util.stream.IntStream;
-import java.util.stream.Collectors;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.effectivelyonce.benchmarks.jdbc.JdbcBench.Length;
 import io.effectivelyonce.benchmarks.jdbc.OrderEvents.Form;
@@ -12,6 +10,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** All candidates. Those of one comparison are next to each other, because the speed of the machine changes over time. */
 final class Candidates {

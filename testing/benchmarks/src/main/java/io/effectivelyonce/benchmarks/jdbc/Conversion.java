@@ -1,8 +1,7 @@
 package io.effectivelyonce.benchmarks.jdbc;
 
-import java.util.Optional;
 import io.effectivelyonce.benchmarks.BareConsumer;
-import io.effectivelyonce.benchmarks.jdbc.OrderEvents.Form;
+import java.util.Optional;
 
 /** The upper limit of one task: only the worker's converter, without a database. */
 record Conversion(String name, Topic topic) implements Candidate {

@@ -4,7 +4,6 @@ import io.effectivelyonce.benchmarks.BenchmarkOptions;
 import io.effectivelyonce.benchmarks.Build;
 import io.effectivelyonce.benchmarks.FlameGraph;
 import io.effectivelyonce.benchmarks.Report;
-import io.effectivelyonce.benchmarks.jdbc.OrderEvents.Form;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -141,12 +140,15 @@ public final class JdbcBench implements Callable<Integer> {
         figures.computeIfAbsent(candidate, name -> new ArrayList<>()).add(figure);
     }
 
-    private Map<String, List<Double>> run(BenchmarkEnvironment environment, List<Candidate> chosen, Length length, long claims)
-            throws Exception {
+    private Map<String, List<Double>> run(
+            BenchmarkEnvironment environment, List<Candidate> chosen, Length length, long claims) throws Exception {
         List<Candidate> candidates = new ArrayList<>(chosen);
         FullClaims.fill(
                 environment, claims, candidates.stream().map(Candidate::name).toList()::contains);
-        candidates.stream().flatMap(each -> each.source().stream()).distinct().forEach(topic -> topic.fill(environment));
+        candidates.stream()
+                .flatMap(each -> each.source().stream())
+                .distinct()
+                .forEach(topic -> topic.fill(environment));
         warmUp(environment, candidates, warming == null ? length.warming() : warming);
         warm = Instant.now();
         Map<String, List<Double>> rates = new LinkedHashMap<>();

@@ -33,7 +33,8 @@ final class Ratios {
         for (String away : List.of("", "-1ms")) {
             String ending = "_vs_plain" + away.replace('-', '_');
             report.ratio("stock_with_guard" + ending, "ours-stock-with-guard" + away, "ours-order-and-stock" + away);
-            report.ratio("stock_with_trigger" + ending, "ours-stock-with-trigger" + away, "ours-order-and-stock" + away);
+            report.ratio(
+                    "stock_with_trigger" + ending, "ours-stock-with-trigger" + away, "ours-order-and-stock" + away);
         }
         report.ratio("order_and_stock_1ms_vs_near", "ours-order-and-stock-1ms", "ours-order-and-stock");
         report.ratio("order_and_upsert_1ms_vs_near", "ours-order-and-upsert-1ms", "ours-order-and-upsert");

@@ -1,0 +1,94 @@
+package io.effectivelyonce.jdbc.postgres.statement;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.effectivelyonce.jdbc.comparison.Case;
+import io.effectivelyonce.jdbc.comparison.Comparison;
+import io.effectivelyonce.jdbc.comparison.Events;
+import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.sink.testing.LogCapture;
+import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What the log and the preview say about the speed of statements is what the server sees. */
+class AdviceIT {
+    private static final int EVENTS = Comparison.BATCH;
+    private static final int KEYS = 12;
+    private static final String INSERT = "all: insert into orders values (:n)";
+
+    @RegisterExtension
+    static final PostgresExtension postgres = new PostgresExtension();
+
+    /** Writes one batch, and returns the log. */
+    private static String write(String... lines) {
+        return LogCapture.during(() -> {
+            try (SinkTaskHarness task = new Comparison(postgres).start(new Case(List.of(lines)), EVENTS)) {
+                task.write(Events.forStatements(EVENTS));
+            }
+        });
+    }
+
+    private static int number(String query) {
+        return Integer.parseInt(postgres.rows(query).get(0));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "n = n + :q | summed first | " + KEYS,
+                "n = n + :q, note = now() | summed first | " + KEYS,
+                "n = n + :q, note = :text | summed only while the executions on a row have the same :value.text. | "
+                        + EVENTS,
+                "n = n + :q, note = clock_timestamp() | Its amounts can't be summed | " + EVENTS
+            })
+    void amountsAreSummedIfTheLogSaysSo(String assignments, String said, int updates) {
+        String log = write("all: update stock set " + assignments + " where k = :k");
+
+        assertThat(log).contains(said);
+        assertThat(log.contains("summed first")).isEqualTo(updates == KEYS);
+        assertThat(number("SELECT (ctid::text::point)[1]::int FROM stock ORDER BY ctid DESC LIMIT 1"))
+                .as("versions of rows")
+                .isEqualTo(KEYS + updates);
+    }
+
+    @Test
+    void theAdvisedOrderMakesOneCommandOfTheInserts() {
+        String update = "all: update stock set n = (select n + 1) where k = :k";
+        String commands = "SELECT count(DISTINCT cmin::text) FROM orders";
+
+        assertThat(write(INSERT, update))
+                .contains(
+                        "if no statement depends on what another wrote for an earlier event, set batch.order=statement.");
+        assertThat(number(commands)).isEqualTo(EVENTS);
+
+        assertThat(write(INSERT, update, "set: batch.order=statement")).doesNotContain("set batch.order");
+        assertThat(number(commands)).isOne();
+    }
+
+    @Test
+    void noOrderIsAdvisedThatWouldGainNothing() {
+        assertThat(write(INSERT + " returning n", "all: update stock set n = (select n + 1) where k = :k"))
+                .contains("is sent row by row")
+                .doesNotContain("set batch.order");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"auto | select pg_notify('changed', '') | never", "always | select 1 | auto"})
+    void theAdvisedOptionMakesOneTransactionOfTheEvents(String configured, String sql, String advised) {
+        String transactions = "SELECT count(DISTINCT xmin::text) FROM orders";
+
+        assertThat(write(INSERT, "all: " + sql, "set: transaction.per.event=" + configured))
+                .contains("If the result is also right in a shared transaction, set transaction.per.event=" + advised);
+        assertThat(number(transactions)).isEqualTo(EVENTS);
+
+        write(INSERT, "all: " + sql, "set: transaction.per.event=" + advised);
+        assertThat(number(transactions)).isOne();
+    }
+}

@@ -1,0 +1,116 @@
+package io.effectivelyonce.jdbc.postgres.statement;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.effectivelyonce.jdbc.comparison.Case;
+import io.effectivelyonce.jdbc.comparison.Comparison;
+import io.effectivelyonce.jdbc.comparison.Events;
+import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
+import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Executions in the server's loop have the result of the events one by one. {@code -Dseed} tries other events. */
+class ServerLoopIT {
+    /** The arguments of a loop with at least one execution, in the server's log. */
+    private static final Pattern LOOP = Pattern.compile("(?i)parameters: \\$1 = '\\{[0-9].*,end}'");
+
+    private static final String UPDATE = "update stock set n = n * 2 % 1000 + :q where k = :k";
+
+    @RegisterExtension
+    static final PostgresExtension postgres = new PostgresExtension();
+
+    private long loopsBefore;
+
+    static Stream<Case> cases() {
+        return Case.in("/server-loop.txt");
+    }
+
+    @BeforeEach
+    void logStatements() throws IOException {
+        postgres.run("ALTER DATABASE " + postgres.name() + " SET log_statement = 'all'");
+        loopsBefore = loops();
+    }
+
+    private long loops() throws IOException {
+        return LOOP.matcher(Files.readString(postgres.server().log())).results().count() - loopsBefore;
+    }
+
+    private static void compare(String... lines) {
+        new Comparison(postgres).check(new Case(List.of(lines)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("cases")
+    void theResultIsThatOfTheEventsOneByOne(Case given) throws IOException {
+        new Comparison(postgres).check(given);
+
+        assertThat(loops()).isPositive();
+    }
+
+    @Test
+    void whatWouldNoticeTheBlockRunsWithoutIt() throws IOException {
+        compare(
+                "given: alter table orders alter note set default position('LOOP' in current_query())",
+                "all: insert into orders values (:n, :k)",
+                "all: " + UPDATE,
+                "log: It can't run in a loop on the server, because the default of orders.note uses current_query.");
+        compare(
+                "all: update stock set n = 1 from (select :k::int as loop) s where k = s.loop returning 1",
+                "log: because the server refuses the DO block with SQLSTATE 42");
+
+        assertThat(loops()).isZero();
+    }
+
+    @Test
+    void aRoleThatMayCreateNothingGetsTheLoopAndWithoutTheLanguageDoesWithout() throws IOException {
+        try (SinkTaskHarness owner = new Comparison(postgres).start(new Case(List.of("all: " + UPDATE)), 1)) {
+            owner.write(Events.forStatements(1));
+        }
+        postgres.run("CREATE ROLE looper LOGIN PASSWORD 'secret'; GRANT USAGE ON SCHEMA public TO looper;"
+                + " GRANT SELECT, INSERT, UPDATE ON ALL TABLES IN SCHEMA public TO looper;"
+                + " REVOKE TEMPORARY ON DATABASE " + postgres.name() + " FROM PUBLIC");
+
+        writeAsLooper("first");
+        assertThat(loops()).isOne();
+
+        postgres.run("REVOKE USAGE ON LANGUAGE plpgsql FROM PUBLIC");
+        writeAsLooper("second");
+        assertThat(loops()).isOne();
+        assertThat(postgres.rows("SELECT sum(moves) FROM stock")).containsExactly("200");
+    }
+
+    private static void writeAsLooper(String consumer) {
+        try (SinkTaskHarness task = JdbcSinkProperties.oneStatement(postgres)
+                .set("statements.one.sql", "update stock set moves = moves + 1 where k = :k returning k")
+                .set("connection.user", "looper")
+                .set("connection.password", "secret")
+                .set("dedupe.consumer", consumer)
+                .set("batch.size", "100")
+                .set("linger.ms", "2000")
+                .start()) {
+            task.write(Events.forStatements(100));
+        }
+    }
+
+    @Test
+    void theStatementTimeoutIsNotUsedUpByManyExecutions() throws IOException {
+        postgres.run("ALTER DATABASE " + postgres.name() + " SET statement_timeout = '2s'");
+        Case slow = new Case(List.of("all: insert into orders select :n from pg_sleep(0.04)"));
+        try (SinkTaskHarness task = new Comparison(postgres).start(slow, 60)) {
+            task.write(Events.forStatements(60));
+        }
+
+        assertThat(postgres.count("orders")).isEqualTo(60);
+        assertThat(loops()).isGreaterThanOrEqualTo(20);
+    }
+}
