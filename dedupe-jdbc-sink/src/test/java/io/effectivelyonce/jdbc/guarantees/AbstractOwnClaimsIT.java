@@ -8,8 +8,9 @@ import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** A team comes with the table of a consumer that it has written itself. */
+/** A team comes with the table of a consumer that it has written itself, or finds that its ids are no UUIDs. */
 abstract class AbstractOwnClaimsIT extends SuitePart {
     AbstractOwnClaimsIT(ServerUnderTest server) {
         super(server);
@@ -36,6 +37,29 @@ abstract class AbstractOwnClaimsIT extends SuitePart {
         }
         assertThat(balance()).isEqualTo("1");
         assertThat(db.count("processed_events_old")).isOne();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theAdviceForTextIdsKeepsTheClaimsOfAConsumerThatHasWritten(boolean retention) {
+        JdbcSinkProperties setup = retention ? keepingTenDays() : server.counting();
+        try (SinkTaskHarness task = setup.start()) {
+            task.write(paidDaysAgo(0, 0, 1));
+        }
+        String problem = setup.set("event.id.type", "text").problems().get("dedupe.table.name").get(0);
+        assertThat(problem).contains("set dedupe.table.name=processed_events_text.");
+
+        db.run(problem.substring(problem.indexOf("run: ") + "run: ".length()));
+        setup.set("dedupe.table.name", "processed_events_text");
+
+        assertThat(setup.problems()).isEmpty();
+        if (retention) {
+            assertThat(db.count("processed_events_text_horizon")).isOne();
+        }
+        try (SinkTaskHarness task = setup.start()) {
+            task.write(paidDaysAgo(0, 0, 1), paidDaysAgo(1, 1, 1));
+        }
+        assertThat(balance()).isEqualTo("2");
     }
 
     @Test

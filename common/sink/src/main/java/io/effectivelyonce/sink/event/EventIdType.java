@@ -13,8 +13,7 @@ public enum EventIdType {
             return UuidParser.parse(text)
                     .map(EventId.OfUuid::new)
                     .orElseThrow(() -> new RecordException("the event id is not a UUID (its length is " + text.length()
-                            + "): have the producer write one, or set event.id.type=text, in the JDBC sink with another"
-                            + " dedupe.table.name"));
+                            + "): have the producer write one, or set event.id.type=text"));
         }
 
         @Override

@@ -9,6 +9,7 @@ import io.effectivelyonce.sink.event.EventIdType;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 
 /** The server commits each statement, so the new table gets its name only when it has all claims. */
 final class MySqlClaimsMigration extends ClaimsMigration {
@@ -28,6 +29,17 @@ final class MySqlClaimsMigration extends ClaimsMigration {
     }
 
     @Override
+    protected Optional<String> uuidAsText(Column id) {
+        return Optional.of("lower(insert(insert(insert(insert(hex(event_id), 21, 0, '-'), 17, 0, '-'), 13, 0, '-'), 9, 0, '-'))")
+                .filter(text -> id.type().equals("binary(16)"));
+    }
+
+    @Override
+    protected String consumerLiteral() {
+        return "'" + config.consumer().replace("\\", "\\\\").replace("'", "''") + "'";
+    }
+
+    @Override
     protected String sql(Column id, String definition) {
         String table = config.table().sql();
         TableName filled = config.table().with("_new");
@@ -36,7 +48,7 @@ final class MySqlClaimsMigration extends ClaimsMigration {
                 ? "unhex(replace(" + column + ", '-', ''))"
                 : "convert(" + column + " USING " + (id.type().contains("binary") ? "binary" : "utf8mb4") + ")";
         return definition.replace(table + " (", filled.sql() + " (") + "; "
-                + copy(config.table(), filled, config.consumer().replace("\\", "\\\\"), ids)
+                + copy(config.table(), filled, ids)
                 + "; RENAME TABLE " + table + " TO " + old().sql() + ", " + filled.sql() + " TO " + table;
     }
 }

@@ -7,6 +7,7 @@ import io.effectivelyonce.postgres.SqlIdentifier;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 
 /** Replaces the table in one transaction. */
 final class PostgresClaimsMigration extends ClaimsMigration {
@@ -26,12 +27,22 @@ final class PostgresClaimsMigration extends ClaimsMigration {
     }
 
     @Override
+    protected Optional<String> uuidAsText(Column id) {
+        return Optional.of("event_id::text").filter(text -> id.type().equals("uuid"));
+    }
+
+    @Override
+    protected String consumerLiteral() {
+        return "'" + config.consumer().replace("'", "''") + "'";
+    }
+
+    @Override
     protected String sql(Column id, String definition) {
         String ids =
                 SqlIdentifier.quoted(id.name()) + "::text::" + config.type().columnType();
         List<String> old = old().parts();
         return "BEGIN; ALTER TABLE " + config.table().sql() + " RENAME TO "
                 + SqlIdentifier.quoted(old.get(old.size() - 1)) + "; " + definition + "; "
-                + copy(old(), config.table(), config.consumer(), ids) + "; COMMIT";
+                + copy(old(), config.table(), ids) + "; COMMIT";
     }
 }
