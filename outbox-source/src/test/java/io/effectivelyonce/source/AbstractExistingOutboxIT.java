@@ -294,15 +294,16 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
     }
 
     @Test
-    void serialEventIdsGetAWarningWhoseRemedyGivesEachWaitingAndNewRowAUuid() throws Exception {
+    void serialEventIdsGetAWarningWhoseRemedyGivesEachRowAUuid() throws Exception {
         run("""
                 create table outbox_event (id {serial} primary key, aggregateid text, aggregatetype text, payload text,
                   created_at {time}, published_at {time});
-                insert into outbox_event (payload) values ('a'), ('b')""");
+                insert into outbox_event (payload, published_at) values ('a', now()), ('b', null)""");
         String[] options = follow("out of order", "transforms.outbox.type", ROUTER);
         assertThat(options).endsWith("order.column", "id");
 
         options = follow("given out again", options);
+        run("update outbox_event set published_at = null");
         run("insert into outbox_event (payload) values ('c')");
 
         assertThat(notes(options)).noneMatch(note -> note.contains("given out again") || note.contains("out of order"));
@@ -321,7 +322,7 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
         List<String> chosen = new ArrayList<>(notes(options));
         chosen.removeIf(note -> !note.contains(words));
         assertThat(chosen).hasSize(1);
-        Pattern.compile("Run: (.+?)(, which|$)")
+        Pattern.compile("Run: (.+)")
                 .matcher(chosen.get(0))
                 .results()
                 .forEach(found -> database.run(found.group(1)));

@@ -37,7 +37,7 @@ abstract class SourceFixture {
     final List<String> advice(String... options) {
         return notes(options).stream()
                 .flatMap(text ->
-                        Pattern.compile("Run: (.+?)(, which|$)").matcher(text).results())
+                        Pattern.compile("Run: (.+)").matcher(text).results())
                 .map(found -> found.group(1))
                 .toList();
     }

@@ -16,10 +16,13 @@ record MySqlAdvice(OutboxTable<MySqlColumn> table, Indexes indexes, boolean dele
             + " UPDATE %1$s JOIN (SELECT %3$s, row_number() OVER (ORDER BY %4$s) AS __n FROM %1$s WHERE %5$s) numbered"
             + " USING (%3$s) SET %2$s = -cast(__n AS signed)";
 
-    /** With a binary log, MySQL refuses to add a column whose default differs for each row. */
+    /**
+     * With a binary log, MySQL refuses to add a column whose default differs for each row. Rows that don't wait get an id too, because one
+     * that is set to wait again would stop the task without it.
+     */
     private static final String ADD_UUID =
             "ALTER TABLE %1$s ADD %2$s char(36); ALTER TABLE %1$s MODIFY %2$s char(36) DEFAULT (uuid());"
-                    + " UPDATE %1$s SET %2$s = uuid() WHERE %2$s IS NULL AND %3$s";
+                    + " UPDATE %1$s SET %2$s = uuid() WHERE %2$s IS NULL";
 
     @Override
     public String addSerial(String column) {
@@ -37,7 +40,7 @@ record MySqlAdvice(OutboxTable<MySqlColumn> table, Indexes indexes, boolean dele
 
     @Override
     public String addUuid(String column) {
-        return ADD_UUID.formatted(table.name().sql(), column, table.rows().pending());
+        return ADD_UUID.formatted(table.name().sql(), column);
     }
 
     @Override
