@@ -94,7 +94,9 @@ public final class WorkerConfig {
                 .findFirst()
                 .ifPresent(reference -> {
                     throw new CommandException(reference.group() + " in " + key
-                            + " has no value here; give --worker-config, and the worker's environment and files");
+                            + " has no value here; "
+                            + (given ? "" : "give --worker-config, and ")
+                            + "export all variables that the worker has, or run this where its files are");
                 }));
         return resolved;
     }
