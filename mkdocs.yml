@@ -47,6 +47,9 @@ nav:
       - getting-started/guarantees.md
       - getting-started/worked-example.md
   - Guides:
+      - Whole pipelines:
+          - guides/outbox-to-email.md
+          - guides/kafka-to-kafka.md
       - Outbox:
           - guides/outbox-recipe.md
           - guides/polling-outbox.md
@@ -59,7 +62,6 @@ nav:
           - guides/jdbc-table-mode.md
           - guides/jdbc-batches.md
           - guides/change-capture.md
-          - guides/kafka-to-kafka.md
           - guides/mysql.md
           - guides/cloud-databases.md
       - guides/elasticsearch-sink.md
@@ -113,6 +115,7 @@ nav:
       - reference/http-responses.md
       - reference/sqlstates.md
       - reference/eventrouter-differences.md
+      - reference/stored-data.md
       - compatibility.md
   - Contributing:
       - contributing/README.md

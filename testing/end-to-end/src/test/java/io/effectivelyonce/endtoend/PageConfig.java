@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 /** A connector's configuration from a page of the manual. */
 record PageConfig(String name, Map<String, String> options) {
     private static final Pattern BLOCK = Pattern.compile("```json\n(.*?)```", Pattern.DOTALL);
+    private static final Pattern OUTPUT = Pattern.compile("```text\n(.*?)```", Pattern.DOTALL);
 
     /** All complete configurations of a page, in their order. */
     static List<PageConfig> of(String page) throws IOException {
@@ -44,6 +45,20 @@ record PageConfig(String name, Map<String, String> options) {
 
     static String text(String page) throws IOException {
         return Files.readString(Checkout.find().root().resolve("docs").resolve(page));
+    }
+
+    /** The first output that a page shows. */
+    static String output(String page) throws IOException {
+        return OUTPUT.matcher(text(page)).results().findFirst().orElseThrow().group(1);
+    }
+
+    /** The rows of a table as psql or MySQL's client prints it, each with spaces between its values. */
+    static List<String> rows(String printed) {
+        return printed.lines()
+                .filter(line -> line.contains("|"))
+                .skip(1)
+                .map(line -> line.replaceAll("[ |]+", " ").strip())
+                .toList();
     }
 
     /** The same configuration with the addresses of the test's servers. */

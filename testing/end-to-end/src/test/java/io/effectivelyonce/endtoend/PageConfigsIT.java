@@ -66,15 +66,15 @@ class PageConfigsIT {
     void statementsWriteAnInvoiceAndTakeFromTheStockOnce() throws Exception {
         Database shop =
                 database("page_statements", sql("guides/jdbc-statements.md").get(0));
-        pipeline.stack().kafka().createTopic("orders", 1);
+        pipeline.stack().kafka().createTopic("shop-orders", 1);
         String order = "{\"orderId\": \"%s\", \"customer\": \"ann\", \"totalCents\": 3980,"
                 + " \"lines\": [{\"sku\": \"lamp\", \"quantity\": 2}]}";
-        send("orders", "o-1", order.formatted("o-1"), id());
+        send("shop-orders", "o-1", order.formatted("o-1"), id());
 
         String sink = register(PageConfig.of("guides/jdbc-statements.md").get(0).at(shop.jdbcUrl(), pipeline));
-        awaitRows(shop, "select quantity from stock", "8");
+        awaitPrinted(shop, "select * from invoices, stock", "guides/jdbc-statements.md");
         readAgain(sink);
-        send("orders", "o-2", order.formatted("o-2"), id());
+        send("shop-orders", "o-2", order.formatted("o-2"), id());
 
         awaitRows(shop, "select quantity from stock", "6");
         awaitRows(shop, "select order_id from invoices order by 1", "o-1", "o-2");
@@ -84,7 +84,7 @@ class PageConfigsIT {
     void anOrderThatComesTwiceCountsOnceOnTheTopicOfTotals() throws Exception {
         String page = "guides/kafka-to-kafka.md";
         Database shop = database("page_totals", sql(page).get(0));
-        String topic = "orders-to-count";
+        String topic = "orders";
         pipeline.stack().kafka().createTopic(topic, 1);
         String order = "{\"customer\": \"ann\", \"totalCents\": %d}";
         Map.Entry<String, String> repeated = id();
@@ -93,9 +93,7 @@ class PageConfigsIT {
         send(topic, "ann", order.formatted(20), id());
 
         for (PageConfig printed : PageConfig.of(page)) {
-            PageConfig config = printed.at(shop.jdbcUrl(), pipeline);
-            config.options().replace("topics", topic);
-            register(config);
+            register(printed.at(shop.jdbcUrl(), pipeline));
         }
 
         awaitRows(shop, "select count(*) || ' of ' || count(published_at) from stats_outbox", "2 of 2");
@@ -147,7 +145,7 @@ class PageConfigsIT {
             send(name, null, "{\"orderId\": \"order-1\", \"amount\": 42.50}");
 
             register(new PageConfig(name, options));
-            awaitRows(shop, "select * from invoices", "order-1 42.50");
+            awaitPrinted(shop, "select * from invoices", "guides/mysql.md");
             readAgain(name);
             send(name, null, "{\"orderId\": \"order-2\", \"amount\": 1}");
 
@@ -164,7 +162,7 @@ class PageConfigsIT {
         send("customers", "c-1", "{\"city\": \"Chur\"}", id(), version(2));
 
         String sink = register(PageConfig.of("guides/jdbc-table-mode.md").get(0).at(shop.jdbcUrl(), pipeline));
-        awaitRows(shop, "select concat_ws(' ', name, city, version) from customers", "Ann Basel 3");
+        awaitPrinted(shop, "select * from customers", "guides/jdbc-table-mode.md");
         readAgain(sink);
         send("customers", "c-2", "{\"name\": \"Bob\"}", id(), version(1));
         awaitRows(
@@ -185,6 +183,8 @@ class PageConfigsIT {
                 .get(0)
                 .at(pipeline.stack().elasticsearch().url(), pipeline));
         awaitCents("books", "emma", 1490);
+        assertThat(search.request("GET", "/books/_doc/emma?filter_path=_version,_source"))
+                .hasToString(PageConfig.output("guides/elasticsearch-sink.md").strip());
         readAgain(sink);
         send("books", "last", "{\"title\": \"Last\", \"cents\": 1}", version(1));
         awaitCents("books", "last", 1);
@@ -212,8 +212,8 @@ class PageConfigsIT {
                         pipeline.stack().kafka().bootstrapServers(), "page.order")
                 .records(1)
                 .get(0);
-        assertThat(text(event.key())).isEqualTo("o-1");
-        assertThat(text(event.value())).contains("\"totalCents\": 3980");
+        assertThat(text(event.key()) + "\t" + text(event.value()) + "\n")
+                .isEqualTo(PageConfig.output("guides/outbox-recipe.md"));
         assertThat(text(event.headers().lastHeader("eventType").value())).isEqualTo("OrderPaid");
         assertThat(text(event.headers().lastHeader("id").value())).hasSize(36);
     }
@@ -448,6 +448,10 @@ class PageConfigsIT {
         await().atMost(LIMIT)
                 .ignoreExceptions()
                 .untilAsserted(() -> assertThat(database.rows(query)).containsExactly(expected));
+    }
+
+    private static void awaitPrinted(Database database, String query, String page) throws IOException {
+        awaitRows(database, query, PageConfig.rows(PageConfig.output(page)).toArray(String[]::new));
     }
 
     private void awaitCents(String index, String id, int cents) {
