@@ -322,10 +322,7 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
         List<String> chosen = new ArrayList<>(notes(options));
         chosen.removeIf(note -> !note.contains(words));
         assertThat(chosen).hasSize(1);
-        Pattern.compile("Run: (.+)")
-                .matcher(chosen.get(0))
-                .results()
-                .forEach(found -> database.run(found.group(1)));
+        Pattern.compile("Run: (.+)").matcher(chosen.get(0)).results().forEach(found -> database.run(found.group(1)));
         Matcher option = Pattern.compile("Set ([\\w.]+)=(\\w+)").matcher(chosen.get(0));
         assertThat(option.find()).isTrue();
         return with(options, option.group(1), option.group(2));

@@ -36,8 +36,7 @@ abstract class SourceFixture {
     /** The statements that validation recommends. */
     final List<String> advice(String... options) {
         return notes(options).stream()
-                .flatMap(text ->
-                        Pattern.compile("Run: (.+)").matcher(text).results())
+                .flatMap(text -> Pattern.compile("Run: (.+)").matcher(text).results())
                 .map(found -> found.group(1))
                 .toList();
     }

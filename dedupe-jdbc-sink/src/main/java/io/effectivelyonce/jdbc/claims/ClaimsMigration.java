@@ -87,8 +87,10 @@ public abstract class ClaimsMigration {
                     + consumerLiteral() + ", max(forgotten_before) FROM " + oldCutoff + " WHERE consumer IN ('', "
                     + consumerLiteral() + ") HAVING count(*) > 0";
         }
-        return "For text ids set " + DedupeOptions.TABLE + "=" + to + ". If this connector has run before, first stop it"
-                + " and copy its claims, which then match only UUIDs in lower case with dashes. As its user, run: " + sql;
+        return "For text ids set " + DedupeOptions.TABLE + "=" + to
+                + ". If this connector has run before, first stop it"
+                + " and copy its claims, which then match only UUIDs in lower case with dashes. As its user, run: "
+                + sql;
     }
 
     protected TableName old() {

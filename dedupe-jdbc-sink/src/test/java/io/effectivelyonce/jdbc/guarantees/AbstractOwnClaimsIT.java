@@ -46,7 +46,10 @@ abstract class AbstractOwnClaimsIT extends SuitePart {
         try (SinkTaskHarness task = setup.start()) {
             task.write(paidDaysAgo(0, 0, 1));
         }
-        String problem = setup.set("event.id.type", "text").problems().get("dedupe.table.name").get(0);
+        String problem = setup.set("event.id.type", "text")
+                .problems()
+                .get("dedupe.table.name")
+                .get(0);
         assertThat(problem).contains("set dedupe.table.name=processed_events_text.");
 
         db.run(problem.substring(problem.indexOf("run: ") + "run: ".length()));

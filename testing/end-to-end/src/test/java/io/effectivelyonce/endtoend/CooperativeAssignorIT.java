@@ -45,14 +45,16 @@ class CooperativeAssignorIT {
         Map<String, String> config = LineSink.config(pipeline, NAME, NAME, NAME);
         config.put("consumer.override.partition.assignment.strategy", CooperativeStickyAssignor.class.getName());
         config.put("consumer.override.heartbeat.interval.ms", "200");
-        Map<String, Object> kafka = Map.of("bootstrap.servers", pipeline.stack().kafka().bootstrapServers());
+        Map<String, Object> kafka =
+                Map.of("bootstrap.servers", pipeline.stack().kafka().bootstrapServers());
         try (Admin admin = Admin.create(kafka);
                 KafkaProducer<String, String> producer =
                         new KafkaProducer<>(kafka, new StringSerializer(), new StringSerializer())) {
             pipeline.rest().put(NAME, config);
             sendUntilShared(producer, admin, 1);
 
-            // A member that joins takes partitions from the task, which keeps the others and gets them all when it leaves.
+            // A member that joins takes partitions from the task, which keeps the others and gets them all when it
+            // leaves.
             config.put("name", NAME + "-second");
             config.put("dedupe.consumer", NAME);
             config.put("consumer.override.group.id", "connect-" + NAME);
@@ -78,7 +80,8 @@ class CooperativeAssignorIT {
             return group.partitionAssignor().equals("cooperative-sticky")
                     && group.members().size() == members
                     && group.members().stream()
-                            .allMatch(member -> member.assignment().topicPartitions().size() == PARTITIONS / members);
+                            .allMatch(member ->
+                                    member.assignment().topicPartitions().size() == PARTITIONS / members);
         });
         send(producer);
         await().atMost(LIMIT).until(() -> rows().size() >= sent);

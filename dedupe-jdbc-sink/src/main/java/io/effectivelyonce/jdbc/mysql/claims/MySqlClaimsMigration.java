@@ -30,7 +30,8 @@ final class MySqlClaimsMigration extends ClaimsMigration {
 
     @Override
     protected Optional<String> uuidAsText(Column id) {
-        return Optional.of("lower(insert(insert(insert(insert(hex(event_id), 21, 0, '-'), 17, 0, '-'), 13, 0, '-'), 9, 0, '-'))")
+        return Optional.of(
+                        "lower(insert(insert(insert(insert(hex(event_id), 21, 0, '-'), 17, 0, '-'), 13, 0, '-'), 9, 0, '-'))")
                 .filter(text -> id.type().equals("binary(16)"));
     }
 
