@@ -28,6 +28,26 @@ class RunbookCommandsIT extends AbstractCommandIT {
     }
 
     @Test
+    void aTransformInACopyOfTheConfigurationRepairsDeadLetters() throws Exception {
+        jdbcSink();
+        useQueue();
+        send("k1", "{\"sum\":1}");
+        send("k2", "{\"sum\":2}");
+        deploy();
+        awaitStatus("idle", "open dead letters: 2");
+        set(
+                "transforms=repair",
+                "transforms.repair.type=org.apache.kafka.connect.transforms.ReplaceField$Value",
+                "transforms.repair.renames=sum:amount");
+
+        run(printed("redrive", "redrive repair.json").replace("repair.json", configFile()))
+                .exits(0);
+
+        assertThat(amounts()).containsExactly("1", "2");
+        run("dead-letters list NAME").exits(0);
+    }
+
+    @Test
     void theRecordThatStoppedATaskIsSkippedAndAppliedLater() throws Exception {
         jdbcSink();
         pay(1, 701, 2);
