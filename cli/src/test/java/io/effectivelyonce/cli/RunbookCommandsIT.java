@@ -81,7 +81,9 @@ class RunbookCommandsIT extends AbstractCommandIT {
             deploy();
             awaitStatus("failed");
             run("unknown list NAME").exits(1).hides("amount");
-            run(printed("unknown-requests", "list")).exits(1).prints("amount=701&key=" + stack.secret("token"));
+            run(printed("unknown-requests", "list") + " --values")
+                    .exits(1)
+                    .prints("amount=701&key=" + stack.secret("token"));
 
             run(printed("unknown-requests", "decide")).exits(0);
 
