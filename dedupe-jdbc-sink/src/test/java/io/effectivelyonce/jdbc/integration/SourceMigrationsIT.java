@@ -4,6 +4,9 @@ import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.testing.LogCapture;
@@ -83,22 +86,43 @@ class SourceMigrationsIT {
         }
     }
 
+    @Test
+    void aSinkThatMayNotWidenWaitsAndNamesTheStatement() {
+        assertThat(widenByHand("false", "orders"))
+                .contains("auto.evolve is false", "with: ALTER TABLE public.orders ALTER COLUMN \"zip\" TYPE text");
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"false", "true"})
-    void aSinkThatMayNotOrCannotWidenWaitsAndNamesTheStatement(String evolve) {
-        String alter = "ALTER TABLE public.orders ALTER COLUMN \"zip\" TYPE text";
-        postgres.run("CREATE VIEW zips AS SELECT zip FROM orders");
+    @CsvSource({"false, orders, auto.evolve is false", "true, orders, used by a view", "false, shown, auto.evolve is false"})
+    void theAdviceForAColumnUnderViewsWorksAndRestoresThem(String evolve, String target, String reason) {
+        postgres.run("""
+                CREATE VIEW shown WITH (security_barrier) AS SELECT * FROM orders;
+                CREATE MATERIALIZED VIEW "Zips" AS SELECT o.zip, 'a;  b' AS note FROM shown JOIN orders o USING (id);
+                CREATE INDEX ON "Zips" (zip); COMMENT ON COLUMN shown.zip IS 'it''s short'; COMMENT ON VIEW shown IS 'all';
+                GRANT SELECT ON shown TO PUBLIC; ALTER TABLE "Zips" OWNER TO pg_read_all_data""");
+        String views = "SELECT relname, relowner, relacl, reloptions, relhasindex, pg_get_viewdef(oid), obj_description(oid),"
+                + " col_description(oid, 2) FROM pg_class WHERE relname IN ('shown', 'Zips') ORDER BY 1";
+        List<String> before = postgres.rows(views);
+
+        assertThat(widenByHand(evolve, target)).contains(reason);
+        assertThat(postgres.rows(views)).isEqualTo(before);
+    }
+
+    /** Runs the SQL that the log advises, and returns the log. */
+    private String widenByHand(String evolve, String target) {
+        Pattern advice = Pattern.compile("(?s)widen it with: (BEGIN;.*?COMMIT|ALTER .*? TYPE text)");
         try (LogCapture log = new LogCapture();
                 SinkTaskHarness task = SourceRows.sink(postgres, "orders")
+                        .set("table.name.format", target)
                         .set("auto.evolve", evolve)
                         .start()) {
             task.put(orders.put(1, "zip", "01067")).awaitWaiting();
-            await().until(() -> log.text().contains(alter));
-            assertThat(log.text()).contains(evolve.equals("true") ? "used by a view" : "auto.evolve is false");
-            postgres.run("DROP VIEW zips; " + alter);
+            Matcher found = await().until(() -> advice.matcher(log.text()), Matcher::find);
+            postgres.run(found.group(1));
             task.awaitOutcomes();
+            assertThat(postgres.rows("SELECT zip FROM orders")).containsExactly("01067");
+            return log.text();
         }
-        assertThat(postgres.rows("SELECT zip FROM orders")).containsExactly("01067");
     }
 
     @Test

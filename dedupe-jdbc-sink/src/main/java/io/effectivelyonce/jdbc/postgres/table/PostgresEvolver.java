@@ -49,4 +49,10 @@ final class PostgresEvolver extends SchemaEvolver {
     protected void executeInUtc(Connection connection, String sql) throws SQLException {
         Sql.run(connection, "SET LOCAL TimeZone = 'UTC'; " + sql);
     }
+
+    @Override
+    protected String wideningByHand(Connection connection, TableDefinition table, String column, String type)
+            throws SQLException {
+        return ViewsOfColumn.changing(connection, table, column, type).orElse(widening(table, column, type));
+    }
 }
