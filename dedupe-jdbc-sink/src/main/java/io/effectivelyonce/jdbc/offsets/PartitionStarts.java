@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.offsets;
 
+import java.util.stream.Stream;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable.Start;
 import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PendingRecord;
@@ -118,6 +119,11 @@ public final class PartitionStarts {
     /** Whether this writer is the first to write the record's partition, for a consumer that has read other topics. */
     public boolean isAdded(PendingRecord<?> record) {
         return addedPartitions.contains(record.assignment().partition());
+    }
+
+    /** The topics that the consumer has read, if first records are stored. */
+    public Stream<String> topics() {
+        return firstRecords.keySet().stream().map(TopicPartition::topic).distinct();
     }
 
     /** Whether the claims of some partition may not cover all its records. */

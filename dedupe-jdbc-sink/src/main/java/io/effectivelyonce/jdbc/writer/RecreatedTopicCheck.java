@@ -1,5 +1,7 @@
 package io.effectivelyonce.jdbc.writer;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Set;
 import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.jdbc.config.DedupeOptions;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
@@ -19,7 +21,9 @@ import java.util.Optional;
 final class RecreatedTopicCheck {
     private final boolean needed;
     private final boolean offsetsAreVersions;
+    private final boolean hasOneTable;
     private final ReusedOffsets reused;
+    private final Set<String> checkedTopics = ConcurrentHashMap.newKeySet();
 
     RecreatedTopicCheck(JdbcSinkConfig config, TaskMetrics metrics) {
         Optional<String> clearVersions = config.table()
@@ -31,6 +35,7 @@ final class RecreatedTopicCheck {
         // the offsets of a dead letter queue are in no id or version
         this.needed = (idsAreOffsets || clearVersions.isPresent()) && !config.redrives();
         this.offsetsAreVersions = clearVersions.isPresent();
+        this.hasOneTable = config.table().filter(table -> table.tables().constant()).isPresent();
         this.reused = new ReusedOffsets("set another " + DedupeOptions.CONSUMER + clearVersions.orElse(""), metrics);
     }
 
@@ -41,8 +46,26 @@ final class RecreatedTopicCheck {
     /** Stops the task at a record that proves it. */
     void beforeWriting(List<PendingRecord<JdbcEvent>> records, PartitionStarts starts) {
         if (needed) {
-            records.forEach(record -> starts.checkFirstRecord(record, reused));
+            for (PendingRecord<JdbcEvent> record : records) {
+                starts.checkFirstRecord(record, reused);
+                if (offsetsAreVersions && checkedTopics.add(record.record().originalTopic())) {
+                    warnOfOtherTopics(record, starts);
+                }
+            }
         }
+    }
+
+    /** Topics whose names differ only before the last dot may have one table, by the name format or a transform. */
+    private void warnOfOtherTopics(PendingRecord<JdbcEvent> record, PartitionStarts starts) {
+        String own = lastPart(record.record().originalTopic());
+        List<String> topics = starts.topics().filter(topic -> hasOneTable || lastPart(topic).equals(own)).toList();
+        if (topics.size() > 1) {
+            record.event().row().ifPresent(row -> ReusedOffsets.warnOfSeveralTopics("table " + row.table(), topics));
+        }
+    }
+
+    private static String lastPart(String topic) {
+        return topic.substring(topic.lastIndexOf('.') + 1);
     }
 
     /** Warns of duplicates and stale events that seem to be new. */

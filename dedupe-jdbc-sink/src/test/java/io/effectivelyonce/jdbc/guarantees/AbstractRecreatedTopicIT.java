@@ -107,7 +107,19 @@ abstract class AbstractRecreatedTopicIT extends SuitePart {
                 .toList();
 
         assertThat(LogCapture.during(() -> write(setup, renamed, 0, 3)))
-                .contains("another topic", "set the column kafka_offset to null");
+                .containsSubsequence("records of the topics", "renamed", "another topic", "set the column kafka_offset to null");
         write(setup, madeAt(EARLIER, 0, 5), 0, 0);
+    }
+
+    @Test
+    void aTopicWithAnotherPrefixGetsAWarningEvenIfNoneOfItsRecordsLoses() {
+        JdbcSinkProperties setup = offsetsAs("versions").set("table.name.format", "${topic.table}");
+        assertThat(LogCapture.during(() -> write(setup, madeAt(EARLIER, 0, 2), 2, 0)))
+                .doesNotContain("records of the topics");
+        List<SinkRecord> renamed = madeAt(EARLIER, 2, 4).stream()
+                .map(record -> SinkRecords.at(new TopicPartition("new." + record.topic(), 0), record))
+                .toList();
+
+        assertThat(LogCapture.during(() -> write(setup.set("topics", "new.orders"), renamed, 2, 0))).contains("records of the topics [new.");
     }
 }

@@ -155,10 +155,9 @@ public final class ElasticsearchSinkConfig {
         return Selector.parse("header.`" + header.replace("\\", "\\\\").replace("`", "\\`") + "`");
     }
 
-    /** Whether offsets are the versions of documents that could come from several topics. Offsets of two topics can't be compared. */
+    /** Whether offsets are the versions of documents whose ids could occur in several topics. Offsets of two topics can't be compared. */
     public boolean comparesOffsets() {
         return hasOffsetsAsVersions()
-                && topics().size() != 1
                 && !ignoresKey()
                 && idFrom().stream().noneMatch(selector -> selector.root() == SelectorRoot.TOPIC);
     }

@@ -39,6 +39,7 @@ public final class DocumentConverter implements RecordConverter<BulkOperation> {
     private final DeleteCondition deleteWhen;
     private final Optional<Selector> routingFrom;
     private final BulkOperationSerializer writer;
+    private final boolean comparesOffsets;
     private final Optional<OffsetSource> source;
 
     private final Optional<OffsetMarks> marks;
@@ -58,7 +59,8 @@ public final class DocumentConverter implements RecordConverter<BulkOperation> {
 
         this.writer = new BulkOperationSerializer(
                 config.versionType(), config.pipeline(), config.valueFormat(), config.softDeleteField());
-        this.source = config.comparesOffsets() ? Optional.of(new OffsetSource(config)) : Optional.empty();
+        this.comparesOffsets = config.comparesOffsets();
+        this.source = comparesOffsets && config.topics().size() != 1 ? Optional.of(new OffsetSource(config)) : Optional.empty();
         this.marks = config.dependsOnOffsets() ? Optional.of(indices.offsets()) : Optional.empty();
     }
 
@@ -77,7 +79,7 @@ public final class DocumentConverter implements RecordConverter<BulkOperation> {
         }
         DocumentKey key = new DocumentKey(index.of(record), id.of(record), routing(record));
         source.ifPresent(offsets -> offsets.check(key, record));
-        marks.ifPresent(offsets -> offsets.writes(key.index(), record));
+        marks.ifPresent(offsets -> offsets.writes(key.index(), record, comparesOffsets));
         long recordVersion = version.applyAsLong(record);
         BulkOperation operation = delete
                 ? writer.delete(key, recordVersion)

@@ -1,5 +1,6 @@
 package io.effectivelyonce.elasticsearch.index;
 
+import io.effectivelyonce.sink.replay.ReusedOffsets;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -28,6 +29,9 @@ public final class OffsetMarks {
     /** For each index the partitions that had no mark before this task made one. */
     private final Map<String, Set<TopicPartition>> newPartitions = new HashMap<>();
 
+    /** The indices that get a warning once they have marks of several topics. */
+    private final Set<String> toWarnOf = new HashSet<>();
+
     /** What the task has read of a partition since its offset last went back. */
     private record Run(long from, long firstTimestamp, long to, long newest) {
         Run then(Run next) {
@@ -44,8 +48,15 @@ public final class OffsetMarks {
         }
     }
 
-    /** To be called for a record that has been {@link #read} and will be written to this index. */
-    public synchronized void writes(String index, SinkRecord record) {
+    /**
+     * To be called for a record that has been {@link #read} and will be written to this index.
+     *
+     * @param comparesOffsets whether its offset may be compared with that of another topic's record
+     */
+    public synchronized void writes(String index, SinkRecord record, boolean comparesOffsets) {
+        if (comparesOffsets && !marks.containsKey(index)) {
+            toWarnOf.add(index);
+        }
         if (record.timestamp() != null) {
             marks.computeIfAbsent(index, absent -> new HashMap<>()).putIfAbsent(partition(record), Optional.empty());
         }
@@ -85,6 +96,9 @@ public final class OffsetMarks {
             wanted.put(name, mark.json());
         }
         topics.put(index, wanted.keySet().stream().map(OffsetMarks::topic).collect(Collectors.toSet()));
+        if (topics.get(index).size() > 1 && toWarnOf.remove(index)) {
+            ReusedOffsets.warnOfSeveralTopics("index " + index, topics.get(index));
+        }
         return wanted.equals(stored)
                 ? Optional.empty()
                 : Optional.of(Map.of("_meta", VersionSourceMarker.put(meta, ENTRY, wanted)));

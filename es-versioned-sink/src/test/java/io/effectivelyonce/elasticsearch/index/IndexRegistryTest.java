@@ -296,7 +296,7 @@ class IndexRegistryTest {
         });
         SinkRecord record = SinkRecords.timestamped(1L, SinkRecords.topic("a").value("x"));
         registry.offsets().read(record);
-        registry.offsets().writes("products", record);
+        registry.offsets().writes("products", record, false);
         assertThat(registry.ensureReady("products", List.of())).isEmpty();
 
         meta.set(ofOtherTask);

@@ -1,5 +1,7 @@
 package io.effectivelyonce.sink.replay;
 
+import java.util.TreeSet;
+import java.util.Collection;
 import io.effectivelyonce.core.RepeatedWarning;
 import io.effectivelyonce.core.metrics.Metric;
 import io.effectivelyonce.core.metrics.TaskMetrics;
@@ -83,6 +85,16 @@ public final class ReusedOffsets {
                     evidence,
                     remedy);
         }
+    }
+
+    /** To be called before the first write, if offsets are the versions and these topics write, or have written, to one target. */
+    public static void warnOfSeveralTopics(String target, Collection<String> topics) {
+        LOG.warn(
+                "Offsets are the versions in {}, which may have records of the topics {}. Offsets of different topics can't be compared: if"
+                        + " the topics have a key in common, as after a change of topic.prefix, newer records can be ignored as older"
+                        + " ones. Then stop the connector, and repair it as for a recreated topic.",
+                target,
+                new TreeSet<>(topics));
     }
 
     /**
