@@ -3,6 +3,9 @@ package io.effectivelyonce.source;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.effectivelyonce.sink.testing.LogCapture;
+import org.junit.jupiter.params.provider.EnumSource;
+import io.effectivelyonce.localstack.MySqlOutage;
 import io.effectivelyonce.localstack.MySqlExtension;
 import io.effectivelyonce.localstack.mysql.MySqlVersion;
 import io.effectivelyonce.localstack.proxy.TcpProxy;
@@ -280,6 +283,25 @@ abstract class AbstractMySqlSourceIT extends AbstractSourceIT {
         assertThat(tableProblem()).contains(message);
         try (SourceHarness source = start()) {
             assertThatThrownBy(source::poll).hasMessageContaining(message);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(MySqlOutage.Kind.class)
+    void aTaskThatStartsDuringAnOutageWaits(MySqlOutage.Kind kind) throws Exception {
+        insert("a");
+        try (LogCapture log = new LogCapture();
+                MySqlOutage outage = new MySqlOutage(database, kind);
+                SourceHarness source = start(
+                        "connection.url", url(outage.port()),
+                        "connection.user", outage.user(),
+                        "connection.password", MySqlOutage.PASSWORD)) {
+            assertThat(source.poll()).isEmpty();
+            assertThat(source.metric("waiting")).isOne();
+            assertThat(log.text()).contains("error " + outage.error() + " (");
+            outage.end();
+
+            assertThat(source.confirm(source.awaitRecords())).containsExactly("a");
         }
     }
 }

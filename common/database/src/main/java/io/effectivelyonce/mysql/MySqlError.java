@@ -89,7 +89,7 @@ record MySqlError(
         return "error " + number + " ("
                 + MySqlCodes.row(number)
                         .map(MySqlCodes.Row::description)
-                        .orElseGet(() -> "SQLSTATE " + state + ": " + SqlStateClass.nameOf(state))
+                        .orElseGet(() -> "SQLSTATE " + state + ": " + SqlStateClass.nameOf(state) + "; the server's program perror explains the number")
                 + ")";
     }
 
@@ -126,8 +126,7 @@ record MySqlError(
     @Override
     public Optional<String> hint(ConnectionOptionNames options) {
         if (cause() == FailureCause.UNKNOWN) {
-            return Optional.of(
-                    "look the number up in the server's manual, or with its program perror, and see its log");
+            return Optional.of("look the number up, and see the server's log");
         }
         return MySqlCodes.row(number)
                 .map(MySqlCodes.Row::hint)

@@ -34,7 +34,7 @@ class MySqlCodesTest {
         SQLException thrown = new SQLException("Private", state, 9999);
         DatabaseException failure = SqlStateClassifier.ofStatement(DatabaseKind.MYSQL, "writing", thrown);
         assertThat(failure.reason()).isEqualTo(cause);
-        assertThat(failure.getMessage()).contains("9999", state, name).doesNotContain("Private");
+        assertThat(failure.getMessage()).contains("9999", state, name, "perror").doesNotContain("Private");
         assertThat(SqlStateClassifier.beforeAnyRecord(DatabaseKind.MYSQL, "connecting", thrown)
                         .reason())
                 .isEqualTo(withoutRecord);

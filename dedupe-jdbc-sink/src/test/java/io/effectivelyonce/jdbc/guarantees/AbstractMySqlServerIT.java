@@ -3,6 +3,9 @@ package io.effectivelyonce.jdbc.guarantees;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.effectivelyonce.localstack.MySqlOutage;
 import io.effectivelyonce.localstack.database.Database;
 import io.effectivelyonce.localstack.mysql.MySqlServer;
 import io.effectivelyonce.localstack.proxy.LostCommitProxy;
@@ -139,5 +142,24 @@ abstract class AbstractMySqlServerIT extends SuitePart {
             assertThat(LogCapture.during(() -> task.write(payments(1, 2)))).doesNotContain("Writing to the database");
         }
         eachAppliedOnceInOrder(2);
+    }
+
+    @ParameterizedTest
+    @EnumSource(MySqlOutage.Kind.class)
+    void aTaskThatStartsDuringAnOutageWaits(MySqlOutage.Kind kind) {
+        try (LogCapture log = new LogCapture();
+                MySqlOutage outage = new MySqlOutage(db, kind);
+                SinkTaskHarness task = server.payments()
+                        .set("connection.url", server.url(outage.port()))
+                        .set("connection.user", outage.user())
+                        .set("connection.password", MySqlOutage.PASSWORD)
+                        .start()) {
+            task.put(payments(0, 5)).awaitWaiting();
+            await().untilAsserted(() -> assertThat(log.text()).contains("error " + outage.error() + " ("));
+            outage.end();
+
+            assertThat(task.awaitOutcomes().deadLetters()).isEmpty();
+        }
+        eachAppliedOnceInOrder(5);
     }
 }

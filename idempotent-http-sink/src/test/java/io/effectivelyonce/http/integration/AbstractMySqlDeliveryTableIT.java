@@ -3,6 +3,9 @@ package io.effectivelyonce.http.integration;
 import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.sink.testing.LogCapture;
+import org.junit.jupiter.params.provider.EnumSource;
+import io.effectivelyonce.localstack.MySqlOutage;
 import io.effectivelyonce.localstack.DatabaseExtension;
 import io.effectivelyonce.localstack.MySqlExtension;
 import io.effectivelyonce.localstack.mysql.MySqlVersion;
@@ -164,6 +167,27 @@ abstract class AbstractMySqlDeliveryTableIT extends AbstractDeliveryTableIT {
             task.write(mails.mails(1));
 
             assertThat(receiver.done()).hasSize(2);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(MySqlOutage.Kind.class)
+    void aTaskThatStartsDuringAnOutageWaits(MySqlOutage.Kind kind) {
+        try (LogCapture log = new LogCapture();
+                Receiver receiver = Receiver.start();
+                MySqlOutage outage = new MySqlOutage(database, kind)) {
+            Map<String, String> options = table.options(outage.port(), "fail");
+            options.put("delivery.connection.user", outage.user());
+            options.put("delivery.connection.password", MySqlOutage.PASSWORD);
+            try (SinkTaskHarness task = TestConfigs.start(receiver.url(), options)) {
+                task.put(mails.mails(3)).awaitWaiting();
+                await().untilAsserted(() -> assertThat(log.text()).contains("error " + outage.error() + " ("));
+                assertThat(receiver.done()).isEmpty();
+                outage.end();
+
+                assertThat(task.awaitOutcomes().deadLetters()).isEmpty();
+                assertThat(receiver.done()).hasSize(3);
+            }
         }
     }
 }
