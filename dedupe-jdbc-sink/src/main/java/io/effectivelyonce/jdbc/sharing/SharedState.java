@@ -39,12 +39,21 @@ public record SharedState(Need need, String reason) {
             "pg_xact_commit_timestamp (",
             "xmin",
             "cmin",
+            "cmax",
             "pg_advisory_xact_lock (",
             "pg_advisory_xact_lock_shared (",
             "pg_try_advisory_xact_lock (",
             "pg_try_advisory_xact_lock_shared (",
             "pg_stat_xact_user_tables",
-            "pg_stat_xact_all_tables");
+            "pg_stat_xact_all_tables",
+            "pg_stat_xact_user_functions",
+            // another session sees only what is committed, and keeps its writes if the batch is repeated
+            "dblink (",
+            "dblink_exec (");
+
+    /** The same for MySQL, whose full-text search finds only committed rows. */
+    private static final List<String> OF_MYSQL_TRANSACTION =
+            List.of("against (", "innodb_trx", "events_transactions_current");
 
     /** What one statement leaves in the session for a later one. */
     private static final List<String> OF_SESSION = List.of(
@@ -55,21 +64,22 @@ public record SharedState(Need need, String reason) {
             "pg_try_advisory_lock (",
             "get_lock (",
             "setseed (",
+            "set session",
+            "set @@",
             "begin set",
             "; set");
 
     /** Results of the previous statement. A function that has run one of its own reads its own result. */
     private static final List<String> OF_PREVIOUS_STATEMENT =
-            List.of("currval (", "lastval (", "last_insert_id (", "previous value for", "row_count (", "found_rows (");
+            List.of("currval (", "lastval (", "last_insert_id (", "previous value for", "@@ identity", "@@ last_insert_id", "row_count (", "found_rows (");
 
     /** All that the SQL shows. */
     public static List<SharedState> in(Reach reach) {
         boolean postgres = reach.syntax() == IdentifierSyntax.POSTGRES;
         List<SharedState> found = new ArrayList<>(reach.found());
         for (SqlText text : reach.texts()) {
-            if (postgres) {
-                ofTransaction(text).forEach(phrase -> found.add(uses(Need.OWN_TRANSACTION, text, phrase)));
-            }
+            (postgres ? ofTransaction(text) : OF_MYSQL_TRANSACTION.stream().filter(text::has))
+                    .forEach(phrase -> found.add(uses(Need.OWN_TRANSACTION, text, phrase)));
             ofSession(text, postgres).forEach(phrase -> found.add(uses(Need.EVENT_ORDER, text, phrase)));
         }
         // MySQL reads the clock for each statement
@@ -129,8 +139,11 @@ public record SharedState(Need need, String reason) {
     }
 
     private static SharedState uses(Need need, SqlText text, String phrase) {
-        return new SharedState(
-                need, text.place() + " uses " + phrase.replace(" (", "()").replaceFirst("^(begin|;) ", ""));
+        String name = phrase.replace(" (", "()").replace("@@ ", "@@").replaceFirst("^(begin|;) ", "");
+        String why = phrase.contains("notify")
+                ? ", and a transaction sends equal notifications only once (if they only wake a listener, that does no harm)"
+                : "";
+        return new SharedState(need, text.place() + " uses " + name + why);
     }
 
     public boolean needsOwnTransaction() {

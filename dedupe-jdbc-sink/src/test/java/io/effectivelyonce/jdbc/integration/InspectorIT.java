@@ -73,6 +73,17 @@ class InspectorIT {
     }
 
     @Test
+    void thePreviewSaysThatEventsGetATransactionEachAndWhy() {
+        postgres.run("CREATE TABLE prices (amount int, at timestamptz DEFAULT now() UNIQUE)");
+        JdbcSinkProperties sink = JdbcSinkProperties.oneStatement(postgres)
+                .set("statements.one.sql", "INSERT INTO prices VALUES (:amount) ON CONFLICT DO NOTHING");
+        try (SinkInspector<?> inspector = inspect(sink)) {
+            assertThat(inspector.preview(paid(0, 0)).orElseThrow().get(0).note())
+                    .contains("a transaction of its own", "prices.at", "clock_timestamp()");
+        }
+    }
+
+    @Test
     void thePreviewedStatementsGiveTheRowsOfTheTask() throws SQLException {
         JdbcSinkProperties sink = JdbcSinkProperties.payments(postgres);
         String rows = "SELECT payments::text FROM payments UNION SELECT accounts::text FROM accounts ORDER BY 1";

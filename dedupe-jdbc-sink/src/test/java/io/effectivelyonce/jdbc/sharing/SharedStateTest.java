@@ -55,6 +55,10 @@ class SharedStateTest {
             POSTGRES | select f() | declare c cursor for table t; begin open c; end                                            | cursor
             POSTGRES | select pg_catalog.pg_notify('c', ?) |                                                                   | s uses pg_notify()
             MYSQL    | update t set other = if(k > 1, now(3), other) where other < now(3) |                                    | s compares
+            POSTGRES | select dblink_exec('other', ?) |                                                                        | s uses dblink_exec()
+            MYSQL    | select f() | begin select trx_id into a from information_schema.innodb_trx; end                         | f uses innodb_trx
+            MYSQL    | insert into t values (@@identity, ?) |                                                                  | s uses @@identity
+            MYSQL    | call f(?) | begin set session time_zone = a; end                                                        | f uses set session
             MYSQL    | select ? into @x |                                                                                      | user variable
             MYSQL    | insert into t values (row_count(), ?) |                                                                 | row_count()
             """)

@@ -53,6 +53,7 @@ public final class PostgresReach {
                 'A', CASE current_setting('session_replication_role') WHEN 'replica' THEN 'R' ELSE 'O' END)),
             functions AS NOT MATERIALIZED (
                 SELECT p.oid, proname, pronamespace, concat('(', array_to_string(proargnames, ','), '); ', array_to_string(proconfig, ' '), '; ',
+                    CASE WHEN pronargdefaults > 0 THEN 'declare ' || replace(pg_get_function_arguments(p.oid), 'IN ', '') || '; ' END,
                     CASE WHEN lanname IN ('c', 'internal') THEN '' WHEN prosrc = '' THEN pg_get_functiondef(p.oid) ELSE prosrc END) AS body,
                     lanname NOT IN ('c', 'internal') AS readable
                 FROM pg_proc p JOIN pg_language l ON l.oid = prolang WHERE p.oid >= 16384)
