@@ -3,12 +3,11 @@ package io.effectivelyonce.source;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.effectivelyonce.sink.testing.LogCapture;
-import org.junit.jupiter.params.provider.EnumSource;
-import io.effectivelyonce.localstack.MySqlOutage;
 import io.effectivelyonce.localstack.MySqlExtension;
+import io.effectivelyonce.localstack.MySqlOutage;
 import io.effectivelyonce.localstack.mysql.MySqlVersion;
 import io.effectivelyonce.localstack.proxy.TcpProxy;
+import io.effectivelyonce.sink.testing.LogCapture;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.List;
@@ -18,6 +17,7 @@ import org.apache.kafka.connect.source.SourceRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Adds what can go wrong only on MySQL and MariaDB. */

@@ -89,7 +89,8 @@ record MySqlError(
         return "error " + number + " ("
                 + MySqlCodes.row(number)
                         .map(MySqlCodes.Row::description)
-                        .orElseGet(() -> "SQLSTATE " + state + ": " + SqlStateClass.nameOf(state) + "; the server's program perror explains the number")
+                        .orElseGet(() -> "SQLSTATE " + state + ": " + SqlStateClass.nameOf(state)
+                                + "; the server's program perror explains the number")
                 + ")";
     }
 

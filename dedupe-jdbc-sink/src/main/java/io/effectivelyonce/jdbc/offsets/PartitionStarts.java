@@ -1,6 +1,5 @@
 package io.effectivelyonce.jdbc.offsets;
 
-import java.util.stream.Stream;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable.Start;
 import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PendingRecord;
@@ -17,6 +16,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
 

@@ -70,8 +70,15 @@ public record SharedState(Need need, String reason) {
             "; set");
 
     /** Results of the previous statement. A function that has run one of its own reads its own result. */
-    private static final List<String> OF_PREVIOUS_STATEMENT =
-            List.of("currval (", "lastval (", "last_insert_id (", "previous value for", "@@ identity", "@@ last_insert_id", "row_count (", "found_rows (");
+    private static final List<String> OF_PREVIOUS_STATEMENT = List.of(
+            "currval (",
+            "lastval (",
+            "last_insert_id (",
+            "previous value for",
+            "@@ identity",
+            "@@ last_insert_id",
+            "row_count (",
+            "found_rows (");
 
     /** All that the SQL shows. */
     public static List<SharedState> in(Reach reach) {

@@ -1,7 +1,5 @@
 package io.effectivelyonce.jdbc.writer;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Set;
 import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.jdbc.config.DedupeOptions;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
@@ -16,6 +14,8 @@ import io.effectivelyonce.sink.selector.SelectorRoot;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Looks for a recreated topic, if ids or versions consist of offsets. Thread-safe. */
 final class RecreatedTopicCheck {
@@ -35,7 +35,8 @@ final class RecreatedTopicCheck {
         // the offsets of a dead letter queue are in no id or version
         this.needed = (idsAreOffsets || clearVersions.isPresent()) && !config.redrives();
         this.offsetsAreVersions = clearVersions.isPresent();
-        this.hasOneTable = config.table().filter(table -> table.tables().constant()).isPresent();
+        this.hasOneTable =
+                config.table().filter(table -> table.tables().constant()).isPresent();
         this.reused = new ReusedOffsets("set another " + DedupeOptions.CONSUMER + clearVersions.orElse(""), metrics);
     }
 
@@ -58,7 +59,9 @@ final class RecreatedTopicCheck {
     /** Topics whose names differ only before the last dot may have one table, by the name format or a transform. */
     private void warnOfOtherTopics(PendingRecord<JdbcEvent> record, PartitionStarts starts) {
         String own = lastPart(record.record().originalTopic());
-        List<String> topics = starts.topics().filter(topic -> hasOneTable || lastPart(topic).equals(own)).toList();
+        List<String> topics = starts.topics()
+                .filter(topic -> hasOneTable || lastPart(topic).equals(own))
+                .toList();
         if (topics.size() > 1) {
             record.event().row().ifPresent(row -> ReusedOffsets.warnOfSeveralTopics("table " + row.table(), topics));
         }

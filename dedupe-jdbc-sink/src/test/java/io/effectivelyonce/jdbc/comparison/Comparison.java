@@ -2,23 +2,31 @@ package io.effectivelyonce.jdbc.comparison;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.localstack.DatabaseExtension;
 import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.sink.SinkRecord;
+import org.postgresql.PGConnection;
+import org.postgresql.PGNotification;
 
 /** Applies the same events in two large batches, and with a transaction for each, and compares the rows and the dead letters. */
 public final class Comparison {
 
     /** More than a COPY or a combined message needs. */
     public static final int BATCH = 80;
+
+    private static final Duration LIMIT = Duration.ofMinutes(2);
 
     private static final String TABLES =
             """
@@ -59,26 +67,43 @@ public final class Comparison {
         given.values("given").forEach(db::run);
         return given.configure(JdbcSinkProperties.rows(db))
                 .set("batch.size", Integer.toString(batchSize))
-                .set("linger.ms", "2000")
+                .set("linger.ms", batchSize > BATCH ? "20000" : "2000")
                 .start();
     }
 
     private List<String> result(Case given, int batchSize) {
         int batch = given.batch();
-        // one backlog suffices, because its events take long one by one
-        int count = batch > BATCH ? batch : 2 * batch;
+        // the first backlog of a task is never written optimistically
+        int count = 2 * batch;
+        Events.Keys keys = given.value("keys").map(Events.Keys::valueOf).orElse(Events.Keys.FEW);
+        boolean deletes = given.values("set").contains("delete.enabled=true");
         List<SinkRecord> events = given.value("table")
-                .map(key ->
-                        Events.forTable(count, key, given.values("set").contains("delete.enabled=true"), batch > BATCH))
-                .orElseGet(() -> Events.forStatements(count));
+                .map(key -> Events.forTable(count, keys, key, deletes, batch > BATCH))
+                .orElseGet(() -> Events.forStatements(count, keys));
         List<String> result = new ArrayList<>();
-        try (SinkTaskHarness task = start(given, batchSize)) {
-            task.write(events.subList(0, batch));
+        try (SinkTaskHarness task = start(given, batchSize);
+                Connection listener = db.connection()) {
+            for (String channel : given.values("listen")) {
+                Sql.run(listener, "LISTEN " + channel);
+            }
+            task.put(events.subList(0, batch)).awaitOutcomes(LIMIT);
+            if (batchSize > BATCH) {
+                assertThat(task.metric("batches-total").intValue())
+                        .as("a backlog is taken whole")
+                        .isOne();
+            }
             given.values("later").forEach(db::run);
-            task.write(events.subList(batch, count));
-            task.deadLetters().forEach(letter -> result.add(letter.record().originalKafkaOffset() + letter.reason()));
+            task.put(events.subList(batch, count)).awaitOutcomes(LIMIT);
+            task.deadLetters()
+                    .forEach(letter -> result.add(letter.record().originalKafkaOffset()
+                            + letter.reason().replace(db.name(), "")));
+            assertThat(result).as("dead letters").hasSizeLessThan(count / 2);
+            for (String channel : given.values("listen")) {
+                result.addAll(notifications(listener, channel));
+            }
+        } catch (SQLException e) {
+            throw new IllegalStateException(e);
         }
-        assertThat(result).as("dead letters").hasSizeLessThan(count / 2);
         for (String query : queries(given)) {
             List<String> rows = db.rows(query);
             if (given.value("read").isPresent()) {
@@ -87,6 +112,14 @@ public final class Comparison {
             result.addAll(rows);
         }
         return result;
+    }
+
+    /** The listener's own notification arrives with the answer, and after all earlier ones. */
+    private static List<String> notifications(Connection listener, String channel) throws SQLException {
+        Sql.run(listener, "NOTIFY " + channel);
+        return Stream.of(listener.unwrap(PGConnection.class).getNotifications())
+                .map(PGNotification::getParameter)
+                .toList();
     }
 
     private static List<String> queries(Case given) {

@@ -1,12 +1,18 @@
 package io.effectivelyonce.jdbc.comparison;
 
+import io.effectivelyonce.jdbc.statement.OptimisticWrites;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Seeded combinations of a type of key, a way to write, and something that watches the writes. Each type and each way occurs. */
+/**
+ * Seeded combinations of a type of key, a way to write, an effect in some place, and something that watches the writes. With each seed,
+ * every type, way and place occurs, and every effect both in table mode and with statements.
+ */
 public final class RandomCases {
 
     /** @param field the field of the events that spells it in several ways */
@@ -22,6 +28,7 @@ public final class RandomCases {
             new Key("numeric", "decimal"),
             new Key("float8", "decimal"),
             new Key("timestamptz(0)", "time"),
+            new Key("interval", "duration"),
             new Key("uuid", "uuid"));
 
     private static final List<Key> MYSQL_KEYS = List.of(
@@ -30,70 +37,122 @@ public final class RandomCases {
             new Key("double", "decimal"),
             new Key("datetime", "time"));
 
-    private static final String DELETES = "set: delete.enabled=true";
-    private static final String VERSIONS = "set: version.from=header.version\nset: version.column=moves";
-    private static final String SOFT = "given: ALTER TABLE stock ADD deleted boolean\nset: delete.mode=soft";
+    private static final Case NOBODY = new Case(List.of("unwatched"));
 
     private final Random random = new Random(Events.SEED);
     private final boolean postgres;
+    private final List<Key> allKeys = new ArrayList<>(KEYS);
+    private final List<Case> allEffects;
+    private final Supplier<Key> keys;
+    private final Supplier<Case> watchers;
+    private final Supplier<Case> watchersOrNobody;
+    private final List<Case> cases = new ArrayList<>();
 
     private RandomCases(boolean postgres) {
         this.postgres = postgres;
+        String file = postgres ? "-postgres.txt" : "-mysql.txt";
+        allKeys.addAll(postgres ? POSTGRES_KEYS : MYSQL_KEYS);
+        allEffects = Case.in("/effects" + file).toList();
+        keys = inTurn(allKeys);
+        watchers = inTurn(Case.in("/watchers" + file).toList());
+        watchersOrNobody = () -> random.nextBoolean() ? watchers.get() : NOBODY;
     }
 
     public static Stream<Case> of(boolean postgres) {
-        return new RandomCases(postgres).cases().stream();
+        RandomCases random = new RandomCases(postgres);
+        random.addKeys();
+        random.addEffects(Way.TABLE_MODE, Place.of(postgres, true));
+        random.addEffects(Way.STATEMENTS, Place.of(postgres, false));
+        random.addTriggers();
+        random.addBacklogs();
+        return random.cases.stream();
     }
 
-    private List<Case> cases() {
-        List<Key> keys = new ArrayList<>(KEYS);
-        keys.addAll(postgres ? POSTGRES_KEYS : MYSQL_KEYS);
-        Collections.shuffle(keys, random);
-        List<Case> cases = new ArrayList<>();
-        for (int i = 0; i < keys.size(); i++) {
-            Key key = keys.get(i);
-            cases.add(combine(key, "rows and deletes", "table: " + key.field() + "\n" + DELETES, ""));
-            cases.add(combine(key, "way " + i % 4, way(key, i % 4), watcher()));
-        }
-        return cases;
-    }
-
-    private String way(Key key, int way) {
-        String table = "table: " + key.field() + "\n";
-        String given = ":" + key.field();
-        return switch (way) {
-            case 0 -> table + DELETES + "\n" + SOFT;
-            // the versions of deleted rows can't be kept for such a collation
-            case 1 -> table + DELETES + "\n" + VERSIONS + (key.type().endsWith("loose") ? "\n" + SOFT : "");
-            case 2 -> table + VERSIONS;
-            default ->
-                "A: INSERT INTO stock (k, n) VALUES (" + given + ", :q) "
-                        + (postgres
-                                ? "ON CONFLICT (k) DO UPDATE SET n = stock.n + excluded.n"
-                                : "ON DUPLICATE KEY UPDATE n = n + VALUES(n)")
-                        + "\nB: DELETE FROM stock WHERE k = " + given;
+    /** Gives all items in a random order before it repeats one. */
+    private <T> Supplier<T> inTurn(List<T> items) {
+        List<T> left = new ArrayList<>();
+        return () -> {
+            if (left.isEmpty()) {
+                left.addAll(items);
+                Collections.shuffle(left, random);
+            }
+            return left.remove(0);
         };
     }
 
-    private String watcher() {
-        List<Case> watchers = Case.in(postgres ? "/watchers-postgres.txt" : "/watchers-mysql.txt")
-                .toList();
-        return String.join("\n", watchers.get(random.nextInt(watchers.size())).lines());
+    private void addKeys() {
+        Supplier<Way> ways = inTurn(List.of(Way.values()).subList(1, Way.values().length));
+        for (Key key : allKeys) {
+            add(key, Way.ROWS_AND_DELETES, NOBODY);
+            add(key, ways.get(), watchers.get());
+        }
     }
 
-    private Case combine(Key key, String name, String way, String watcher) {
-        List<String> lines = new ArrayList<>();
-        lines.add(key.type() + ", " + name
-                + watcher.lines().limit(1).map(", "::concat).findFirst().orElse(""));
+    private void addEffects(List<Way> allWays, List<Place> allPlaces) {
+        Supplier<Way> ways = inTurn(allWays);
+        Supplier<Place> places = inTurn(allPlaces);
+        for (Case effect : allEffects) {
+            Way way = ways.get();
+            add(keys.get(), way, watchersOrNobody.get(), placed(effect, places.get(), way));
+        }
+    }
+
+    /** Most effects get a transaction for each event. These cases have whole batches, without and with a trigger for each row. */
+    private void addTriggers() {
+        Supplier<Place> places = inTurn(List.of(Place.BEFORE_ROW, Place.AFTER_ROW));
+        Way.STATEMENTS.forEach(way -> add(keys.get(), way, NOBODY));
+        for (Way way : Way.values()) {
+            add(keys.get(), way, watchersOrNobody.get(), placed(allEffects.get(0), places.get(), way));
+        }
+    }
+
+    private void addBacklogs() {
+        Supplier<Events.Keys> spreads = inTurn(List.of(Events.Keys.NEW, Events.Keys.RESPELT));
+        add(keys.get(), Way.VERSIONS, watchersOrNobody.get(), backlog(spreads.get()));
+        add(keys.get(), Way.GUARDED_UPSERT, watchersOrNobody.get(), backlog(spreads.get()));
+        // only PostgreSQL has optimistic writes, which a trigger must switch off
         if (postgres) {
-            lines.add("given: CREATE EXTENSION citext; CREATE COLLATION loose"
-                    + " (provider = icu, locale = 'und-u-ks-level1', deterministic = false)");
+            add(keys.get(), Way.VERSIONS, watchersOrNobody.get(), backlog(Events.Keys.KNOWN));
+            Way way = random.nextBoolean() ? Way.VERSIONS : Way.GUARDED_UPSERT;
+            add(keys.get(), way, backlog(Events.Keys.NEW), placed(allEffects.get(0), Place.AFTER_ROW, way));
+        }
+    }
+
+    private static Case backlog(Events.Keys spread) {
+        return new Case(List.of(
+                "a backlog of " + spread + " keys", "batch: " + (OptimisticWrites.BACKLOG + 10), "keys: " + spread));
+    }
+
+    private Case placed(Case effect, Place wanted, Way way) {
+        // an update runs no default
+        Place place = wanted == Place.DEFAULT && way.needsRows() ? Place.ROUTINE : wanted;
+        List<String> lines = new ArrayList<>(List.of(effect + " in " + place));
+        lines.addAll(place.lines(effect, postgres));
+        return new Case(lines);
+    }
+
+    private void add(Key key, Way way, Case... parts) {
+        List<String> lines = new ArrayList<>();
+        lines.add(key.type() + ", " + way
+                + Stream.of(parts).map(part -> ", " + part).collect(Collectors.joining()));
+        if (key.type().equals("citext")) {
+            lines.add("given: CREATE EXTENSION citext");
+        } else if (key.type().endsWith("loose")) {
+            lines.add(
+                    "given: CREATE COLLATION loose (provider = icu, locale = 'und-u-ks-level1', deterministic = false)");
         }
         lines.add("given: DROP TABLE stock; CREATE TABLE stock (k " + key.type()
                 + " PRIMARY KEY, n int, moves bigint, note text)");
-        way.lines().forEach(lines::add);
-        watcher.lines().skip(1).forEach(lines::add);
+        if (way.needsRows()) {
+            // MySQL takes no zone in a literal
+            lines.add("given: INSERT INTO stock (k, n) VALUES "
+                    + Events.fewKeys(key.field())
+                            .map(text -> "('" + (postgres ? text : text.replace("Z", "")) + "', 3)")
+                            .collect(Collectors.joining(", ")));
+        }
+        lines.addAll(way.lines(key.type(), key.field(), postgres));
+        Stream.of(parts).forEach(part -> part.lines().stream().skip(1).forEach(lines::add));
         lines.add("read: SELECT * FROM stock ORDER BY k");
-        return new Case(lines);
+        cases.add(new Case(lines));
     }
 }

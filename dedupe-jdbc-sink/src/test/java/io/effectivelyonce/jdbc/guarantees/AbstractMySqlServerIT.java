@@ -3,8 +3,6 @@ package io.effectivelyonce.jdbc.guarantees;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import io.effectivelyonce.localstack.MySqlOutage;
 import io.effectivelyonce.localstack.database.Database;
 import io.effectivelyonce.localstack.mysql.MySqlServer;
@@ -20,6 +18,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** A server that fails over, stays down or closes idle connections. */
 abstract class AbstractMySqlServerIT extends SuitePart {

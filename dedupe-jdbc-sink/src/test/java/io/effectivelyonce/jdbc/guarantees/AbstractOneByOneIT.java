@@ -1,6 +1,7 @@
 package io.effectivelyonce.jdbc.guarantees;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.effectivelyonce.jdbc.comparison.Case;
 import io.effectivelyonce.jdbc.comparison.Comparison;
@@ -9,6 +10,7 @@ import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -29,6 +31,20 @@ abstract class AbstractOneByOneIT extends TableModePart {
     @TestFactory
     Stream<DynamicTest> randomCasesHaveTheResultOfTheEventsOneByOne() {
         return compared(RandomCases.of(server.pick(true, false)));
+    }
+
+    @Test
+    void theComparisonFailsIfEventsThatNeedATransactionShareOne() {
+        Case shared = new Case(List.of(
+                "given: ALTER TABLE orders ADD tx "
+                        + server.pick("xid8 DEFAULT pg_current_xact_id()", "text, ADD FULLTEXT (note)"),
+                "all: INSERT INTO orders (n, k, note) SELECT :n, count(*), 'present' FROM orders WHERE "
+                        + server.pick("tx <> pg_current_xact_id()", "MATCH (note) AGAINST ('present' IN BOOLEAN MODE)"),
+                "read: SELECT n, k FROM orders ORDER BY n",
+                "set: transaction.per.event=never"));
+
+        assertThatThrownBy(() -> new Comparison(db).check(shared))
+                .hasMessageContainingAll("per.event=never", "but was");
     }
 
     /** {@code -Dcase} selects cases by a pattern for their titles. */
@@ -57,6 +73,16 @@ abstract class AbstractOneByOneIT extends TableModePart {
                 .doesNotContain("can get lost");
         write(upserts(), 2, "Ann", null);
         assertThat(orders()).containsExactly("ann second");
+    }
+
+    @Test
+    void aCopyWhoseKeyIgnoresCaseIsWarnedOfBeforeARowIsWritten() {
+        db.run(server.pick("CREATE EXTENSION citext; ", "") + "CREATE TABLE orders (id "
+                + server.pick("citext", "varchar(9)") + " PRIMARY KEY, v text CHECK (v = ''))");
+
+        assertThat(LogCapture.during(() -> write(upserts(), 0, "Ann", "refused")))
+                .contains("the row can get lost");
+        assertThat(orders()).isEmpty();
     }
 
     private static void write(JdbcSinkProperties setup, int offset, String key, String value) {

@@ -107,7 +107,8 @@ abstract class AbstractRecreatedTopicIT extends SuitePart {
                 .toList();
 
         assertThat(LogCapture.during(() -> write(setup, renamed, 0, 3)))
-                .containsSubsequence("records of the topics", "renamed", "another topic", "set the column kafka_offset to null");
+                .containsSubsequence(
+                        "records of the topics", "renamed", "another topic", "set the column kafka_offset to null");
         write(setup, madeAt(EARLIER, 0, 5), 0, 0);
     }
 
@@ -120,6 +121,7 @@ abstract class AbstractRecreatedTopicIT extends SuitePart {
                 .map(record -> SinkRecords.at(new TopicPartition("new." + record.topic(), 0), record))
                 .toList();
 
-        assertThat(LogCapture.during(() -> write(setup.set("topics", "new.orders"), renamed, 2, 0))).contains("records of the topics [new.");
+        assertThat(LogCapture.during(() -> write(setup.set("topics", "new.orders"), renamed, 2, 0)))
+                .contains("records of the topics [new.");
     }
 }

@@ -4,15 +4,14 @@ import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
@@ -21,7 +20,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A followed table changes, or its records lack something, and the copy is as it was. */
 class SourceMigrationsIT {
@@ -93,15 +92,20 @@ class SourceMigrationsIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"false, orders, auto.evolve is false", "true, orders, used by a view", "false, shown, auto.evolve is false"})
+    @CsvSource({
+        "false, orders, auto.evolve is false",
+        "true, orders, used by a view",
+        "false, shown, auto.evolve is false"
+    })
     void theAdviceForAColumnUnderViewsWorksAndRestoresThem(String evolve, String target, String reason) {
         postgres.run("""
                 CREATE VIEW shown WITH (security_barrier) AS SELECT * FROM orders;
                 CREATE MATERIALIZED VIEW "Zips" AS SELECT o.zip, 'a;  b' AS note FROM shown JOIN orders o USING (id);
                 CREATE INDEX ON "Zips" (zip); COMMENT ON COLUMN shown.zip IS 'it''s short'; COMMENT ON VIEW shown IS 'all';
                 GRANT SELECT ON shown TO PUBLIC; ALTER TABLE "Zips" OWNER TO pg_read_all_data""");
-        String views = "SELECT relname, relowner, relacl, reloptions, relhasindex, pg_get_viewdef(oid), obj_description(oid),"
-                + " col_description(oid, 2) FROM pg_class WHERE relname IN ('shown', 'Zips') ORDER BY 1";
+        String views =
+                "SELECT relname, relowner, relacl, reloptions, relhasindex, pg_get_viewdef(oid), obj_description(oid),"
+                        + " col_description(oid, 2) FROM pg_class WHERE relname IN ('shown', 'Zips') ORDER BY 1";
         List<String> before = postgres.rows(views);
 
         assertThat(widenByHand(evolve, target)).contains(reason);

@@ -60,7 +60,9 @@ public final class DocumentConverter implements RecordConverter<BulkOperation> {
         this.writer = new BulkOperationSerializer(
                 config.versionType(), config.pipeline(), config.valueFormat(), config.softDeleteField());
         this.comparesOffsets = config.comparesOffsets();
-        this.source = comparesOffsets && config.topics().size() != 1 ? Optional.of(new OffsetSource(config)) : Optional.empty();
+        this.source = comparesOffsets && config.topics().size() != 1
+                ? Optional.of(new OffsetSource(config))
+                : Optional.empty();
         this.marks = config.dependsOnOffsets() ? Optional.of(indices.offsets()) : Optional.empty();
     }
 

@@ -101,7 +101,8 @@ class RecreatedTopicIT {
                     .map(record -> SinkRecords.at(new TopicPartition("renamed", 0), record))
                     .toList());
             assertThat(task.count("reused-offsets-total", "")).isEqualTo(7);
-            assertThat(log.text()).containsSubsequence("records of the topics", "renamed", "another topic", "index.name.format");
+            assertThat(log.text())
+                    .containsSubsequence("records of the topics", "renamed", "another topic", "index.name.format");
 
             task.write(records(0, 7, OLD));
             assertThat(task.count("reused-offsets-total", "")).isEqualTo(7);

@@ -3,14 +3,13 @@ package io.effectivelyonce.http.integration;
 import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.effectivelyonce.sink.testing.LogCapture;
-import org.junit.jupiter.params.provider.EnumSource;
-import io.effectivelyonce.localstack.MySqlOutage;
 import io.effectivelyonce.localstack.DatabaseExtension;
 import io.effectivelyonce.localstack.MySqlExtension;
+import io.effectivelyonce.localstack.MySqlOutage;
 import io.effectivelyonce.localstack.mysql.MySqlVersion;
 import io.effectivelyonce.localstack.proxy.LostCommitProxy;
 import io.effectivelyonce.sink.Outcome;
+import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.sql.Connection;
@@ -24,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Adds what can go wrong only on MySQL and MariaDB. */
 abstract class AbstractMySqlDeliveryTableIT extends AbstractDeliveryTableIT {

@@ -1,7 +1,5 @@
 package io.effectivelyonce.sink.replay;
 
-import java.util.TreeSet;
-import java.util.Collection;
 import io.effectivelyonce.core.RepeatedWarning;
 import io.effectivelyonce.core.metrics.Metric;
 import io.effectivelyonce.core.metrics.TaskMetrics;
@@ -10,6 +8,8 @@ import io.effectivelyonce.sink.RecordException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collection;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.LongAdder;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.slf4j.Logger;
