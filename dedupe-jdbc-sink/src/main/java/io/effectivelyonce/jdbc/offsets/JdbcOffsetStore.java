@@ -268,6 +268,7 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
     /** Called after the transaction with these records was committed. */
     public synchronized void committed(OffsetUpdates updates, List<PendingRecord<E>> records) {
         remove(records);
+        updates.newPartitions().forEach(LostCommitDetector::begunWithoutRow);
         for (OffsetUpdate update : updates.all()) {
             StoredPartition<E> partition = partitions.get(update.assignment());
             if (partition != null && update.next().isPresent()) {

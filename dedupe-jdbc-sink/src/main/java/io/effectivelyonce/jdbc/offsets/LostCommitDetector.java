@@ -109,6 +109,17 @@ final class LostCommitDetector {
                 to);
     }
 
+    /** Nothing tells the loss of all of a partition's commits from a sink that takes over, and only the operator knows which it was. */
+    static void begunWithoutRow(TopicPartition partition, long begin) {
+        if (begin > 0) {
+            LOG.info(
+                    "{}: the offsets table had no row for this partition, so the sink begins at offset {}. If it has written earlier"
+                            + " records, a failover has lost them all; then replay them.",
+                    partition,
+                    begin);
+        }
+    }
+
     /** Called after new offsets of the partition were committed. */
     void advanced(TopicPartition partition) {
         rewinds.remove(partition);

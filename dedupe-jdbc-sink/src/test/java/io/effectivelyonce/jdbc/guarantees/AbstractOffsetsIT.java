@@ -168,6 +168,33 @@ abstract class AbstractOffsetsIT extends SuitePart {
     }
 
     @Test
+    void aTaskThatStartsAfterTheLossOfAllCommitsSaysWhereItBeginsAndAReplayWritesThemAgain() {
+        FakeCluster cluster = new FakeCluster().append(payments(0, 6));
+        assertThat(runFrom(0, cluster)).doesNotContain("had no row");
+        lose(0, 6);
+        db.run("DELETE FROM processed_offsets");
+        cluster.append(payments(6, 10));
+
+        assertThat(runFrom(6, cluster))
+                .containsOnlyOnce("orders-0: the offsets table had no row for this partition, so the sink begins at offset 6");
+        assertThat(db.count("payments")).isEqualTo(4);
+
+        try (SinkTaskHarness worker = server.payments().set("behavior.on.too.old", "apply").start(cluster, 0)) {
+            worker.awaitOutcomes();
+        }
+        eachAppliedOnce(10);
+    }
+
+    /** Returns the log. */
+    private String runFrom(int offset, FakeCluster cluster) {
+        return LogCapture.during(() -> {
+            try (SinkTaskHarness worker = server.payments().start(cluster, offset)) {
+                worker.awaitOutcomes();
+            }
+        });
+    }
+
+    @Test
     void aStoredOffsetNeverSkipsRecordsAndNeverDecreases() {
         try (SinkTaskHarness task = server.payments().start()) {
             task.write(payments(0, 10));
