@@ -231,6 +231,8 @@ abstract class AbstractCrashPointsIT extends SuitePart {
 
     /** Two batches of new events, large enough for the fast ways. The second is written optimistically. */
     private interface Backlog extends Kind {
+        String OPTIMISTIC_CLAIM = "INTO \\S*processed_events(?![^\0]*ON CONFLICT)";
+
         @Override
         default int events() {
             return 2 * OptimisticWrites.BACKLOG;
@@ -281,12 +283,16 @@ abstract class AbstractCrashPointsIT extends SuitePart {
         @Override
         public List<String> sends() {
             // 49500 is the sum of a batch
-            return List.of("COPY \\S*payments", "INTO \\S*seen[^\0]*unnest", "COPY \\S*seen", "\0\5" + "49500");
+            return List.of("COPY \\S*payments", "INTO \\S*seen[^\0]*unnest", "COPY \\S*seen", "\0\5" + "49500", OPTIMISTIC_CLAIM);
         }
     }
 
-    /** Upserts with versions, as arrays and then as COPY. */
-    record BacklogOfRows() implements Backlog {
+    /**
+     * Upserts with versions, as arrays and then as COPY.
+     *
+     * @param rows if the second batch has the rows of the first, its COPY fails, and it is written without locking them first
+     */
+    record BacklogOfRows(int rows) implements Backlog {
         @Override
         public JdbcSinkProperties setup(ServerUnderTest server) {
             return new Rows("hard").setup(server);
@@ -294,7 +300,7 @@ abstract class AbstractCrashPointsIT extends SuitePart {
 
         @Override
         public SinkRecord event(int run, int n) {
-            return SinkRecords.row(n, id(run, n), run * 10_000 + n, SinkRecords.fields("amount", n % 100), 1L);
+            return SinkRecords.row(n, id(run, n), run * 10_000 + n % rows, SinkRecords.fields("amount", n % 99), 1L + n / rows);
         }
 
         @Override
@@ -304,7 +310,9 @@ abstract class AbstractCrashPointsIT extends SuitePart {
 
         @Override
         public List<String> sends() {
-            return List.of("INTO \\S*orders[^\0]*unnest", "COPY \\S*orders");
+            String arrays = "INTO \\S*orders[^\0]*unnest";
+            String afterCopy = rows == events() ? "" : "(?!.*UPDATE OF).*" + arrays;
+            return List.of(arrays, "UPDATE OF", "(?s)COPY \\S*orders" + afterCopy, OPTIMISTIC_CLAIM);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.guarantees;
 
+import io.effectivelyonce.jdbc.statement.OptimisticWrites;
 import io.effectivelyonce.localstack.PostgresExtension;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -34,7 +35,12 @@ class PostgresGuaranteesIT extends AbstractGuaranteesIT {
 
         @Test
         void aCrashChangesNothingDuringABacklogOfRows() throws Exception {
-            crashAtEachPoint(new BacklogOfRows());
+            crashAtEachPoint(new BacklogOfRows(2 * OptimisticWrites.BACKLOG));
+        }
+
+        @Test
+        void aCrashChangesNothingDuringAFailedCopyOrABacklogOfNewerVersions() throws Exception {
+            crashAtEachPoint(new BacklogOfRows(OptimisticWrites.BACKLOG));
         }
     }
 }
