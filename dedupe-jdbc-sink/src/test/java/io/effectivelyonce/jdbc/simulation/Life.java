@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc.simulation;
 
 import static io.effectivelyonce.jdbc.simulation.MemoryDatabase.SECOND;
 
+import org.apache.kafka.common.TopicPartition;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
 import java.sql.SQLException;
@@ -77,6 +78,9 @@ final class Life {
 
     private void committing(Map<Object, Object> writes) {
         checks.committing(writes);
+        if (writes.keySet().stream().anyMatch(key -> key instanceof TopicPartition row && row.topic().endsWith("(writer 2)"))) {
+            history.note("database", "stores the marker of a second writer", "");
+        }
         if (partitions.stream().anyMatch(each -> writes.containsKey(each.name) && database.get(each.name) == null)) {
             // without its first row, a partition whose commits were lost looks like one that the consumer has yet to
             // begin
@@ -157,6 +161,7 @@ final class Life {
     private void expel(int task, long delay) {
         Worker worker = tasks[task];
         worker.expelled = true;
+        worker.jvm.replaced = true;
         worker.stopping = true;
         partitions.stream().filter(each -> each.holder == worker).forEach(each -> each.holder = null);
         replace(task, delay);

@@ -94,7 +94,12 @@ final class MemoryDatabase {
 
     /** Closes the connections of a process that has died. */
     void disconnect(SimulatedScheduler.Jvm jvm) {
-        List.copyOf(clients).stream().filter(client -> client.jvm == jvm).forEach(Client::close);
+        List.copyOf(clients).stream().filter(client -> client.jvm == jvm).forEach(client -> {
+            if (!client.writes.isEmpty()) {
+                client.note("dies with uncommitted writes");
+            }
+            client.close();
+        });
     }
 
     private Object store(Object key, Object value) {
@@ -156,6 +161,10 @@ final class MemoryDatabase {
                 aborted = true;
                 throw e;
             }
+        }
+
+        void note(String what) {
+            history.note(name, what, "");
         }
 
         private void travel() {
@@ -265,7 +274,7 @@ final class MemoryDatabase {
                     apply();
                 }
                 if (takeFault(Fault.Kind.LOST_COMMIT_ANSWER)) {
-                    history.note(name, "loses the answer to a COMMIT", "");
+                    note("loses the answer to a COMMIT");
                     close();
                 }
                 scheduler.await(() -> closed || !committing, 10 * SECOND);
@@ -281,7 +290,7 @@ final class MemoryDatabase {
                         () -> cancelled || !committing, scheduler.random().nextLong(4 * SECOND));
                 if (committing) {
                     committing = false;
-                    history.note(name, "commits late", "");
+                    note("commits late");
                     apply();
                 }
             });
@@ -289,6 +298,9 @@ final class MemoryDatabase {
 
         private void apply() {
             if (!writes.isEmpty()) {
+                if (jvm.replaced && !jvm.dead) {
+                    note("writes although it was replaced");
+                }
                 Map<Object, Object> replaced = new LinkedHashMap<>();
                 undo.push(replaced);
                 onCommit.accept(writes);
@@ -321,7 +333,7 @@ final class MemoryDatabase {
         }
 
         void cancel() {
-            history.note(name, "is cancelled", "");
+            note("is cancelled");
             cancelled = true;
         }
 

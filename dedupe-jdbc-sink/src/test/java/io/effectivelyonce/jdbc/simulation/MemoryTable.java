@@ -101,6 +101,7 @@ final class MemoryTable {
             throw SAME_ROW_TWICE.exception();
         }
         if (rows > 1 && planned != version) {
+            client.note("uses an outdated plan");
             client.writeUnlocked(WRONG_PLAN, true);
         }
     }

@@ -34,6 +34,7 @@ public final class SimulatedScheduler implements Scheduler {
     /** Threads that die or freeze together. */
     static final class Jvm {
         boolean dead;
+        boolean replaced;
         long frozenUntil;
 
         /** How far its wall clock is ahead. */

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(WithoutLog.class)
 class SimulationTest {
     private static final long FIRST = Long.getLong("seed", 22) * 1_000_000;
-    private static final int LIVES = 3_000;
+    static final int LIVES = 3_000;
 
     /** On a busy machine, a life mostly waits until its next thread gets a processor. */
     private static final int AT_ONCE = 8;
@@ -31,24 +31,50 @@ class SimulationTest {
         Map<String, Long> seen = new HashMap<>();
         shares.forEach(share -> seen.putAll(share.join()));
 
+        assertThat(seen).as("the faults").containsKeys(Stream.of(Fault.Kind.values()).map(Enum::name).toArray(String[]::new));
         assertThat(seen)
-                .as("the lives reach every fault and every way to write")
-                .containsKeys(Stream.of(Fault.Kind.values()).map(Enum::name).toArray(String[]::new))
+                .as("what the faults of Connect cause")
                 .containsKeys(
+                        "dies with uncommitted writes",
+                        "gives up",
+                        "has lost its partitions",
+                        "writes although it was replaced",
+                        "rewinds",
+                        "sets an offset",
+                        "loses an offset commit",
+                        "has a dead letter refused",
+                        "drops a dead letter");
+        assertThat(seen)
+                .as("what the faults of the database cause")
+                .containsKeys(
+                        "loses a commit",
+                        "loses the answer to a COMMIT",
+                        "commits late",
+                        "uses an outdated plan",
+                        "deletes claims",
+                        "fails with 08006", // a lost connection
+                        "fails with 21000", // a combined write
+                        "fails with 23503", // a missing parent
+                        "fails with 23505", // an optimistic write
+                        "fails with 23514", // an invalid record
+                        "fails with 40P01", // a deadlock
+                        "fails with 42P01", // a missing table
+                        "fails with 55P03", // a locked row
+                        "fails with 57014"); // a slow server
+        assertThat(seen)
+                .as("the ways of the sink")
+                .containsKeys(
+                        "runs a statement",
+                        "runs combined statements",
+                        "writes rows",
                         "claims optimistically",
                         "copies rows optimistically",
                         "writes versions optimistically",
-                        "runs combined statements",
+                        "stores the marker of a second writer",
                         "locks deleted rows exclusively",
                         "looks up old claims",
                         "looks for parents",
                         "stores where a partition begins",
-                        "loses a commit",
-                        "loses the answer to a COMMIT",
-                        "commits late",
-                        "waits for a lock",
-                        "rewinds",
-                        "has lost its partitions",
                         "reports a dead letter");
     }
 

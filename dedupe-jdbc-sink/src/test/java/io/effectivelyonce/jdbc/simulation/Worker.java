@@ -272,6 +272,7 @@ final class Worker implements SinkTaskContext {
         }
         step(MemoryDatabase.SECOND / 200);
         if (life.database.takeFault(Fault.Kind.LOST_OFFSET_COMMIT)) {
+            life.history.note(name, "loses an offset commit", "");
             return;
         }
         for (Position position : positions.values()) {
@@ -294,11 +295,13 @@ final class Worker implements SinkTaskContext {
             CompletableFuture<Void> report = new CompletableFuture<>();
             boolean refused = scheduler.now() < life.refusesDeadLettersUntil;
             if (refused && life.dropsDeadLetters) {
+                life.history.note(name, "drops a dead letter", "");
                 return CompletableFuture.completedFuture(null);
             }
             scheduler.start(jvm, () -> {
                 scheduler.sleep(scheduler.random().nextLong(MemoryDatabase.SECOND / 4));
                 if (refused) {
+                    life.history.note(name, "has a dead letter refused", "");
                     report.completeExceptionally(new IllegalStateException("the queue refuses it"));
                 } else {
                     life.checks.inQueue(event);
