@@ -15,7 +15,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(WithoutLog.class)
 class SimulationTest {
-    private static final long FIRST = Long.getLong("seed", 22) * 1_000_000;
+    static final long USUAL_SEED = 22;
+    static final long SEEDS_APART = 1_000_000;
+    private static final long FIRST = Long.getLong("seed", USUAL_SEED) * SEEDS_APART;
     static final int LIVES = 3_000;
 
     /** On a busy machine, a life mostly waits until its next thread gets a processor. */
