@@ -16,7 +16,7 @@
 
   <properties>
     <mutation.classes>*.OffsetTracker,*.CommittableOffsets</mutation.classes>
-    <mutation.tests>io.effectivelyonce.sink.*Test</mutation.tests>
+    <mutation.tests>*.OffsetTrackerTest,*.CommittableOffsetsTest,*.WatermarkTest,*.RewindTest,*.RebalanceTest,*.PutTest</mutation.tests>
   </properties>
 
   <dependencies>
