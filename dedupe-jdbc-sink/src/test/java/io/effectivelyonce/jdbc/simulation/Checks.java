@@ -1,5 +1,7 @@
 package io.effectivelyonce.jdbc.simulation;
 
+import org.apache.kafka.common.TopicPartition;
+import java.util.HashSet;
 import io.effectivelyonce.jdbc.simulation.MemoryTable.Deleted;
 import io.effectivelyonce.jdbc.simulation.MemoryTable.Row;
 import io.effectivelyonce.jdbc.simulation.MemoryTable.Trail;
@@ -28,6 +30,11 @@ final class Checks {
     private final Map<Integer, Integer> highestVersion = new HashMap<>();
     private final BitSet inQueue = new BitSet();
     private final BitSet waitedInVain = new BitSet();
+    private final Set<Object> lost = new HashSet<>();
+
+    /** The partitions whose rows may keep older values. */
+    private final BitSet toReplay = new BitSet();
+
     private LocalDate latestCutoff = LocalDate.MIN;
     private boolean mayFail;
 
@@ -80,6 +87,21 @@ final class Checks {
 
     void inQueue(Event event) {
         inQueue.set(event.n());
+    }
+
+    void lost(List<Object> keys) {
+        lost.addAll(keys);
+    }
+
+    /**
+     * Without claims or versions, a task writes records again that the offsets table has passed. If a failover loses some of that, only this
+     * task can notice it, and only while it keeps the partition. The runbook says so.
+     */
+    void begunAnew(Partition partition) {
+        int number = partition.name.partition();
+        if (setup.mode() == Setup.Mode.OVERWRITES && lost.contains(new TopicPartition(Event.TOPIC + " (read again)", number))) {
+            toReplay.set(number);
+        }
     }
 
     /** A fault has come that may stop a task. */
@@ -168,6 +190,9 @@ final class Checks {
     private boolean isInDatabase(Event event) {
         if (setup.mode().claims()) {
             return MemoryTable.trail(life.database.get(new Trail(event.key()))).contains(event.n());
+        }
+        if (toReplay.get(event.partition())) {
+            return everApplied.get(event.n());
         }
         int row = number(new Row(event.key()));
         return (row == 0 ? number(new Deleted(event.key())) : row) >= event.n();

@@ -203,7 +203,7 @@ final class Life {
                 dropsDeadLetters = choice % 2 == 0;
             }
             case OUTAGE -> database.goDown(choice == 11 ? LONG_OUTAGE : length);
-            case FAILOVER -> database.failOver(scenario.setup().offsets() ? 1 + choice / 2 : 0, choice % 2 == 0);
+            case FAILOVER -> checks.lost(database.failOver(scenario.setup().offsets() ? 1 + choice / 2 : 0, choice % 2 == 0));
             case LOCKED_ROW -> inBackground(client -> hold(client, new MemoryTable.Row(choice % 2), length));
             case SLOW_SERVER -> table.slowUntil = Math.max(table.slowUntil, until);
             case MIGRATION ->

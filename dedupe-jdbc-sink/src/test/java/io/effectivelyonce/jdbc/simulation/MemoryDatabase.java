@@ -76,15 +76,22 @@ final class MemoryDatabase {
         List.copyOf(clients).forEach(Client::terminate);
     }
 
-    /** @param pooled whether connections without a transaction stay open */
-    void failOver(int lostCommits, boolean pooled) {
+    /**
+     * Returns the keys that the lost commits had written.
+     *
+     * @param pooled whether connections without a transaction stay open
+     */
+    List<Object> failOver(int lostCommits, boolean pooled) {
         List.copyOf(clients).stream()
                 .filter(client -> !pooled || client.inTransaction)
                 .forEach(Client::terminate);
+        List<Object> lost = new ArrayList<>();
         for (int i = 0; i < lostCommits && !undo.isEmpty(); i++) {
             history.note("database", "loses a commit", undo.peek().keySet());
+            lost.addAll(undo.peek().keySet());
             undo.pop().forEach(this::store);
         }
+        return lost;
     }
 
     /** The standby has caught up. */

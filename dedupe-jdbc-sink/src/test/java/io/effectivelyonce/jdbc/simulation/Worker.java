@@ -184,7 +184,10 @@ final class Worker implements SinkTaskContext {
         rewinds.clear();
         if (seeksBack) {
             seeksBack = false;
-            positions.values().forEach(position -> position.seek(position.lastCommitted));
+            for (Position position : positions.values()) {
+                position.seek(position.lastCommitted);
+                life.checks.begunAnew(position.partition);
+            }
         }
     }
 
@@ -232,6 +235,7 @@ final class Worker implements SinkTaskContext {
         for (Partition partition : life.partitions) {
             if (isFreeFor(partition)) {
                 partition.holder = this;
+                life.checks.begunAnew(partition);
                 positions.put(partition.name, new Position(partition));
                 added.add(partition.name);
                 life.history.note(name, "is assigned", partition.name + " at " + partition.committed);
