@@ -283,7 +283,41 @@ abstract class AbstractCrashPointsIT extends SuitePart {
         @Override
         public List<String> sends() {
             // 49500 is the sum of a batch
-            return List.of("COPY \\S*payments", "INTO \\S*seen[^\0]*unnest", "COPY \\S*seen", "\0\5" + "49500", OPTIMISTIC_CLAIM);
+            return List.of(
+                    "COPY \\S*payments",
+                    "INTO \\S*seen[^\0]*unnest",
+                    "COPY \\S*seen",
+                    "\0\5" + "49500",
+                    OPTIMISTIC_CLAIM);
+        }
+    }
+
+    /** A statement whose result depends on the order, in a loop on the server. */
+    record BacklogInALoop() implements Backlog {
+        @Override
+        public int events() {
+            return 120;
+        }
+
+        @Override
+        public JdbcSinkProperties setup(ServerUnderTest server) {
+            return server.statement("UPDATE accounts SET trail = concat(trail, :amount + 0, ' ') WHERE run = :run");
+        }
+
+        @Override
+        public SinkRecord event(int run, int n) {
+            return SinkRecords.event(n, id(run, n), "Paid", Map.of("run", run, "amount", n));
+        }
+
+        @Override
+        public List<String> questions(int run) {
+            return List.of("SELECT trail FROM accounts WHERE run = " + run);
+        }
+
+        @Override
+        public List<String> sends() {
+            // the block is also sent to try it, but only a run of it gets an array with the last amounts
+            return List.of("DO \\$loop", "\\{[^\0]*118[^\0]*119");
         }
     }
 
@@ -300,7 +334,8 @@ abstract class AbstractCrashPointsIT extends SuitePart {
 
         @Override
         public SinkRecord event(int run, int n) {
-            return SinkRecords.row(n, id(run, n), run * 10_000 + n % rows, SinkRecords.fields("amount", n % 99), 1L + n / rows);
+            return SinkRecords.row(
+                    n, id(run, n), run * 10_000 + n % rows, SinkRecords.fields("amount", n % 99), 1L + n / rows);
         }
 
         @Override

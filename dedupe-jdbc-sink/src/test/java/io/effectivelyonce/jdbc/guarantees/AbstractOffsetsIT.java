@@ -176,10 +176,12 @@ abstract class AbstractOffsetsIT extends SuitePart {
         cluster.append(payments(6, 10));
 
         assertThat(runFrom(6, cluster))
-                .containsOnlyOnce("orders-0: the offsets table had no row for this partition, so the sink begins at offset 6");
+                .containsOnlyOnce(
+                        "orders-0: the offsets table had no row for this partition, so the sink begins at offset 6");
         assertThat(db.count("payments")).isEqualTo(4);
 
-        try (SinkTaskHarness worker = server.payments().set("behavior.on.too.old", "apply").start(cluster, 0)) {
+        try (SinkTaskHarness worker =
+                server.payments().set("behavior.on.too.old", "apply").start(cluster, 0)) {
             worker.awaitOutcomes();
         }
         eachAppliedOnce(10);

@@ -34,6 +34,11 @@ class PostgresGuaranteesIT extends AbstractGuaranteesIT {
         }
 
         @Test
+        void aCrashChangesNothingDuringALoopOnTheServer() throws Exception {
+            crashAtEachPoint(new BacklogInALoop());
+        }
+
+        @Test
         void aCrashChangesNothingDuringABacklogOfRows() throws Exception {
             crashAtEachPoint(new BacklogOfRows(2 * OptimisticWrites.BACKLOG));
         }

@@ -1,7 +1,5 @@
 package io.effectivelyonce.jdbc.simulation;
 
-import org.apache.kafka.common.TopicPartition;
-import java.util.HashSet;
 import io.effectivelyonce.jdbc.simulation.MemoryTable.Deleted;
 import io.effectivelyonce.jdbc.simulation.MemoryTable.Row;
 import io.effectivelyonce.jdbc.simulation.MemoryTable.Trail;
@@ -9,12 +7,14 @@ import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /** The guarantees. They are checked at each commit, dead letter and failure of a task, and what remains when the life ends. */
@@ -99,7 +99,8 @@ final class Checks {
      */
     void begunAnew(Partition partition) {
         int number = partition.name.partition();
-        if (setup.mode() == Setup.Mode.OVERWRITES && lost.contains(new TopicPartition(Event.TOPIC + " (read again)", number))) {
+        if (setup.mode() == Setup.Mode.OVERWRITES
+                && lost.contains(new TopicPartition(Event.TOPIC + " (read again)", number))) {
             toReplay.set(number);
         }
     }

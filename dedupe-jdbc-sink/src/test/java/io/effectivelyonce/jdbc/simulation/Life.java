@@ -2,7 +2,6 @@ package io.effectivelyonce.jdbc.simulation;
 
 import static io.effectivelyonce.jdbc.simulation.MemoryDatabase.SECOND;
 
-import org.apache.kafka.common.TopicPartition;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
 import java.sql.SQLException;
@@ -14,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.kafka.common.TopicPartition;
 
 /** One run of the real sink through a {@link Scenario}: the faults come one after the other, then they stop, and the sink must finish. */
 final class Life {
@@ -78,7 +78,9 @@ final class Life {
 
     private void committing(Map<Object, Object> writes) {
         checks.committing(writes);
-        if (writes.keySet().stream().anyMatch(key -> key instanceof TopicPartition row && row.topic().endsWith("(writer 2)"))) {
+        if (writes.keySet().stream()
+                .anyMatch(
+                        key -> key instanceof TopicPartition row && row.topic().endsWith("(writer 2)"))) {
             history.note("database", "stores the marker of a second writer", "");
         }
         if (partitions.stream().anyMatch(each -> writes.containsKey(each.name) && database.get(each.name) == null)) {
@@ -203,7 +205,8 @@ final class Life {
                 dropsDeadLetters = choice % 2 == 0;
             }
             case OUTAGE -> database.goDown(choice == 11 ? LONG_OUTAGE : length);
-            case FAILOVER -> checks.lost(database.failOver(scenario.setup().offsets() ? 1 + choice / 2 : 0, choice % 2 == 0));
+            case FAILOVER ->
+                checks.lost(database.failOver(scenario.setup().offsets() ? 1 + choice / 2 : 0, choice % 2 == 0));
             case LOCKED_ROW -> inBackground(client -> hold(client, new MemoryTable.Row(choice % 2), length));
             case SLOW_SERVER -> table.slowUntil = Math.max(table.slowUntil, until);
             case MIGRATION ->

@@ -41,12 +41,18 @@ class PlantedFaultsTest {
             """)
     void theLivesFind(String fault, String type, String right, String wrong) throws Exception {
         String source = Files.readString(sourceOf(type));
-        assertThat(source).as("the place of the fault; if it has changed, plant the fault anew").containsOnlyOnce(right);
+        assertThat(source)
+                .as("the place of the fault; if it has changed, plant the fault anew")
+                .containsOnlyOnce(right);
         Path file = Files.writeString(changed.resolve(type + ".java"), source.replace(right, wrong));
-        assertThat(ToolProvider.getSystemJavaCompiler().run(null, System.out, System.out, "-proc:none", "-d", changed.toString(), file.toString()))
+        assertThat(ToolProvider.getSystemJavaCompiler()
+                        .run(null, System.out, System.out, "-proc:none", "-d", changed.toString(), file.toString()))
                 .isZero();
 
-        Supplier<?> lives = (Supplier<?>) new ChangedSink().loadClass(Lives.class.getName()).getConstructor().newInstance();
+        Supplier<?> lives = (Supplier<?>) new ChangedSink()
+                .loadClass(Lives.class.getName())
+                .getConstructor()
+                .newInstance();
 
         // with a cause, it would be an exception that has ended the life, and not a check
         assertThat((AssertionError) lives.get()).as(fault).isNotNull().hasNoCause();
@@ -55,7 +61,10 @@ class PlantedFaultsTest {
     private static Path sourceOf(String type) throws IOException {
         try (Stream<Path> own = Files.walk(Path.of("src/main"));
                 Stream<Path> shared = Files.walk(Path.of("../common/sink/src/main"))) {
-            return Stream.concat(own, shared).filter(file -> file.endsWith(type + ".java")).findFirst().orElseThrow();
+            return Stream.concat(own, shared)
+                    .filter(file -> file.endsWith(type + ".java"))
+                    .findFirst()
+                    .orElseThrow();
         }
     }
 
@@ -92,7 +101,9 @@ class PlantedFaultsTest {
         @Override
         protected Class<?> findClass(String name) throws ClassNotFoundException {
             String file = name.replace('.', '/') + ".class";
-            try (InputStream in = Files.exists(changed.resolve(file)) ? Files.newInputStream(changed.resolve(file)) : getResourceAsStream(file)) {
+            try (InputStream in = Files.exists(changed.resolve(file))
+                    ? Files.newInputStream(changed.resolve(file))
+                    : getResourceAsStream(file)) {
                 if (in == null) {
                     throw new ClassNotFoundException(name);
                 }

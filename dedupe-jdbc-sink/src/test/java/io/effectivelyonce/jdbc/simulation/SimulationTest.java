@@ -33,7 +33,9 @@ class SimulationTest {
         Map<String, Long> seen = new HashMap<>();
         shares.forEach(share -> seen.putAll(share.join()));
 
-        assertThat(seen).as("the faults").containsKeys(Stream.of(Fault.Kind.values()).map(Enum::name).toArray(String[]::new));
+        assertThat(seen)
+                .as("the faults")
+                .containsKeys(Stream.of(Fault.Kind.values()).map(Enum::name).toArray(String[]::new));
         assertThat(seen)
                 .as("what the faults of Connect cause")
                 .containsKeys(
