@@ -7,6 +7,8 @@ import io.effectivelyonce.endtoend.environment.Mail;
 import io.effectivelyonce.endtoend.environment.MailProvider;
 import io.effectivelyonce.localstack.LocalStack;
 import io.effectivelyonce.localstack.Prerequisites;
+import io.effectivelyonce.localstack.database.Database;
+import io.effectivelyonce.localstack.mysql.MySqlVersion;
 import io.effectivelyonce.localstack.postgres.PostgresServer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,8 +31,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Runs the commands of each section of docs/getting-started/start.md unchanged, and the configuration of the README, on a worker with the settings of
- * Kafka's connect-distributed.properties. Skipped if psql or curl isn't installed.
+ * Runs the commands of each section of docs/getting-started/start.md unchanged, those of docs/guides/outbox-to-email.md, and the
+ * configuration of the README, on a worker with the settings of Kafka's connect-distributed.properties. Skipped if psql, curl or jq isn't installed.
  */
 @Execution(ExecutionMode.CONCURRENT)
 @ResourceLock("StartPageIT") // the tests use the same worker and tables
@@ -57,7 +59,7 @@ class StartPageIT {
 
     @BeforeAll
     static void startStockWorker() throws IOException, InterruptedException {
-        for (String program : List.of("psql", "curl")) {
+        for (String program : List.of("psql", "curl", "jq")) {
             Prerequisites.require(
                     new ProcessBuilder("sh", "-c", "command -v " + program)
                                     .start()
@@ -65,8 +67,10 @@ class StartPageIT {
                             == 0,
                     program + " is not installed");
         }
+        Prerequisites.require(MySqlVersion.MARIADB.isAvailable(), MySqlVersion.MARIADB.missing());
         stack = LocalStack.in(folder.resolve("stack"))
                 .postgres()
+                .mysql(MySqlVersion.MARIADB)
                 .kafka()
                 .connect(worker -> worker.properties(STOCK_WORKER)
                         .plugin("debezium-postgres")
@@ -142,6 +146,38 @@ class StartPageIT {
         }
     }
 
+    @Test
+    void anOutboxWithAStatusInMariaDbLeadsToOneInvoiceAndOneEmail() throws Exception {
+        Database shop = stack.mysql().database("shop");
+        List<Block> blocks = blocks("docs/guides/outbox-to-email.md", "");
+        try (MailProvider provider = MailProvider.withKeys()) {
+            // in place of the page's first block
+            String variables = "MYSQL=%s:%d MAIL_API_URL='%s' MAIL_API_KEY='%s'\n"
+                    .formatted(stack.mysql().host(), stack.mysql().port(), provider.url(), provider.apiKey());
+            for (int at = 1; at < blocks.size(); at++) {
+                String commands = blocks.get(at).text();
+                boolean sql = blocks.get(at).language().equals("sql");
+                boolean prints = at + 1 < blocks.size() && blocks.get(at + 1).language().equals("text");
+                if (sql && prints) {
+                    List<String> rows = PageConfig.rows(blocks.get(++at).text());
+                    await().atMost(LIMIT)
+                            .ignoreExceptions()
+                            .untilAsserted(() -> assertThat(shop.rows(commands)).isEqualTo(rows));
+                } else if (sql) {
+                    shop.run(commands);
+                } else if (prints) {
+                    assertThat(typed(variables + commands)).isEqualTo(blocks.get(++at).text());
+                } else {
+                    typed(variables + commands);
+                }
+            }
+
+            assertThat(provider.accepted())
+                    .extracting(mail -> mail.to() + " " + mail.subject() + " " + mail.text())
+                    .containsExactly("ada@example.com Your order order-2 We have received 42.50 EUR.");
+        }
+    }
+
     /** The code blocks below a heading, or of the whole page if the heading is empty. */
     private static List<Block> blocks(String page, String heading) throws IOException {
         String text = Files.readString(CHECKOUT.root().resolve(page));
@@ -163,6 +199,7 @@ class StartPageIT {
     private static String typed(String commands) throws IOException, InterruptedException {
         Path output = Files.createTempFile(folder, "typed", ".txt");
         ProcessBuilder bash = new ProcessBuilder("bash", "-euo", "pipefail", "-c", commands)
+                .directory(folder.toFile())
                 .redirectError(folder.resolve("errors.txt").toFile())
                 .redirectOutput(output.toFile());
         PostgresServer postgres = stack.postgres();
