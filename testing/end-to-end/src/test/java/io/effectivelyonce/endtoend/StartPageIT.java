@@ -157,7 +157,8 @@ class StartPageIT {
             for (int at = 1; at < blocks.size(); at++) {
                 String commands = blocks.get(at).text();
                 boolean sql = blocks.get(at).language().equals("sql");
-                boolean prints = at + 1 < blocks.size() && blocks.get(at + 1).language().equals("text");
+                boolean prints =
+                        at + 1 < blocks.size() && blocks.get(at + 1).language().equals("text");
                 if (sql && prints) {
                     List<String> rows = PageConfig.rows(blocks.get(++at).text());
                     await().atMost(LIMIT)
@@ -166,7 +167,8 @@ class StartPageIT {
                 } else if (sql) {
                     shop.run(commands);
                 } else if (prints) {
-                    assertThat(typed(variables + commands)).isEqualTo(blocks.get(++at).text());
+                    assertThat(typed(variables + commands))
+                            .isEqualTo(blocks.get(++at).text());
                 } else {
                     typed(variables + commands);
                 }
