@@ -32,13 +32,13 @@ public final class OverloadBench implements Callable<Integer> {
     static final int PARTITIONS = 4;
 
     private enum Sink {
-        JDBC("jdbc", 120_000),
-        SEARCH("es", 400_000),
+        JDBC("jdbc", 240_000),
+        SEARCH("es", 600_000),
         HTTP("http", 10_000);
 
         private final String word;
 
-        /** Enough for the slow time, and for the successes that raise the limits again. */
+        /** Enough for the slow time, and for the successes that raise the limits again, also after one more time-out. */
         private final int backlog;
 
         Sink(String word, int backlog) {

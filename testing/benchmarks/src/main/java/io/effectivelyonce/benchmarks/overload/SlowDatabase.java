@@ -34,7 +34,9 @@ final class SlowDatabase implements SlowServer {
                 "connection.url", database.jdbcUrl(),
                 "connection.user", stack.postgres().user(),
                 "connection.password", stack.postgres().password(),
-                "table.name.format", "events");
+                "table.name.format", "events",
+                // the trigger's lock only stands for the server's queue
+                "transaction.per.event", "never");
     }
 
     @Override
@@ -52,7 +54,8 @@ final class SlowDatabase implements SlowServer {
 
     @Override
     public void becomeFast() throws SQLException {
-        database.run("delete from slow");
+        // on a busy machine a full batch can take two seconds without the trigger's help
+        database.run("delete from slow", "alter database " + database.name() + " reset transaction_timeout");
     }
 
     @Override
