@@ -5,6 +5,7 @@ import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.FailureCause;
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.claims.TransactionStart;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.dialect.JdbcSession;
@@ -57,6 +58,8 @@ final class MySqlSession extends JdbcSession {
 
         this.others = others;
         this.thread = ServerThread.of(connection);
+        // MySQL notes that now() loses its time in a date column, with the code of a misread value
+        Sql.run(connection, "SET sql_notes = 0");
         connection.setAutoCommit(false);
     }
 

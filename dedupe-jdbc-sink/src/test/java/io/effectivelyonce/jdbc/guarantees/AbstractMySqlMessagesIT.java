@@ -82,6 +82,19 @@ abstract class AbstractMySqlMessagesIT extends SuitePart {
     }
 
     @Test
+    void aNoteOfTheServerRejectsNothing() {
+        db.run("CREATE TABLE visits (day date)");
+        JdbcSinkProperties setup = server.payments()
+                .set("statements", "payment,balance,visit")
+                .set("statements.visit.sql", "INSERT INTO visits VALUES (timestamp '2026-03-04 10:00:00')");
+        try (SinkTaskHarness task = setup.start()) {
+            task.write(payments(0, 1));
+            assertThat(task.write(payments(1, 9)).deadLetters()).isEmpty();
+        }
+        assertThat(db.count("visits WHERE day = '2026-03-04'")).isEqualTo(9);
+    }
+
+    @Test
     void aWrongCountAWarningAndAnErrorInAMessageEachRejectTheirOwnRecord() {
         db.run("CREATE PROCEDURE show_twice() BEGIN SELECT 1; SELECT 2, 3, 4; END");
         Map<Integer, Map<String, Object>> odd = Map.of(

@@ -30,13 +30,19 @@ final class SlowDatabase implements SlowServer {
                 "create trigger take_time before insert on events for each row execute function take_time()",
                 "alter database " + name + " set transaction_timeout = '2s'");
         options = Map.of(
-                "connector.class", "io.effectivelyonce.jdbc.DedupeJdbcSinkConnector",
-                "connection.url", database.jdbcUrl(),
-                "connection.user", stack.postgres().user(),
-                "connection.password", stack.postgres().password(),
-                "table.name.format", "events",
+                "connector.class",
+                "io.effectivelyonce.jdbc.DedupeJdbcSinkConnector",
+                "connection.url",
+                database.jdbcUrl(),
+                "connection.user",
+                stack.postgres().user(),
+                "connection.password",
+                stack.postgres().password(),
+                "table.name.format",
+                "events",
                 // the trigger's lock only stands for the server's queue
-                "transaction.per.event", "never");
+                "transaction.per.event",
+                "never");
     }
 
     @Override
