@@ -1,5 +1,6 @@
 package io.effectivelyonce.cli.kafka;
 
+import io.effectivelyonce.sink.Coordinates;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -13,8 +14,6 @@ import org.apache.kafka.common.record.TimestampType;
 /** Where a record is, written as {@code TOPIC:PARTITION:OFFSET}. */
 public record Place(TopicPartition partition, long offset) {
     private static final Pattern TEXT = Pattern.compile("([\\w.-]+):(\\d{1,9}):(\\d{1,18})");
-    private static final Pattern IN_MESSAGE =
-            Pattern.compile("topic ([\\w.-]+), partition (\\d{1,9}), offset (\\d{1,18}): ");
 
     public static Place of(ConsumerRecord<?, ?> record) {
         return new Place(new TopicPartition(record.topic(), record.partition()), record.offset());
@@ -26,13 +25,13 @@ public record Place(TopicPartition partition, long offset) {
 
     /** The record with which a message of a sink begins. */
     public static Optional<Place> namedIn(String message) {
-        return Optional.of(IN_MESSAGE.matcher(message))
+        return Optional.of(Coordinates.IN_MESSAGE.matcher(message))
                 .filter(Matcher::lookingAt)
                 .map(Place::matched);
     }
 
     public static String removedFrom(String message) {
-        return IN_MESSAGE.matcher(message).replaceFirst("");
+        return Coordinates.IN_MESSAGE.matcher(message).replaceFirst("");
     }
 
     private static Place matched(Matcher parts) {

@@ -1,9 +1,14 @@
 package io.effectivelyonce.sink;
 
+import java.util.regex.Pattern;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /** Names a record by its original topic, partition and offset, so that an operator can find it in Kafka. */
 public final class Coordinates {
+    /** Finds them at the beginning of a message, with a group for each. Dead letters keep such messages, so the form must stay. */
+    public static final Pattern IN_MESSAGE =
+            Pattern.compile("topic ([\\w.-]+), partition (\\d{1,9}), offset (\\d{1,18}): ");
+
     private Coordinates() {}
 
     public static String of(SinkRecord record) {
