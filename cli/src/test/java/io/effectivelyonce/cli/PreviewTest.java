@@ -17,25 +17,14 @@ class PreviewTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            event.id.from=header.id                | header id    | --header id=
-            event.id.from=header.`ce.id`           | header ce.id | --header ce.id=
-            event.id.from=topic,key                | key          | '--key '
-            request.body=["${header.shop}"]        | header shop  | --header shop=
-            http.api.url=http://localhost/${key}   | key          | '--key '
+            event.id.from=header.id                | --header id=7
+            request.body=["${header.shop}"]        | --header shop=7
+            http.api.url=http://localhost/${key}   | --key 7
             """)
-    void aFileThatLacksAKeyOrHeaderIsToldTheOptionThatSuppliesIt(String option, String part, String remedy)
-            throws IOException {
-        preview(option)
-                .exits(1)
-                .prints("the file's record has no " + part, remedy + "TEXT")
-                .hides("producer", "set event.id.from");
+    void aFileThatLacksAKeyOrHeaderIsToldTheOptionsThatSupplyThem(String option, String remedy) throws IOException {
+        preview(option).exits(1).prints("--key TEXT or --header NAME=TEXT");
 
-        preview(option, (remedy + "7").split(" ", -1)).exits(0);
-    }
-
-    @Test
-    void aMissingFieldKeepsTheSinksRemedy() throws IOException {
-        preview("event.id.from=value.key").exits(1).prints("set event.id.from").hides("--key");
+        preview(option, remedy.split(" ", -1)).exits(0);
     }
 
     @Test

@@ -21,11 +21,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.connect.sink.SinkRecord;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -40,10 +37,6 @@ import picocli.CommandLine.Parameters;
 final class PreviewCommand extends AbstractCommand {
     /** Enough offsets to get past the markers of transactions. */
     private static final int TAIL = 100;
-
-    /** A selector of the key or a header in a sink's message. What precedes it tells it from other keys, such as a table's. */
-    private static final Pattern KEY_OR_HEADER =
-            Pattern.compile("(?:^|\\b(?:no|in|at) |[:,] |\\{)(?:key\\b|header\\.(`[^`]+`|[\\w-]+))");
 
     @Parameters(paramLabel = "CONNECTOR", description = NAME_OR_FILE)
     String connector;
@@ -94,33 +87,12 @@ final class PreviewCommand extends AbstractCommand {
             return ExitCodes.OK;
         } catch (RecordException e) {
             report.field("outcome", "invalid");
-            String why = sink.secrets().hiddenIn(e.getMessage());
-            report.field(
-                    "why",
-                    valueFile
-                            .flatMap(file -> sink.events().readablePart(record))
-                            .map(read -> withRemedyForFile(why, read))
-                            .orElse(why));
+            report.field("why", sink.secrets().hiddenIn(e.getMessage()));
+            if (valueFile.isPresent() && (key.isEmpty() || headers.isEmpty())) {
+                report.note("The file is only the value. If the sink needs more, add --key TEXT or --header NAME=TEXT.");
+            }
             return ExitCodes.ATTENTION;
         }
-    }
-
-    /** A sink's remedy is for producers. If the sink names a key or header that the file's record lacks, the remedy is an option. */
-    private static String withRemedyForFile(String why, SinkRecord record) {
-        String problem = why.split("; ", 2)[0];
-        Matcher named = KEY_OR_HEADER.matcher(problem);
-        while (named.find()) {
-            if (named.group(1) != null) {
-                String header = named.group(1).replace("`", "");
-                if (record.headers().lastWithName(header) == null) {
-                    return problem + "; the file's record has no header " + header + ", so supply it with --header "
-                            + header + "=TEXT";
-                }
-            } else if (record.key() == null) {
-                return problem + "; the file's record has no key, so supply it with --key TEXT";
-            }
-        }
-        return why;
     }
 
     private ConsumerRecord<byte[], byte[]> madeUp(Sink sink, Path file) {
