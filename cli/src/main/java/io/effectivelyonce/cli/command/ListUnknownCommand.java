@@ -43,8 +43,7 @@ final class ListUnknownCommand extends AbstractCommand {
         Row row = new Row()
                 .cell("connector", sink.name())
                 .cell("id", request.eventId())
-                // it numbers the claims, and a task that starts claims the request without sending it
-                .inJson("attempt", request.attempt())
+                .cell("attempt", request.attempt())
                 .cell("since", request.since());
         return values ? row.below("body", secrets.hiddenInBody(request.body())) : row;
     }

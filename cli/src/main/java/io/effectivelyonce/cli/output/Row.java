@@ -11,7 +11,6 @@ import java.util.Objects;
 public final class Row {
     private final Map<String, Object> cells = new LinkedHashMap<>();
     private final Map<String, Object> below = new LinkedHashMap<>();
-    private final Map<String, Object> onlyJson = new LinkedHashMap<>();
 
     public Row cell(String name, Object value) {
         cells.put(name, Texts.plain(value));
@@ -21,12 +20,6 @@ public final class Row {
     /** A value that is too long for a column, and gets a line below the row unless it is empty. A map gets one for each entry. */
     public Row below(String name, Object value) {
         below.put(name, Texts.plain(value));
-        return this;
-    }
-
-    /** A value that only scripts need. */
-    public Row inJson(String name, Object value) {
-        onlyJson.put(name, Texts.plain(value));
         return this;
     }
 
@@ -62,7 +55,6 @@ public final class Row {
     Map<String, Object> json() {
         Map<String, Object> all = new LinkedHashMap<>(cells);
         all.putAll(below);
-        all.putAll(onlyJson);
         return all;
     }
 }

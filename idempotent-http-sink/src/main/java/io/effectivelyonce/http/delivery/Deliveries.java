@@ -225,6 +225,7 @@ final class Deliveries {
 
     /** Counts a request in flight, and returns what handles its result. */
     private Consumer<AttemptResult> beginAttempt(Delivery delivery, long sent) {
+        delivery.attempted();
         InFlightLimit.Work work = limits.requestBegan(sent);
         return result -> {
             long now = nanos.getAsLong();
@@ -284,6 +285,9 @@ final class Deliveries {
 
     /** What may have been processed is recorded as unknown, whatever else has happened to it. */
     private void settleFailure(Delivery delivery, RequestStatus status, Runnable then) {
+        if (delivery.takeBackAttempt()) {
+            unsettled.put(delivery, unsettled.get(delivery).unused());
+        }
         settle(delivery, delivery.doubt().isPresent() ? RequestStatus.UNKNOWN : status, Optional.empty(), then);
     }
 

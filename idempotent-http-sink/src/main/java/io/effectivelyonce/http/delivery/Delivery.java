@@ -43,6 +43,7 @@ final class Delivery {
     private final Backoff backoff;
     private DeliveryRequest request;
     private int attempt;
+    private boolean attempted;
     private long due;
     private Optional<Doubt> doubt = Optional.empty();
     private OptionalLong goneSince = OptionalLong.empty();
@@ -92,6 +93,18 @@ final class Delivery {
             happened.add(Once.FAILURE);
         }
         attempt = given.attempt();
+        attempted = false;
+    }
+
+    void attempted() {
+        attempted = true;
+    }
+
+    /** Takes back the number of a claim that has only found an earlier attempt in doubt. Returns whether the last claim was such. */
+    boolean takeBackAttempt() {
+        boolean unused = !attempted && doubt.isPresent() && attempt > 1;
+        attempt -= unused ? 1 : 0;
+        return unused;
     }
 
     /** When the next attempt is due. */

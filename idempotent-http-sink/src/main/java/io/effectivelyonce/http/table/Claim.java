@@ -11,8 +11,9 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * The right to send a request once.
  *
  * @param id a new one for each attempt. It is a UUID of version 7 with the record's timestamp, so that any delivery table can store that
+ * @param counts false if its request was not sent and stays in doubt, so that its result takes the attempt back
  */
-public record Claim(String consumer, DeliveryRequest request, UUID id) {
+public record Claim(String consumer, DeliveryRequest request, UUID id, boolean counts) {
     private static final int TIME_SHIFT = 16;
     private static final long VERSION_7 = 0x7000;
 
@@ -20,7 +21,11 @@ public record Claim(String consumer, DeliveryRequest request, UUID id) {
         long millis = record.timestamp() == null ? 0 : record.timestamp();
         long time = Long.numberOfLeadingZeros(millis) < TIME_SHIFT ? 0 : millis << TIME_SHIFT;
         long variantAndRandom = Long.MIN_VALUE | (ThreadLocalRandom.current().nextLong() >>> 2);
-        return new Claim(consumer, request, new UUID(time | VERSION_7, variantAndRandom));
+        return new Claim(consumer, request, new UUID(time | VERSION_7, variantAndRandom), true);
+    }
+
+    public Claim unused() {
+        return new Claim(consumer, request, id, false);
     }
 
     String eventId() {

@@ -65,6 +65,13 @@ record DeliveryRow(
         return new DeliveryRow(RequestStatus.SENDING, 0, claim, now, Optional.empty(), now);
     }
 
+    /** The state before a result, if its claim doesn't count as an attempt. */
+    DeliveryRow withoutAttempt(UUID id) {
+        return status == RequestStatus.SENDING && claim.equals(id) && attempt > 1
+                ? new DeliveryRow(status, attempt - 1, claim, leaseUntil, inDoubtSince, updatedAt)
+                : this;
+    }
+
     DeliveryRow settled(RequestStatus result, Instant now) {
         return new DeliveryRow(result, attempt, claim, leaseUntil, doubt(result == RequestStatus.UNKNOWN), now);
     }

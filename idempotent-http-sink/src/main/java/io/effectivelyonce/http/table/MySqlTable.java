@@ -104,7 +104,7 @@ final class MySqlTable implements TableDialect {
             if (row.accepts(claim.id(), result.status())) {
                 rows.put(new MySqlRows.Change(
                         claim.eventId(),
-                        row.settled(result.status(), rows.now()),
+                        (claim.counts() ? row : row.withoutAttempt(claim.id())).settled(result.status(), rows.now()),
                         Optional.empty(),
                         result.response()));
                 recorded.put(claim.eventId(), row.attempt() > 0 ? Optional.of(row.claim()) : Optional.empty());

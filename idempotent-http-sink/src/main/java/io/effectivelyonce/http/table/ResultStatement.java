@@ -18,6 +18,7 @@ final class ResultStatement {
             SELECT ?::text, id, status, 0, claim::uuid, now(), CASE WHEN status = 'unknown' THEN now() END%s
             FROM unnest(?::text[], ?::text[], ?::text[], ?::text[]) AS results (id, claim, status, response) ORDER BY id
             ON CONFLICT (consumer, event_id) DO UPDATE SET status = excluded.status, updated_at = now(),
+              attempt = known.attempt - (known.status = 'sending' AND known.claim = ANY (?::text[]::uuid[]))::int,
               in_doubt_since = CASE WHEN excluded.status = 'unknown' THEN coalesce(known.in_doubt_since, known.updated_at) END,
               request = CASE WHEN excluded.status NOT IN ('sent', 'rejected') THEN known.request END%s
             WHERE known.claim = excluded.claim AND known.status IN ('sending', excluded.status)
@@ -45,7 +46,8 @@ final class ResultStatement {
         statement.setObject(3, texts(work, result -> result.claim().id().toString()));
         statement.setObject(4, texts(work, result -> result.status().word()));
         statement.setObject(5, texts(work, result -> result.response().orElse(null)));
-        return 5;
+        statement.setObject(6, work.results().stream().map(TableWork.Result::claim).filter(claim -> !claim.counts()).map(claim -> claim.id().toString()).toArray(String[]::new));
+        return 6;
     }
 
     private static String[] texts(TableWork work, Function<TableWork.Result, String> column) {

@@ -28,7 +28,7 @@ class TableQueueTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
-        return new TableWork.Request(new Claim(consumer, request, UUID.randomUUID()), answer -> {});
+        return new TableWork.Request(new Claim(consumer, request, UUID.randomUUID(), true), answer -> {});
     }
 
     private static TableWork.Result sent(String event) {

@@ -1,0 +1,49 @@
+package io.effectivelyonce.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.net.URI;
+import org.junit.jupiter.api.Test;
+
+/** What {@code status} says of an HTTP sink. */
+class HttpStatusIT extends AbstractCommandIT {
+
+    @Test
+    void aRequestInDoubtIsCountedAndAFurtherTaskThatMeetsItIsNoAttempt() throws Exception {
+        try (Service service = new Service(Service.NO_ANSWER)) {
+            httpSink(service);
+            set("idempotency.key.header=", "behavior.on.unknown=skip");
+            pay(1);
+            deploy();
+            awaitOffset(1);
+
+            Run status = run("status NAME --json").exits(1).prints("requests in doubt: 1");
+            assertThat(status.json().findValuesAsText("requests-in-doubt")).containsExactly("1");
+
+            run("replay NAME --from beginning --force --execute").exits(0);
+            awaitOffset(1);
+            assertThat(service.received).hasSize(1);
+            assertThat(run("unknown list NAME --json").json().findValuesAsText("attempt")).containsExactly("1");
+
+            run("unknown decide NAME sent --id NAME-k1 --execute").exits(0);
+            run("status NAME").exits(0).hides("in doubt");
+        }
+    }
+
+    @Test
+    void aServerThatAnswersWith500IsNamedAndNotCalledDown() throws Exception {
+        try (Service service = new Service(500)) {
+            httpSink(service);
+            set("idempotency.key.header=Idempotency-Key");
+            pay(1);
+            deploy();
+
+            String server = URI.create(service.url()).getAuthority();
+            await().atMost(LIMIT).untilAsserted(() -> run("status NAME")
+                    .exits(1)
+                    .prints("stuck", "the server answers with a status of 500 or above: " + server)
+                    .hides("is down"));
+        }
+    }
+}
