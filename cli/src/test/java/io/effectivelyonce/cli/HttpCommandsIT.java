@@ -77,8 +77,8 @@ class HttpCommandsIT extends AbstractCommandIT {
 
         service.received.clear();
         service.status = 200;
-        run("dead-letters dismiss NAME --id NAME-k1 --execute").exits(0);
-        run("dead-letters redrive NAME --all --execute").exits(0);
+        run("dead-letters dismiss NAME --id NAME-k1 --execute" + WORKERS_JARS).exits(0);
+        run("dead-letters redrive NAME --all --execute" + WORKERS_JARS).exits(0);
         run("status NAME").exits(0);
         run("replay NAME --from beginning --execute").exits(0);
         awaitStatus("idle");

@@ -56,6 +56,7 @@ final class DismissCommand extends AbstractCommand {
         }
         if (execution.follows("close these " + due.size() + " without their effect", report)) {
             try (SinkSteps steps = new SinkSteps(sink, report)) {
+                sink.requireWorkersPlugins();
                 steps.requireDecisions();
                 Repairs repairs = authorship.repairs(steps, evidence.queue().ends());
                 for (int i = 0; i < due.size(); i++) {

@@ -44,6 +44,7 @@ public final class SinkSteps implements Steps, AutoCloseable {
     /** To be called before any change, if records are to be written. */
     public void startTask(boolean appliesTooOld) {
         sink.requireWorkersVersion();
+        sink.requireWorkersPlugins();
         task = sink.inspector().startTask(appliesTooOld);
     }
 

@@ -27,6 +27,7 @@ public final class Sink implements AutoCloseable {
     private final InspectorProvider provider;
     private final Cluster cluster;
     private SinkInspector<?> inspector;
+    private WorkersPlugins plugins;
     private Events events;
 
     Sink(Connector connector, InspectorProvider provider, Cluster cluster) {
@@ -67,8 +68,9 @@ public final class Sink implements AutoCloseable {
 
     public Events events() {
         if (events == null) {
+            plugins = cluster.plugins();
             events = new Events(
-                    configured(config -> new RecordDecoder(config, worker(), cluster.plugins())), inspector());
+                    configured(config -> new RecordDecoder(config, worker(), plugins)), inspector());
         }
         return events;
     }
@@ -141,6 +143,12 @@ public final class Sink implements AutoCloseable {
                 .flatMap(value -> value.errorMessages().stream())
                 .map(problem -> secrets().hiddenIn(problem.replace(ServerCheck.REMEDY, "")))
                 .findFirst();
+    }
+
+    /** To be called before anything is written that is made of a record. */
+    public void requireWorkersPlugins() {
+        events();
+        plugins.requireWorkersKafka();
     }
 
     /** Another version could write what the workers' version doesn't expect. */

@@ -5,13 +5,17 @@ import io.effectivelyonce.cli.connect.PluginVersions;
 import io.effectivelyonce.cli.connect.Plugins;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.core.config.OptionText;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.connect.transforms.Transformation;
+import org.apache.kafka.connect.transforms.predicates.Predicate;
 
 /** Makes a connector's converters and transforms, and refuses one that would read records otherwise than the workers' does. */
 final class WorkersPlugins {
@@ -20,6 +24,9 @@ final class WorkersPlugins {
 
     private final Plugins plugins;
     private final Optional<ConnectClient> connect;
+
+    /** The versions of Kafka's transforms and predicates that were taken from the command's own jars, by class. */
+    private final Map<String, String> brought = new TreeMap<>();
 
     WorkersPlugins(Plugins plugins, Optional<ConnectClient> connect) {
         this.plugins = plugins;
@@ -46,8 +53,23 @@ final class WorkersPlugins {
                     loaded.version(),
                     given,
                     definition.apply(loaded.plugin()).names());
+            if (kind == Transformation.class || kind == Predicate.class) {
+                brought.put(type, loaded.version());
+            }
         }
         return Plugins.configured(loaded.plugin(), configure);
+    }
+
+    /** Equal options don't show that two versions make the same record of them, and what is written can't be taken back. */
+    void requireWorkersKafka() {
+        brought.forEach((type, version) -> {
+            List<String> theirs = ask(workers -> workers.versions(type)).orElse(List.of());
+            if (!theirs.equals(List.of(version))) {
+                throw CommandException.refused("nothing was changed: the command has " + type + " of Kafka " + version + ", and the workers' version is "
+                        + (theirs.isEmpty() ? "unknown" : String.join(", ", theirs))
+                        + "; set KAFKA_HOME to the workers' Kafka, or add the folder with its jars to --plugin-path");
+            }
+        });
     }
 
     private void requireSameVersion(String type, String version, String pinned) {
