@@ -8,6 +8,7 @@ import io.effectivelyonce.cli.output.Row;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.status.Health;
+import io.effectivelyonce.cli.status.Notice;
 import io.effectivelyonce.cli.status.PrometheusText;
 import io.effectivelyonce.cli.status.SinkStatus;
 import io.effectivelyonce.cli.status.SourceHealth;
@@ -18,12 +19,14 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.KafkaException;
 import picocli.CommandLine.Command;
@@ -151,7 +154,13 @@ final class StatusCommand extends AbstractCommand {
                 .cell("since", health.since())
                 .below("why", health.why())
                 .below("do", health.remedy());
-        health.notices().forEach(notice -> row.below(Texts.word(notice.kind()), notice.text()));
+        health.notices().stream()
+                .collect(Collectors.groupingBy(Notice::kind, LinkedHashMap::new, Collectors.mapping(Notice::text, Collectors.toList())))
+                .forEach((kind, texts) -> row.below(
+                        Texts.word(kind),
+                        kind == Notice.Kind.ADVICE && !json && !verbose
+                                ? "warnings about its table: " + texts.size() + "; --verbose shows them with their remedies"
+                                : String.join(". ", texts)));
         if (json) {
             health.figures().forEach((figure, value) -> row.below(Texts.word(figure), value));
         }

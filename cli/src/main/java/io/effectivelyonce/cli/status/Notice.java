@@ -18,7 +18,8 @@ public record Notice(Kind kind, String text, boolean urgent) {
         OFFSETS,
         REJECTED,
         UNKNOWN,
-        QUEUE
+        QUEUE,
+        ADVICE
     }
 
     /** As in "3 d", "5 h" or "90 s": the largest unit of which it has two. */

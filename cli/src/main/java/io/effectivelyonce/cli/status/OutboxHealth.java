@@ -11,6 +11,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -29,19 +30,18 @@ record OutboxHealth(Connector connector, WorkerConfig worker) {
             if (stuck.isPresent()) {
                 return stuck.get().withLag(status.unpublished());
             }
-            String advice = String.join(". ", status.advice());
-            if (status.unpublished() == 0) {
-                return Health.of(Health.State.IDLE, advice, "").withLag(0);
-            }
-            String line = status.line() + (advice.isEmpty() ? "" : ". " + advice);
-            return (status.oldest().filter(age -> age.compareTo(OVERDUE) > 0).isPresent()
-                            ? since(
-                                    status,
-                                    Health.of(
-                                            Health.State.BEHIND, line, "if the lag doesn't fall, see the worker's log"))
-                            : Health.of(Health.State.MOVING, line, ""))
-                    .withLag(status.unpublished());
+            List<Notice> advice = status.advice().stream().map(text -> new Notice(Notice.Kind.ADVICE, text, false)).toList();
+            return flowing(status).withLag(status.unpublished()).with(advice, Map.of());
         }
+    }
+
+    private static Health flowing(OutboxStatus status) {
+        if (status.unpublished() == 0) {
+            return Health.of(Health.State.IDLE, "", "");
+        }
+        return status.oldest().filter(age -> age.compareTo(OVERDUE) > 0).isPresent()
+                ? since(status, Health.of(Health.State.BEHIND, status.line(), "if the lag doesn't fall, see the worker's log"))
+                : Health.of(Health.State.MOVING, status.line(), "");
     }
 
     /** Adds the waiting rows to what Connect reports. A failed task stays failed, which already names the cause. */
