@@ -45,6 +45,31 @@ class RetentionStatusIT extends AbstractOffsetsIT {
         assertThat(run("status NAME --json").exits(1).prints(lost).json().findValuesAsText("state"))
                 .containsExactly("lost");
         run("status NAME --prometheus").prints(attention("lost"));
+
+        restartAndPay(7);
+        run("acknowledge NAME").exits(0).prints("Nothing was changed");
+        run("status NAME").exits(1).prints(lost, "effectively-once acknowledge " + name);
+
+        run("acknowledge NAME --by ann --note republished --execute").exits(0);
+        run("status NAME").exits(0).prints("idle").hides("lost");
+        run("acknowledge NAME --execute").exits(1);
+        assertThat(run("decisions NAME --json").prints(name + ":0:2 to 4", "republished").json().findValuesAsText("decision"))
+                .containsExactly("lost", "acknowledged");
+    }
+
+    @Test
+    void aLossThatOnlyTheTaskHasNotedOutlastsAReplay() throws Exception {
+        jdbcSink();
+        pay(1, 2, 3, 4);
+        commit(1);
+        removeBefore(name, 3);
+        deploy();
+        await().atMost(LIMIT).until(() -> committed() == 4);
+
+        run("replay NAME --from beginning --execute").exits(0);
+        await().atMost(LIMIT).until(() -> committed() == 4 && !note().contains("lost"));
+
+        run("status NAME").exits(1).prints("Kafka removed " + name + ":0:1 to 2 before");
     }
 
     @Test
@@ -195,6 +220,13 @@ class RetentionStatusIT extends AbstractOffsetsIT {
         } finally {
             watch.destroyForcibly();
         }
+    }
+
+    private void restartAndPay(int amount) throws Exception {
+        connect().stop(name);
+        pay(amount);
+        connect().resume(name);
+        await().atMost(LIMIT).until(() -> committed() == amount && !note().contains("lost"));
     }
 
     private String attention(String kind) {

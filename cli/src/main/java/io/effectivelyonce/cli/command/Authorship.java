@@ -16,6 +16,10 @@ final class Authorship {
     String by = System.getenv().getOrDefault("SUDO_USER", System.getProperty("user.name"));
 
     Repairs repairs(Steps steps, Map<String, Long> queueEnds) {
-        return new Repairs(steps, new Decision.Author(by, note), queueEnds);
+        return new Repairs(steps, author(), queueEnds);
+    }
+
+    Decision.Author author() {
+        return new Decision.Author(by, note);
     }
 }

@@ -22,7 +22,7 @@ import picocli.CommandLine.TypeConversionException;
 /** The command {@code effectively-once}. */
 @Command(
         name = "effectively-once",
-        description = "Answers questions about the sinks of Effectively Once. Changes nothing without --execute.",
+        description = "Answers questions about the sinks of Effectively Once. Changes no sink without --execute.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:all is well",
@@ -46,6 +46,7 @@ public final class EffectivelyOnce {
             ReplayCommand.class,
             SkipCommand.class,
             ReapplyCommand.class,
+            AcknowledgeCommand.class,
             ListDecisionsCommand.class,
             MoveIndexCommand.class,
             Completion.class);

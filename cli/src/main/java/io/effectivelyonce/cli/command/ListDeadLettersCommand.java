@@ -14,7 +14,6 @@ import io.effectivelyonce.cli.status.Notice;
 import io.effectivelyonce.cli.status.QueueRetention;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,7 +32,13 @@ import picocli.CommandLine.Parameters;
             "  effectively-once dead-letters list sink-business --reason 23514 --values"
         })
 final class ListDeadLettersCommand extends AbstractCommand {
-    private record Open(DeadLetter letter, Assessment record) {}
+    private record Open(DeadLetter letter, Assessment record) {
+
+        /** That of the last attempt, which may have been a command's. */
+        String reason() {
+            return record.facts().rejection().orElseThrow().reason();
+        }
+    }
 
     @Parameters(paramLabel = "CONNECTOR", description = ALL_BY_DEFAULT)
     List<String> connectors = new ArrayList<>();
@@ -70,9 +75,8 @@ final class ListDeadLettersCommand extends AbstractCommand {
         report.table(
                 "reasons",
                 open.stream()
-                        .map(Open::letter)
                         .collect(Collectors.groupingBy(
-                                letter -> List.of(letter.connector(), letter.reason()),
+                                each -> List.of(each.letter().connector(), each.reason()),
                                 LinkedHashMap::new,
                                 Collectors.toList()))
                         .values()
@@ -86,15 +90,15 @@ final class ListDeadLettersCommand extends AbstractCommand {
         return ExitCodes.okIf(open.isEmpty() && known && !choice.wasIncomplete());
     }
 
-    private static Row summary(List<DeadLetter> group) {
-        DeadLetter oldest = Collections.min(
-                group, Comparator.comparingLong(letter -> letter.original().timestamp()));
+    private static Row summary(List<Open> group) {
+        DeadLetter oldest = group.stream().map(Open::letter)
+                .min(Comparator.comparingLong(letter -> letter.original().timestamp())).orElseThrow();
         return new Row()
                 .cell("connector", oldest.connector())
                 .cell("open", group.size())
                 .cell("oldest", Place.of(oldest.original()))
                 .cell("time", Instant.ofEpochMilli(oldest.original().timestamp()))
-                .below("why", oldest.reason());
+                .below("why", group.get(0).reason());
     }
 
     private Row row(Open open) {
@@ -102,7 +106,7 @@ final class ListDeadLettersCommand extends AbstractCommand {
         Row row = event.row()
                 .cell("connector", open.letter().connector())
                 .cell("outcome", open.record().state())
-                .below("why", values ? open.letter().message() : open.letter().reason());
+                .below("why", values ? open.letter().message() : open.reason());
         return values ? event.addValuesTo(row) : row;
     }
 }

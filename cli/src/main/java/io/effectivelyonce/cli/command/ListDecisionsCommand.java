@@ -3,6 +3,8 @@ package io.effectivelyonce.cli.command;
 import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.decisions.DecisionTopic;
 import io.effectivelyonce.cli.decisions.Decisions;
+import io.effectivelyonce.cli.kafka.OffsetRange;
+import io.effectivelyonce.cli.kafka.Place;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.output.Row;
@@ -56,12 +58,13 @@ final class ListDecisionsCommand extends AbstractCommand {
     private Row row(Sink sink, Decision decision) {
         Row row = new Row()
                 .cell("connector", sink.name())
-                .cell("record", decision.place())
+                .cell("record", decision.removed().map(OffsetRange::text).or(() -> decision.place().map(Place::toString)))
                 .cell("decision", decision.kind())
                 .cell("at", decision.at())
                 .below("id", decision.eventId())
                 .below("by", decision.author().map(Decision.Author::name))
                 .below("note", decision.author().map(Decision.Author::note))
+                .below("why", decision.reason())
                 .below("interrupted", decision.finished() ? null : true);
         return values ? row.below("value", decision.value().map(value -> Texts.of(value.bytes()))) : row;
     }

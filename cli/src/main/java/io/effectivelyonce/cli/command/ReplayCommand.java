@@ -20,6 +20,7 @@ import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.OffsetMove;
 import io.effectivelyonce.cli.sink.Positions;
 import io.effectivelyonce.cli.sink.Sink;
+import io.effectivelyonce.cli.status.RemovedRecords;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,6 +88,7 @@ final class ReplayCommand extends AbstractCommand {
             }
             if (!rewind.moved().isEmpty()) {
                 cluster.connect().stop(connector);
+                new RemovedRecords(cluster.deployedSink(connector)).keep().ifPresent(report::note);
                 checkAgain(cluster.connect(), sink, rewind.moved(), noting, report);
             }
             repairs.store(replayed);

@@ -20,6 +20,7 @@ import io.effectivelyonce.cli.sink.OffsetMove;
 import io.effectivelyonce.cli.sink.Positions;
 import io.effectivelyonce.cli.sink.Positions.Position;
 import io.effectivelyonce.cli.sink.Sink;
+import io.effectivelyonce.cli.status.RemovedRecords;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
 import java.util.ArrayList;
@@ -115,6 +116,7 @@ final class SkipCommand extends AbstractCommand {
                         : "stop " + connector
                                 + ", write the uncommitted records before it from this machine, and resume after it",
                 report)) {
+            new RemovedRecords(sink).keep().ifPresent(report::note);
             if (!passed) {
                 pass(cluster.connect(), sink, record, own, report);
             }

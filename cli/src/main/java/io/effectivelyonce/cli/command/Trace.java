@@ -61,6 +61,7 @@ final class Trace {
         for (Decision decision : assessor.decisions().all()) {
             Optional<Place> place = decision.place();
             if (place.isPresent()
+                    && decision.kind() != Decision.Kind.REJECTED
                     && (search.places().contains(place.get())
                             || decision.eventId().filter(otherIds::contains).isPresent())
                     && described.add(place.get())) {

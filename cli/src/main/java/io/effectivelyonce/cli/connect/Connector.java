@@ -42,6 +42,11 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
         return !is("PAUSED") && (!is("RUNNING") || !failures().isEmpty());
     }
 
+    /** Whether it is stopped or all its tasks have failed, so that its group has no member. */
+    public boolean hasNoLiveTask() {
+        return is("STOPPED") || (!failures().isEmpty() && taskStates().stream().allMatch("FAILED"::equals));
+    }
+
     public List<String> taskStates() {
         return status.map(node -> node.path("tasks").findValuesAsText("state")).orElse(List.of());
     }

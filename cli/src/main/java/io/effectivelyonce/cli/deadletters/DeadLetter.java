@@ -65,8 +65,12 @@ public record DeadLetter(String connector, ConsumerRecord<byte[], byte[]> origin
             return header(queued, "stage").toLowerCase(Locale.ROOT).replace('_', '.') + " fails with "
                     + type.substring(type.lastIndexOf('.') + 1);
         }
-        String withoutValues =
-                header(queued, "exception.message").split(Pattern.quote(RecordException.BEFORE_DETAIL), 2)[0];
+        return reasonIn(header(queued, "exception.message"));
+    }
+
+    /** A sink's message without the record's place, id and values. */
+    public static String reasonIn(String message) {
+        String withoutValues = message.split(Pattern.quote(RecordException.BEFORE_DETAIL), 2)[0];
         return Place.removedFrom(withoutValues).replaceFirst("^event .*?: ", "");
     }
 

@@ -12,6 +12,10 @@ import java.util.Optional;
  */
 public record Rejection(Place queuedAt, String reason, Optional<String> eventId, int times, boolean inDoubt) {
 
+    public Rejection because(String newer) {
+        return new Rejection(queuedAt, newer, eventId, times, inDoubt);
+    }
+
     public Rejection followedBy(Rejection next) {
         return new Rejection(next.queuedAt, next.reason, next.eventId, times + next.times, inDoubt || next.inDoubt);
     }

@@ -1,6 +1,7 @@
 package io.effectivelyonce.cli.decisions;
 
 import io.effectivelyonce.cli.deadletters.Rejection;
+import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.Place;
 import io.effectivelyonce.cli.output.Texts;
 import java.time.Instant;
@@ -19,6 +20,8 @@ import java.util.UUID;
  * @param value what replaces the record's value
  * @param claim the consumer of the sink's table, with the time of the claim that a dismissal wrote or a repetition removed
  * @param queueEnds where the partitions of the dead letter queue ended
+ * @param removed the offsets of a loss, which is about no single record
+ * @param reason why the sink has rejected what a command wrote
  */
 public record Decision(
         String key,
@@ -30,7 +33,9 @@ public record Decision(
         Optional<Author> author,
         Optional<Correction> value,
         Optional<Claim> claim,
-        Map<String, Long> queueEnds) {
+        Map<String, Long> queueEnds,
+        Optional<OffsetRange> removed,
+        Optional<String> reason) {
 
     /** What was decided. */
     public enum Kind {
@@ -42,7 +47,12 @@ public record Decision(
         /** The sink was made to read a record that was rejected, dismissed or skipped. */
         REPLAYED,
         SENT,
-        NOT_DONE;
+        NOT_DONE,
+        /** A command gave the record to the sink, which has rejected it. */
+        REJECTED,
+        /** Kafka has removed offsets before the sink had finished them. The command has found that; nobody decided it. */
+        LOST,
+        ACKNOWLEDGED;
 
         /** Whether the command gives the record to the sink. */
         public boolean writes() {
@@ -74,20 +84,41 @@ public record Decision(
                 Optional.of(author),
                 Optional.empty(),
                 Optional.empty(),
-                queueEnds);
+                queueEnds,
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    /** That offsets are lost, as found now. */
+    public static Decision lost(OffsetRange removed) {
+        return aboutLoss(Kind.LOST, removed, new Author("", ""));
+    }
+
+    public static Decision acknowledged(OffsetRange removed, Author author) {
+        return aboutLoss(Kind.ACKNOWLEDGED, removed, author);
+    }
+
+    private static Decision aboutLoss(Kind kind, OffsetRange removed, Author author) {
+        return new Decision(UUID.randomUUID().toString(), kind, true, Optional.empty(), Optional.empty(), Instant.now(),
+                Optional.of(author), Optional.empty(), Optional.empty(), Map.of(), Optional.of(removed), Optional.empty());
     }
 
     public Decision done() {
-        return new Decision(key, kind, true, record, eventId, at, author, value, claim, queueEnds);
+        return new Decision(key, kind, true, record, eventId, at, author, value, claim, queueEnds, removed, reason);
+    }
+
+    /** What takes the place of a write that had no effect. */
+    public Decision rejected(String why) {
+        return new Decision(key, Kind.REJECTED, true, record, eventId, at, author, Optional.empty(), Optional.empty(), queueEnds, removed, Optional.of(why));
     }
 
     public Decision withValue(byte[] corrected) {
         Optional<Correction> bytes = Optional.of(new Correction(corrected));
-        return new Decision(key, kind, finished, record, eventId, at, author, bytes, claim, queueEnds);
+        return new Decision(key, kind, finished, record, eventId, at, author, bytes, claim, queueEnds, removed, reason);
     }
 
     public Decision withClaim(Optional<Claim> row) {
-        return new Decision(key, kind, finished, record, eventId, at, author, value, row, queueEnds);
+        return new Decision(key, kind, finished, record, eventId, at, author, value, row, queueEnds, removed, reason);
     }
 
     public boolean lacksDetails() {

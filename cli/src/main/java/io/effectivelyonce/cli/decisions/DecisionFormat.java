@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.effectivelyonce.cli.kafka.OffsetRange;
+import io.effectivelyonce.cli.kafka.Place;
 import io.effectivelyonce.cli.output.Texts;
 import java.io.IOException;
 import java.time.DateTimeException;
@@ -42,6 +44,8 @@ final class DecisionFormat {
         decision.author().ifPresent(author -> json.put("by", author.name()).put("note", author.note()));
         decision.claim().ifPresent(claim -> json.put("consumer", claim.consumer()));
         decision.claim().flatMap(Decision.Claim::at).ifPresent(at -> json.put("claimed", at.toString()));
+        decision.removed().ifPresent(gap -> json.put("from", gap.first().toString()).put("until", gap.until()));
+        decision.reason().ifPresent(reason -> json.put("reason", reason));
         decision.queueEnds().forEach(json.putObject("queue")::put);
         ProducerRecord<byte[], byte[]> record = new ProducerRecord<>(
                 topic, decision.key().getBytes(UTF_8), json.toString().getBytes(UTF_8));
@@ -92,7 +96,9 @@ final class DecisionFormat {
                 text(json, "consumer")
                         .map(consumer -> new Decision.Claim(
                                 consumer, text(json, "claimed").map(Instant::parse))),
-                Map.copyOf(ends));
+                Map.copyOf(ends),
+                text(json, "from").flatMap(Place::parse).map(first -> new OffsetRange(first.partition(), first.offset(), json.path("until").asLong())),
+                text(json, "reason"));
     }
 
     private static Optional<String> text(JsonNode json, String name) {
@@ -117,6 +123,8 @@ final class DecisionFormat {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                Map.of());
+                Map.of(),
+                Optional.empty(),
+                Optional.empty());
     }
 }

@@ -15,14 +15,20 @@ public final class Decisions {
     private final Optional<String> hidden;
     private final Map<String, List<Integer>> byRecord = new HashMap<>();
     private final Map<String, List<Integer>> byId = new HashMap<>();
+    private final Map<String, Decision> rejected = new HashMap<>();
 
     /** Takes those that could be read, and the reason if there may be further ones. */
     public Decisions(Collection<Decision> all, Optional<String> hidden) {
         this.all = List.copyOf(all);
         this.hidden = hidden;
         for (int i = 0; i < this.all.size(); i++) {
-            index(byRecord, this.all.get(i).record(), i);
-            index(byId, this.all.get(i).eventId(), i);
+            Decision each = this.all.get(i);
+            if (each.kind() == Decision.Kind.REJECTED) {
+                each.record().ifPresent(record -> rejected.put(record, each));
+            } else {
+                index(byRecord, each.record(), i);
+                index(byId, each.eventId(), i);
+            }
         }
     }
 
@@ -39,7 +45,12 @@ public final class Decisions {
         return hidden;
     }
 
-    /** Those about a record, or about another record of the same event. */
+    /** The last write of this record by a command that the sink has rejected. */
+    public Optional<Decision> lastRejected(String record) {
+        return Optional.ofNullable(rejected.get(record));
+    }
+
+    /** Those about a record, or about another record of the same event, without rejected writes: they have changed nothing. */
     public List<Decision> about(Optional<String> record, Optional<String> eventId) {
         if (all.isEmpty()) {
             return all;

@@ -1,6 +1,7 @@
 package io.effectivelyonce.cli.evidence;
 
 import io.effectivelyonce.cli.deadletters.DeadLetter;
+import io.effectivelyonce.cli.deadletters.Rejection;
 import io.effectivelyonce.cli.decisions.Correction;
 import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.decisions.Decisions;
@@ -288,6 +289,16 @@ public final class Assessor {
                 : Optional.of(DeadLetter.identity(event.raw()));
     }
 
+    /** A command's attempt leaves no dead letter, and may have failed for another reason. */
+    private Optional<Rejection> rejection(String identity) {
+        return Optional.ofNullable(snapshot.rejections().get(identity))
+                .map(letter -> decisions().lastRejected(identity)
+                        .filter(attempt -> !attempt.precedes(letter) && !letter.inDoubt())
+                        .flatMap(Decision::reason)
+                        .map(letter::because)
+                        .orElse(letter));
+    }
+
     private Assessment assessment(Event event, Event corrected, Optional<Correction> correction) {
         Optional<String> identity = identity(event);
         Optional<String> id = event.id().or(corrected::id);
@@ -300,7 +311,7 @@ public final class Assessor {
                 id.flatMap(known -> snapshot.consumer()),
                 decisions().about(identity, id),
                 decisions().hidden(),
-                identity.map(snapshot.rejections()::get),
+                identity.flatMap(this::rejection),
                 positions().of(event.place()),
                 Optional.ofNullable(snapshot.failures().get(event.place()))
                         .or(() -> event.unreadable().filter(why -> snapshot.failedBeforeTheSink())),

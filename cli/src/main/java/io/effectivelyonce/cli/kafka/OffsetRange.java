@@ -8,6 +8,15 @@ public record OffsetRange(TopicPartition partition, long from, long until) {
         return Math.max(0, until - from);
     }
 
+    public Place first() {
+        return new Place(partition, from);
+    }
+
+    /** As in {@code orders:0:2 to 4}. */
+    public String text() {
+        return first() + (size() > 1 ? " to " + (until - 1) : "");
+    }
+
     public OffsetRange notBefore(long offset) {
         return new OffsetRange(partition, Math.max(from, offset), until);
     }

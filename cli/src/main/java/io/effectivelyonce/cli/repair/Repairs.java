@@ -69,8 +69,10 @@ public final class Repairs {
         DetachedTask.Result result = steps.write(record.corrected(), deadline);
         if (succeeded(result)) {
             store(decision.done());
-        } else if (!RecordException.saysProbablyDelivered(result.reason())) {
+        } else if (result.outcome() == Outcome.FILTERED) {
             steps.withdraw(decision);
+        } else if (!RecordException.saysProbablyDelivered(result.reason())) {
+            store(decision.rejected(DeadLetter.reasonIn(result.reason())));
         }
         return result;
     }

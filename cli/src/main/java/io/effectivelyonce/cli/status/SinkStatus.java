@@ -1,6 +1,5 @@
 package io.effectivelyonce.cli.status;
 
-import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.Place;
 import io.effectivelyonce.cli.sink.Sink;
@@ -26,7 +25,7 @@ public final class SinkStatus {
         boolean works = health.state() == Health.State.IDLE || health.state() == Health.State.MOVING;
         Optional<Duration> needed = backlog.timeNeeded().filter(time -> works || health.state() == Health.State.BEHIND);
         Optional<Expiry> expiry = Expiry.first(sink, backlog);
-        Optional<Notice> lost = new RemovedRecords(sink, backlog.ranges, backlog.commits).notice();
+        Optional<Notice> lost = new RemovedRecords(sink, backlog.ranges, backlog.commits).report();
 
         List<Notice> notices = new ArrayList<>();
         needed.ifPresent(time -> notices.add(rate(backlog, time)));
@@ -82,11 +81,7 @@ public final class SinkStatus {
 
     /** Kafka forgets the offsets of a group that has had no member for some time. */
     private static Optional<Notice> offsets(Sink sink, Backlog backlog) {
-        Connector connector = sink.connector();
-        boolean hasNoMember = connector.is("STOPPED")
-                || (!connector.failures().isEmpty()
-                        && connector.taskStates().stream().allMatch("FAILED"::equals));
-        if (!hasNoMember) {
+        if (!sink.connector().hasNoLiveTask()) {
             return Optional.empty();
         }
         if (!backlog.commits.isEmpty()) {

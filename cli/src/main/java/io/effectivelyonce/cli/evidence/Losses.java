@@ -1,0 +1,81 @@
+package io.effectivelyonce.cli.evidence;
+
+import io.effectivelyonce.cli.decisions.Decision;
+import io.effectivelyonce.cli.decisions.Decisions;
+import io.effectivelyonce.cli.kafka.OffsetRange;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The offsets that Kafka has removed before a sink had finished them. A loss is open until someone acknowledges it. */
+public final class Losses {
+
+    private final List<OffsetRange> acknowledged;
+    private final List<OffsetRange> open = new ArrayList<>();
+    private final List<Decision> toKeep = new ArrayList<>();
+
+    /** Begins with the losses that earlier commands have kept. */
+    public Losses(Decisions decisions) {
+        this.acknowledged = ranges(decisions, Decision.Kind.ACKNOWLEDGED);
+        ranges(decisions, Decision.Kind.LOST).forEach(gap -> open.addAll(newIn(gap)));
+    }
+
+    private static List<OffsetRange> ranges(Decisions decisions, Decision.Kind kind) {
+        return decisions.all().stream()
+                .filter(decision -> decision.kind() == kind)
+                .flatMap(decision -> decision.removed().stream())
+                .toList();
+    }
+
+    /**
+     * Adds what is new of a gap that the sink's offsets show.
+     *
+     * @param certain false if a task may have read the records in time, and still finish them
+     * @param heldRecords false for offsets that may have been markers
+     */
+    public void add(OffsetRange gap, boolean certain, Predicate<OffsetRange> heldRecords) {
+        for (OffsetRange part : newIn(gap)) {
+            if (heldRecords.test(part)) {
+                open.add(part);
+                if (certain) {
+                    toKeep.add(Decision.lost(part));
+                }
+            }
+        }
+    }
+
+    private List<OffsetRange> newIn(OffsetRange gap) {
+        List<OffsetRange> parts = gap.size() == 0 ? List.of() : List.of(gap);
+        for (OffsetRange known : Stream.concat(acknowledged.stream(), open.stream()).toList()) {
+            if (known.partition().equals(gap.partition())) {
+                parts = parts.stream()
+                        .flatMap(part -> Stream.of(part.before(known.from()), part.notBefore(known.until())))
+                        .filter(part -> part.size() > 0)
+                        .toList();
+            }
+        }
+        return parts;
+    }
+
+    /** Sorted, and joined where one follows another. */
+    public List<OffsetRange> open() {
+        open.sort(Comparator.comparing((OffsetRange gap) -> gap.partition().toString()).thenComparingLong(OffsetRange::from));
+        List<OffsetRange> joined = new ArrayList<>();
+        for (OffsetRange gap : open) {
+            int last = joined.size() - 1;
+            if (last >= 0 && joined.get(last).partition().equals(gap.partition()) && joined.get(last).until() == gap.from()) {
+                joined.set(last, new OffsetRange(gap.partition(), joined.get(last).from(), gap.until()));
+            } else {
+                joined.add(gap);
+            }
+        }
+        return joined;
+    }
+
+    /** What only the offsets show so far. The first commit of the next task erases it there. */
+    public List<Decision> toKeep() {
+        return List.copyOf(toKeep);
+    }
+}
