@@ -75,6 +75,7 @@ public record Assessment(Event event, Optional<Correction> correction, Facts fac
                                         : ", as its dead letter says");
                     case UNDO -> "it may undo a later event of its key: " + prospect.why(facts);
                     case OVERTAKE -> "earlier records of its key may undo it: " + prospect.why(facts);
+                    case UNCOMMITTED -> "the sink has yet to read it; wait until it has passed it";
                     case REPEAT ->
                         "it may have had its effect: " + facts.target().reason();
                     case UNEXPLAINED -> "it may have had its effect: " + prospect.why(facts);

@@ -134,6 +134,10 @@ public enum Prospect {
                 || (facts.position() == Positions.Position.STARTING && facts.state() == State.NOT_READ_YET)) {
             return UNEXPLAINED;
         }
+        // the lack of a claim says nothing if the ids have changed since a task wrote it
+        if (facts.state() == State.NOT_READ_YET && facts.consumer().isPresent()) {
+            return UNCOMMITTED;
+        }
         return switch (finding) {
             case REPEATABLE -> facts.target().protectedUntil().isPresent() ? ofKeyed(facts) : FIRST;
             case OVERWRITES, ABSENT, ABSENT_OR_DELETED -> FIRST;

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -19,9 +21,10 @@ class HistoriesTest {
     @ParameterizedTest
     @EnumSource
     void noAnswerIsFalseAndNoCommandWithoutForceDoublesOrUndoesAnEffect(SimulatedSink.Kind kind) {
-        Map<State, Integer> answers = answers(run(kind, false));
+        List<History> histories = run(kind, false);
 
-        assertThat(answers).containsKeys(State.REJECTED, State.DISMISSED, State.FAILED, State.CANNOT_KNOW);
+        assertThat(answers(histories)).containsKeys(State.REJECTED, State.DISMISSED, State.FAILED, State.CANNOT_KNOW);
+        assertThat(histories).anyMatch(history -> history.losses > 0 && history.idle > 0);
     }
 
     @ParameterizedTest
@@ -34,8 +37,23 @@ class HistoriesTest {
                 .doesNotContainKey(State.CANNOT_KNOW);
         assertThat(histories.stream().mapToInt(history -> history.safeReplays).sum())
                 .isGreaterThan(HISTORIES / 4);
+        assertThat(histories.stream().mapToInt(history -> history.idle).sum()).isGreaterThan(HISTORIES);
         assertThat(histories.stream().mapToInt(history -> history.written).sum())
                 .isGreaterThan(HISTORIES / 4);
+    }
+
+    /** Too rare for the seeds of a build. */
+    @Test
+    void anUnreadRecordThatHadItsEffectUnderAnotherIdIsNotWrittenWithoutForce() {
+        SimulatedSink sink = new SimulatedSink(SimulatedSink.Kind.CLAIMED_INSERTS);
+        sink.produce(0, new SimulatedSink.Value(0, SimulatedSink.Content.VALID));
+        sink.work(1);
+        sink.idScheme++;
+        sink.committed = Optional.of(0L);
+
+        Assessor assessor = sink.assessor();
+
+        assertThat(assessor.forWriting(assessor.assess(sink.topic)).get(0).risk()).isPresent();
     }
 
     private static List<History> run(SimulatedSink.Kind kind, boolean calm) {

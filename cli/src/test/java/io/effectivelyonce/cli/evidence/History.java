@@ -6,7 +6,6 @@ import io.effectivelyonce.cli.evidence.SimulatedSink.Value;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.Place;
 import io.effectivelyonce.cli.repair.Repairs;
-import io.effectivelyonce.cli.sink.Positions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -17,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.LongStream;
 
 /** Random things happen to a simulated sink, an operator follows the commands, and each answer is compared with the truth. */
 final class History {
@@ -26,12 +26,17 @@ final class History {
     final Map<State, Integer> answers = new EnumMap<>(State.class);
     int safeReplays;
     int written;
+    int idle;
+    int losses;
 
     private final SimulatedSink sink;
     private final Random random;
     private final boolean calm;
     private final List<String> log = new ArrayList<>();
     private int events;
+
+    /** The offsets that were acknowledged as lost, or removed while the sink had no offset to compare with. */
+    private final Set<Long> givenUp = new HashSet<>();
 
     /** @param calm without changed options, expiries, kills and {@code --force} */
     History(SimulatedSink.Kind kind, long seed, boolean calm) {
@@ -63,6 +68,7 @@ final class History {
                 log.add("killed");
             }
             trace();
+            status();
         }
     }
 
@@ -102,8 +108,9 @@ final class History {
         if (choice == 0) {
             sink.filteredKey = random.nextInt(2 * KEYS);
             log.add("filters key " + sink.filteredKey);
-        } else if (choice == 1 && sink.kind.hasClaims()) {
+        } else if (choice == 1 && !sink.kind.sendsMails()) {
             sink.rebuild();
+            giveUpWithoutOffset();
             log.add("rebuilt");
         } else if (sink.kind.hasTable()) {
             sink.idScheme++;
@@ -153,6 +160,7 @@ final class History {
     private void dismiss() {
         anyOpen(sink.assessor()).ifPresent(open -> {
             log.add("dismiss " + open.place());
+            sink.finished.add(event(open));
             sink.repairs().dismiss(open);
         });
     }
@@ -171,11 +179,6 @@ final class History {
     }
 
     private void write(String command, Assessment due, Decision.Kind kind) {
-        if (due.facts().position() == Positions.Position.UNCOMMITTED
-                && sink.kind.hasTable()
-                && sink.effects.containsKey(event(due))) {
-            sink.unrecognised.add(event(due)); // the next task does the same
-        }
         harmless(command + " " + due.place() + " " + kind + " as " + due.facts().rule(), sink.topic.size(), () -> {
             written += Repairs.succeeded(sink.repairs().write(due, kind, false)) ? 1 : 0;
         });
@@ -243,6 +246,7 @@ final class History {
             Assessment record = assessor.assess(List.of(sink.topic.get((int) place.offset())))
                     .get(0);
             Runnable skip = () -> {
+                sink.finished.add(event(record));
                 sink.repairs().skip(record, () -> {
                     sink.step();
                     sink.failedAt = Optional.empty();
@@ -310,12 +314,52 @@ final class History {
                     each.place() + " is " + state + " by " + each.facts().rule() + ": " + each.why();
             require(state == streamed.get(each.place()), answer + ", but not in the stream");
             if (state == State.APPLIED || state == State.DUPLICATE) {
+                // a target that records nothing doesn't show that it was emptied
                 require(
-                        hadEffect || (sink.kind == SimulatedSink.Kind.INDEX && sink.effects.containsKey(event(each))),
+                        hadEffect
+                                || (sink.kind == SimulatedSink.Kind.INDEX && sink.effects.containsKey(event(each)))
+                                || (each.facts().rule() == Rule.WRITTEN && sink.erased.contains(event(each))),
                         answer);
             }
             require(state != State.NOT_APPLIED || !hadEffect || sink.unrecognised.contains(event(each)), answer);
         }
+    }
+
+    /** Asks what {@code status} asks. If that finds the sink idle and nothing open, each event must be finished. */
+    private void status() {
+        giveUpWithoutOffset();
+        Assessor assessor = sink.assessor();
+        boolean works = sink.running && sink.failedAt.isEmpty();
+        Losses lost = new Losses(assessor.decisions());
+        sink.notedGap.ifPresent(gap -> lost.add(gap, true, part -> true));
+        sink.gap().ifPresent(gap -> lost.add(gap, !works, part -> true));
+        sink.keep(lost.toKeep());
+        if (!lost.open().isEmpty()) {
+            if (random.nextInt(4) == 0) {
+                lost.open().forEach(this::acknowledge);
+            }
+        } else if (works
+                && assessor.positions().start(sink.all()) == sink.topic.size()
+                && !sink.hasLostLetters()
+                && anyOpen(assessor).isEmpty()) {
+            idle++;
+            sink.topic.forEach(record -> require(
+                    givenUp.contains(record.offset()) || sink.finished.contains(Value.of(record).event()),
+                    "idle, but offset " + record.offset() + " is not finished"));
+        }
+    }
+
+    private void giveUpWithoutOffset() {
+        if (sink.committed.isEmpty()) {
+            LongStream.range(0, sink.logStart).forEach(givenUp::add);
+        }
+    }
+
+    private void acknowledge(OffsetRange gap) {
+        log.add("acknowledge " + gap.text());
+        losses++;
+        LongStream.range(gap.from(), gap.until()).forEach(givenUp::add);
+        sink.keep(List.of(Decision.acknowledged(gap, new Decision.Author("ann", ""))));
     }
 
     private static int event(Assessment record) {

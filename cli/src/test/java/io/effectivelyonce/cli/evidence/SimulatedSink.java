@@ -60,6 +60,10 @@ final class SimulatedSink implements Records, Steps {
             return hasClaims() || this == MAILS_WITH_TABLE;
         }
 
+        boolean sendsMails() {
+            return this == MAILS_WITH_TABLE || this == MAILS_WITH_KEYS || this == PLAIN_MAILS;
+        }
+
         boolean overwrites() {
             return this == CLAIMED_UPSERTS || this == PLAIN_UPSERTS;
         }
@@ -124,6 +128,15 @@ final class SimulatedSink implements Records, Steps {
     /** The events that had had their effect when a task took them for new. */
     final Set<Integer> unrecognised = new HashSet<>();
 
+    /** The events that have had an outcome other than a rejection, that a newer version has replaced, or that an operator has given up. */
+    final Set<Integer> finished = new HashSet<>();
+
+    /** The events that had had their effect before the target was emptied. */
+    final Set<Integer> erased = new HashSet<>();
+
+    /** What the present task has found removed when it began to read. */
+    Optional<OffsetRange> notedGap = Optional.empty();
+
     SimulatedSink(Kind kind) {
         this.kind = kind;
     }
@@ -161,10 +174,16 @@ final class SimulatedSink implements Records, Steps {
         return new OffsetRange(PARTITION, logStart, topic.size());
     }
 
-    /** A task reads up to an offset. When it stops at a record, the next one is already on its way. */
+    /** The offsets between the committed one and the beginning of the topic. */
+    Optional<OffsetRange> gap() {
+        return committed.map(offset -> new OffsetRange(PARTITION, offset, logStart));
+    }
+
+    /** A new task reads up to an offset. When it stops at a record, the next one is already on its way. */
     void work(long until) {
         failedAt = Optional.empty();
         running = true;
+        notedGap = gap();
         for (long offset = positions().start(all()); offset < until; offset++) {
             ConsumerRecord<byte[], byte[]> record = topic.get((int) offset);
             if (deliver(record, true) == Outcome.REJECTED) {
@@ -184,15 +203,26 @@ final class SimulatedSink implements Records, Steps {
         }
     }
 
-    /** Empties the table, and begins again under a new name. */
+    /** Empties the table or index, and begins again under a new name. */
     void rebuild() {
         consumer++;
+        erased.addAll(effects.keySet());
         effects.clear();
+        finished.clear();
+        versions.clear();
         rows.clear();
         committed = Optional.empty();
     }
 
     private Outcome deliver(ConsumerRecord<byte[], byte[]> record, boolean byTask) {
+        Outcome outcome = apply(record, byTask);
+        if (outcome != Outcome.REJECTED) {
+            finished.add(Value.of(record).event());
+        }
+        return outcome;
+    }
+
+    private Outcome apply(ConsumerRecord<byte[], byte[]> record, boolean byTask) {
         Value value = Value.of(record);
         byte key = record.key()[0];
         if (value.content() == Content.UNREADABLE) {
@@ -223,6 +253,9 @@ final class SimulatedSink implements Records, Steps {
                 return Outcome.STALE;
             }
             versions.put(key, value.event());
+            topic.stream()
+                    .filter(other -> other.key()[0] == key && Value.of(other).event() < value.event())
+                    .forEach(outdated -> finished.add(Value.of(outdated).event()));
             if (value.content() == Content.DELETION) {
                 versions.remove(key);
             }
@@ -332,10 +365,18 @@ final class SimulatedSink implements Records, Steps {
     @Override
     public void store(List<Decision> stored) {
         step();
+        keep(stored);
+    }
+
+    void keep(List<Decision> stored) {
         for (Decision decision : stored) {
             decisions.remove(decision.key());
             decisions.put(decision.key(), decision);
         }
+    }
+
+    boolean hasLostLetters() {
+        return letters.size() < queueEnd;
     }
 
     @Override
