@@ -117,6 +117,13 @@ groups:
         annotations:
           summary: '{{ $labels.connector }} doesn''t run and has no committed offsets'
 
+      - alert: StatusNotRunning
+        # without it the three above are silent. A failed run leaves no metric, so this looks back.
+        expr: time() - max(max_over_time(effectively_once_status_time_seconds[7d])) > 600
+        labels: {severity: warning}
+        annotations:
+          summary: effectively-once status has given no metrics for ten minutes
+
       - alert: SinkStalled
         # lag without progress: records wait, in Kafka or in the task, and for ten minutes none got an outcome
         expr: |

@@ -128,3 +128,16 @@ tests:
           - exp_labels: {severity: warning, connector: c}
             exp_annotations:
               summary: "c doesn't run and has no committed offsets"
+
+  - name: status runs for twenty minutes, and then fails
+    interval: 1m
+    input_series:
+      - {series: 'effectively_once_status_time_seconds', values: '0+60x20 stale'}
+    alert_rule_test:
+      - {eval_time: 25m, alertname: StatusNotRunning, exp_alerts: []}
+      - eval_time: 35m
+        alertname: StatusNotRunning
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: "effectively-once status has given no metrics for ten minutes"

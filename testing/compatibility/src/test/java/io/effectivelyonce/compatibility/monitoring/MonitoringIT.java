@@ -63,7 +63,7 @@ class MonitoringIT {
     private static final String OF_THE_COMMAND = "effectively_once_";
 
     private static final Set<String> ALERTS_OF_THE_COMMAND =
-            Set.of("HangingTransaction", "DeadLettersExpire", "OffsetsExpired");
+            Set.of("HangingTransaction", "DeadLettersExpire", "OffsetsExpired", "StatusNotRunning");
 
     /** An alert, and the sink or address that raised it. */
     private record Raised(String alert, String about) {}
