@@ -142,9 +142,9 @@ public record Facts(
                 .filter(decision -> !decision.finished());
     }
 
-    /** The dismissal that was interrupted, if nothing was decided or replayed since. */
+    /** The dismissal that was interrupted, if nothing was decided or replayed since. A skip leaves its claim as it is. */
     public Optional<Decision> interruptedDismissal() {
-        return last(decision -> true).filter(decision -> decision.kind() == Kind.DISMISSED && !decision.finished());
+        return last(decision -> decision.kind() != Kind.SKIPPED).filter(decision -> decision.kind() == Kind.DISMISSED && !decision.finished());
     }
 
     /** Whether a command has removed its claim, and may not have written a new one. */

@@ -1,6 +1,7 @@
 package io.effectivelyonce.cli.evidence;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.EnumMap;
 import java.util.List;
@@ -42,7 +43,20 @@ class HistoriesTest {
                 .isGreaterThan(HISTORIES / 4);
     }
 
-    /** Too rare for the seeds of a build. */
+    @Test
+    void theClaimOfAnInterruptedDismissalIsNoEffectAfterASkip() {
+        SimulatedSink sink = new SimulatedSink(SimulatedSink.Kind.CLAIMED_INSERTS);
+        sink.produce(0, new SimulatedSink.Value(0, SimulatedSink.Content.UNREADABLE));
+        sink.work(1);
+        Assessment record = sink.assessor().assess(sink.topic).get(0);
+        sink.stepsUntilKill = 2;
+        assertThatThrownBy(() -> sink.repairs().dismiss(record)).isInstanceOf(SimulatedSink.Killed.class);
+
+        sink.repairs().skip(record, () -> {});
+
+        assertThat(sink.assessor().assess(sink.topic).get(0).state()).isEqualTo(State.DISMISSED);
+    }
+
     @Test
     void anUnreadRecordThatHadItsEffectUnderAnotherIdIsNotWrittenWithoutForce() {
         SimulatedSink sink = new SimulatedSink(SimulatedSink.Kind.CLAIMED_INSERTS);
