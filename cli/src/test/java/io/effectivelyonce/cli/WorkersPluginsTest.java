@@ -43,6 +43,21 @@ class WorkersPluginsTest {
     }
 
     @Test
+    void theTransformAndPredicateOfANewerWorkerAreTakenFromItsJars() throws IOException {
+        String options = WITHOUT_CARD.replace("blacklist", "exclude") + """
+                transforms.card.predicate=orders
+                predicates=orders
+                predicates.orders.type=TopicNameMatches
+                predicates.orders.pattern=orders
+                """;
+
+        preview(options, "--plugin-path=" + PARTS.resolve("worker-secured/target/lib"))
+                .exits(0)
+                .prints("{\"amount\":7}")
+                .hides("4111");
+    }
+
+    @Test
     void aPluginsOwnFolderWorksAsPathUnlessAnotherVersionIsPinned() throws IOException {
         String own = "--plugin-path=" + PARTS.resolve("debezium-postgres/target/lib");
 

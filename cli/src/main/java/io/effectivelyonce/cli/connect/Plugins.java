@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.components.Versioned;
 
@@ -25,33 +24,24 @@ import org.apache.kafka.connect.components.Versioned;
  */
 public final class Plugins {
 
-    private static final Pattern KAFKA_JAR = Pattern.compile("(connect-transforms|kafka-clients)-(\\d.*)\\.jar");
-
     /**
      * A plugin that is not configured yet.
      *
      * @param version empty if it has none
      * @param bundled whether the command has brought it, so that the worker's may be another version
      */
-    public record Loaded<T>(T plugin, String version, boolean bundled) {}
+    public record Loaded<T>(T plugin, String type, String version, boolean bundled) {}
 
     private final List<Path> path;
-    private final List<Path> kafkaJars;
-    private final ClassLoader first;
+    private final Optional<WorkersTransforms> ofWorker;
     private List<ClassLoader> installed;
 
     /** @param libs where the worker's own jars may be, apart from the path */
     Plugins(List<Path> path, List<Path> libs) {
         this.path = path;
-        this.kafkaJars = Stream.concat(path.stream(), libs.stream())
-                .map(folder -> entries(folder).stream()
-                        .filter(file ->
-                                KAFKA_JAR.matcher(file.getFileName().toString()).matches())
-                        .toList())
-                .filter(jars -> jars.size() == 2)
-                .findFirst()
-                .orElse(List.of());
-        this.first = kafkaJars.isEmpty() ? Plugins.class.getClassLoader() : new PluginLoader(kafkaJars, true);
+        this.ofWorker = Stream.concat(path.stream(), libs.stream())
+                .flatMap(folder -> WorkersTransforms.among(entries(folder)).stream())
+                .findFirst();
     }
 
     /** Makes and configures a plugin, given by its class or by an alias as Connect takes them. */
@@ -63,10 +53,10 @@ public final class Plugins {
     public <T> Loaded<T> load(Class<T> kind, String name, String pinned) {
         Map<String, Loaded<T>> byVersion = new LinkedHashMap<>();
         Consumer<Class<? extends T>> add = type -> {
-            Loaded<T> loaded = instance(type);
+            Loaded<T> loaded = instance(kind, type);
             byVersion.putIfAbsent(loaded.version(), loaded);
         };
-        find(kind, name, first).ifPresent(add);
+        find(kind, name, Plugins.class.getClassLoader()).ifPresent(add);
         if (byVersion.isEmpty() || !pinned.isEmpty()) {
             installed().forEach(loader -> find(kind, name, loader).ifPresent(add));
         }
@@ -88,17 +78,14 @@ public final class Plugins {
         });
     }
 
-    private <T> Loaded<T> instance(Class<? extends T> type) {
+    private <T> Loaded<T> instance(Class<T> kind, Class<? extends T> type) {
         return inContextOf(type, () -> {
-            T plugin = type.getConstructor().newInstance();
-            boolean bundled = Plugins.class.getClassLoader().equals(type.getClassLoader());
-            if (!bundled && first.equals(type.getClassLoader())) {
-                // the class would report the version of the command's client
-                String jar = kafkaJars.get(0).getFileName().toString();
-                return new Loaded<>(plugin, KAFKA_JAR.matcher(jar).replaceFirst("$2"), false);
+            if (ofWorker.isPresent() && WorkersTransforms.has(type)) {
+                return ofWorker.get().load(kind, type.getName());
             }
+            T plugin = type.getConstructor().newInstance();
             String version = plugin instanceof Versioned versioned ? versioned.version() : null;
-            return new Loaded<>(plugin, Objects.toString(version, ""), bundled);
+            return new Loaded<>(plugin, type.getName(), Objects.toString(version, ""), Plugins.class.getClassLoader().equals(type.getClassLoader()));
         });
     }
 
@@ -158,14 +145,14 @@ public final class Plugins {
                 List<Path> children = Files.isDirectory(entry) ? entries(entry) : List.of(entry);
                 children.stream()
                         .filter(Files::isDirectory)
-                        .forEach(folder -> installed.add(new PluginLoader(jarsBelow(folder), false)));
+                        .forEach(folder -> installed.add(new PluginLoader(jarsBelow(folder))));
                 if (children.stream().anyMatch(Plugins::isJar)) {
                     List<Path> jars = new ArrayList<>(
                             children.stream().filter(Plugins::isJar).toList());
                     jars.addAll(entries(entry.resolve("lib")).stream()
                             .filter(Plugins::isJar)
                             .toList());
-                    installed.add(new PluginLoader(jars, false));
+                    installed.add(new PluginLoader(jars));
                 }
             }
         }

@@ -42,7 +42,7 @@ final class WorkersPlugins {
             Consumer<T> configure) {
         String pinned = OptionText.text(options, PINNED);
         Plugins.Loaded<T> loaded = plugins.load(kind, name, pinned);
-        String type = loaded.plugin().getClass().getName();
+        String type = loaded.type();
         if (!loaded.bundled()) {
             requireSameVersion(type, loaded.version(), pinned);
         } else if (type.startsWith("org.apache.kafka.")) {

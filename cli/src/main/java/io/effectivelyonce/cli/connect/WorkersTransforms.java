@@ -1,0 +1,60 @@
+package io.effectivelyonce.cli.connect;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Kafka's transforms and predicates from a worker's own jars. They need the {@code ConfigDef} of their version, which their interfaces
+ * name. So they get their own copy of those too, and are called through a proxy. Records are shared.
+ */
+final class WorkersTransforms {
+
+    private static final Pattern JAR = Pattern.compile("(connect-api|connect-transforms|kafka-clients)-(\\d.*)\\.jar");
+    private static final Pattern OWN =
+            Pattern.compile("org\\.apache\\.kafka\\.(connect\\.transforms|common\\.config|common\\.utils)\\..*");
+
+    private final ClassLoader loader;
+    private final String version;
+
+    private WorkersTransforms(List<Path> jars) {
+        this.loader = new PluginLoader(jars, OWN.asMatchPredicate());
+        // the classes would report the version of the command's client
+        this.version = JAR.matcher(jars.get(0).getFileName().toString()).replaceFirst("$2");
+    }
+
+    /** Empty unless these files are the jars of one Kafka. */
+    static Optional<WorkersTransforms> among(List<Path> files) {
+        List<Path> jars = files.stream().filter(file -> JAR.matcher(file.getFileName().toString()).matches()).toList();
+        return jars.size() == 3 ? Optional.of(new WorkersTransforms(jars)) : Optional.empty();
+    }
+
+    static boolean has(Class<?> type) {
+        return type.getName().startsWith("org.apache.kafka.connect.transforms.");
+    }
+
+    /** The plugin has all methods of its kind but {@code config}. */
+    <T> Plugins.Loaded<T> load(Class<T> kind, String name) throws ReflectiveOperationException {
+        Object plugin = loader.loadClass(name).getConstructor().newInstance();
+        Map<Method, Method> theirs = new HashMap<>();
+        InvocationHandler forwarding = (proxy, method, arguments) -> {
+            if (!theirs.containsKey(method)) {
+                theirs.put(method, plugin.getClass().getMethod(method.getName(), method.getParameterTypes()));
+            }
+            try {
+                return theirs.get(method).invoke(plugin, arguments);
+            } catch (InvocationTargetException e) {
+                throw e.getCause();
+            }
+        };
+        return new Plugins.Loaded<>(
+                kind.cast(Proxy.newProxyInstance(kind.getClassLoader(), new Class<?>[] {kind}, forwarding)), name, version, false);
+    }
+}
