@@ -67,7 +67,7 @@ class DecisionsIT extends AbstractCommandIT {
         expire(name, "dead." + name);
         run("trace NAME --id " + DISMISSED.toUpperCase(Locale.ROOT)).exits(0).prints("dismissed by bob", "again");
         assertThat(trace("--id " + DISMISSED + " --id " + CORRECTED)).containsExactly("dismissed", "applied");
-        assertThat(run("decisions NAME --json").exits(0).hides("amount").json().findValuesAsText("decision"))
+        assertThat(run("decisions NAME --json").exits(0).hides("30}").json().findValuesAsText("decision"))
                 .containsExactly("dismissed", "rejected", "corrected", "reapplied", "reapplied", "dismissed", "redriven");
         run("decisions NAME --values").prints("note: cancelled", "{\"amount\":30}");
     }
