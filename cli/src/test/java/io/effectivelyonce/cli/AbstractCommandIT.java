@@ -25,7 +25,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Gives each test one name for its connector, topic and table. In commands and SQL, {@code NAME} stands for it. */
 abstract class AbstractCommandIT {
     static final Duration LIMIT = Duration.ofSeconds(Long.getLong("command.limit", 120));
-    static final String WORKERS_JARS = " --plugin-path=" + SecuredStack.ROOT.resolve("testing/local-stack/parts/worker-secured/target/lib");
+    static final String WORKERS_JARS =
+            " --plugin-path=" + SecuredStack.ROOT.resolve("testing/local-stack/parts/worker-secured/target/lib");
     private static final AtomicInteger TESTS = new AtomicInteger();
 
     final String name = "orders" + TESTS.incrementAndGet();

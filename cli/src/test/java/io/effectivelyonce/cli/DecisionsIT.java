@@ -45,9 +45,16 @@ class DecisionsIT extends AbstractCommandIT {
         run("dead-letters redrive NAME --execute --id " + UUID.randomUUID()).exits(1);
         run("dead-letters dismiss NAME --execute --by ann --note cancelled --id " + DISMISSED.toUpperCase(Locale.ROOT))
                 .exits(0);
-        run("dead-letters redrive NAME --all --execute --value-file " + stack.file("{\"amount\":\"many\"}")).exits(1);
-        String reason = run("trace NAME --json --id " + CORRECTED).prints("rejected").hides("23514", "many").json().findValuesAsText("why").get(0);
-        assertThat(run("dead-letters list NAME --json").json().findValuesAsText("why")).containsExactly(reason);
+        run("dead-letters redrive NAME --all --execute --value-file " + stack.file("{\"amount\":\"many\"}"))
+                .exits(1);
+        String reason = run("trace NAME --json --id " + CORRECTED)
+                .prints("rejected")
+                .hides("23514", "many")
+                .json()
+                .findValuesAsText("why")
+                .get(0);
+        assertThat(run("dead-letters list NAME --json").json().findValuesAsText("why"))
+                .containsExactly(reason);
         run("dead-letters redrive NAME --all --execute --value-file " + stack.file("{\"amount\":30}"))
                 .exits(0)
                 .prints("amount = 30");
@@ -68,7 +75,8 @@ class DecisionsIT extends AbstractCommandIT {
         run("trace NAME --id " + DISMISSED.toUpperCase(Locale.ROOT)).exits(0).prints("dismissed by bob", "again");
         assertThat(trace("--id " + DISMISSED + " --id " + CORRECTED)).containsExactly("dismissed", "applied");
         assertThat(run("decisions NAME --json").exits(0).hides("30}").json().findValuesAsText("decision"))
-                .containsExactly("dismissed", "rejected", "corrected", "reapplied", "reapplied", "dismissed", "redriven");
+                .containsExactly(
+                        "dismissed", "rejected", "corrected", "reapplied", "reapplied", "dismissed", "redriven");
         run("decisions NAME --values").prints("note: cancelled", "{\"amount\":30}");
     }
 
@@ -213,14 +221,20 @@ class DecisionsIT extends AbstractCommandIT {
     void aTransformOfKafkaWritesOnlyInTheWorkersVersion() throws Exception {
         jdbcSink();
         useQueue();
-        set("transforms=rename", "transforms.rename.type=org.apache.kafka.connect.transforms.ReplaceField$Value", "transforms.rename.renames=cents:amount");
+        set(
+                "transforms=rename",
+                "transforms.rename.type=org.apache.kafka.connect.transforms.ReplaceField$Value",
+                "transforms.rename.renames=cents:amount");
         send("k", "{\"cents\":700}");
         deploy();
         awaitOffset(1);
         sql("alter table NAME drop constraint small");
 
-        for (String command : List.of("dead-letters redrive NAME --all", "dead-letters dismiss NAME --all", "reapply NAME --key k")) {
-            run(command + " --execute").exits(1).prints("ReplaceField$Value of Kafka", "workers' version is 4.", "KAFKA_HOME");
+        for (String command :
+                List.of("dead-letters redrive NAME --all", "dead-letters dismiss NAME --all", "reapply NAME --key k")) {
+            run(command + " --execute")
+                    .exits(1)
+                    .prints("ReplaceField$Value of Kafka", "workers' version is 4.", "KAFKA_HOME");
         }
         assertThat(trace("--key k")).containsExactly("rejected");
 

@@ -24,10 +24,12 @@ class HttpStatusIT extends AbstractCommandIT {
             run("replay NAME --from beginning --force --execute").exits(0);
             awaitOffset(1);
             assertThat(service.received).hasSize(1);
-            assertThat(run("unknown list NAME --json").json().findValuesAsText("attempt")).containsExactly("1");
+            assertThat(run("unknown list NAME --json").json().findValuesAsText("attempt"))
+                    .containsExactly("1");
 
             run("unknown decide NAME sent --id NAME-k1 --execute").exits(0);
-            run("status NAME").exits(0).hides("in doubt");
+            assertThat(run("status NAME --json").hides("in doubt").json().findValuesAsText("requests-in-doubt"))
+                    .containsExactly("0");
         }
     }
 
@@ -40,10 +42,11 @@ class HttpStatusIT extends AbstractCommandIT {
             deploy();
 
             String server = URI.create(service.url()).getAuthority();
-            await().atMost(LIMIT).untilAsserted(() -> run("status NAME")
-                    .exits(1)
-                    .prints("stuck", "the server answers with a status of 500 or above: " + server)
-                    .hides("is down"));
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> run("status NAME")
+                            .exits(1)
+                            .prints("stuck", "the server answers with a status of 500 or above: " + server)
+                            .hides("is down"));
         }
     }
 }

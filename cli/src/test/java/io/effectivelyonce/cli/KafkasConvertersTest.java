@@ -46,13 +46,16 @@ class KafkasConvertersTest {
     @ValueSource(strings = {"worker-3.9", "worker-secured"})
     void anOlderAndANewerWorkerReadAsTheCommandDoes(String worker) throws Exception {
         try (URLClassLoader theirs = new URLClassLoader(jars(worker), ClassLoader.getPlatformClassLoader())) {
-            assertThat(readings(theirs)).isEqualTo(readings(getClass().getClassLoader())).contains("Long 9007199254740993", "fails");
+            assertThat(readings(theirs))
+                    .isEqualTo(readings(getClass().getClassLoader()))
+                    .contains("Long 9007199254740993", "fails");
         }
     }
 
     private static URL[] jars(String worker) throws IOException {
         List<URL> jars = new ArrayList<>();
-        try (Stream<Path> files = Files.list(SecuredStack.ROOT.resolve("testing/local-stack/parts/" + worker + "/target/lib"))) {
+        try (Stream<Path> files =
+                Files.list(SecuredStack.ROOT.resolve("testing/local-stack/parts/" + worker + "/target/lib"))) {
             for (Path jar : files.toList()) {
                 jars.add(jar.toUri().toURL());
             }
@@ -66,7 +69,8 @@ class KafkasConvertersTest {
             for (String schemas : List.of("true", "false")) {
                 Class<?> type = kafka.loadClass("org.apache.kafka.connect." + name);
                 Object converter = type.getConstructor().newInstance();
-                type.getMethod("configure", Map.class).invoke(converter, Map.of("converter.type", "header", "schemas.enable", schemas));
+                type.getMethod("configure", Map.class)
+                        .invoke(converter, Map.of("converter.type", "header", "schemas.enable", schemas));
                 for (String text : TEXTS) {
                     readings.add(read(converter, text));
                 }
@@ -78,8 +82,12 @@ class KafkasConvertersTest {
     /** All three are header converters too, and read a header as they read a value. */
     private static String read(Object converter, String text) throws ReflectiveOperationException {
         try {
-            Object read = converter.getClass().getMethod("toConnectHeader", String.class, String.class, byte[].class).invoke(converter, "orders", "id", text.getBytes(UTF_8));
-            Object value = read == null ? null : read.getClass().getMethod("value").invoke(read);
+            Object read = converter
+                    .getClass()
+                    .getMethod("toConnectHeader", String.class, String.class, byte[].class)
+                    .invoke(converter, "orders", "id", text.getBytes(UTF_8));
+            Object value =
+                    read == null ? null : read.getClass().getMethod("value").invoke(read);
             return value == null ? "null" : value.getClass().getSimpleName() + " " + value;
         } catch (InvocationTargetException e) {
             return "fails";

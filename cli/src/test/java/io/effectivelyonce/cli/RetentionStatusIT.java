@@ -53,7 +53,10 @@ class RetentionStatusIT extends AbstractOffsetsIT {
         run("acknowledge NAME --by ann --note republished --execute").exits(0);
         run("status NAME").exits(0).prints("idle").hides("lost");
         run("acknowledge NAME --execute").exits(1);
-        assertThat(run("decisions NAME --json").prints(name + ":0:2 to 4", "republished").json().findValuesAsText("decision"))
+        assertThat(run("decisions NAME --json")
+                        .prints(name + ":0:2 to 4", "republished")
+                        .json()
+                        .findValuesAsText("decision"))
                 .containsExactly("lost", "acknowledged");
     }
 

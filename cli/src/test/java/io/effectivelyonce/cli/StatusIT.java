@@ -169,7 +169,11 @@ class StatusIT extends AbstractCommandIT {
     @Test
     void showsTheAdviceOnAPolledOutbox() throws Exception {
         polledOutbox();
-        assertThat(run("status " + configFile()).exits(0).prints("idle", "advice: ", "--verbose").out().lines())
+        assertThat(run("status " + configFile())
+                        .exits(0)
+                        .prints("idle", "advice: ", "--verbose")
+                        .out()
+                        .lines())
                 .hasSizeLessThan(5)
                 .allMatch(line -> line.length() <= 80);
         run("status --json " + configFile()).exits(0).prints("IDENTITY", "CONCURRENTLY");

@@ -39,11 +39,18 @@ final class AcknowledgeCommand extends AbstractCommand {
         }
         report.summary(
                 "lost",
-                lost.stream().map(gap -> new Row().cell("partition", gap.partition()).cell("first", gap.from()).cell("last", gap.until() - 1)).toList(),
+                lost.stream()
+                        .map(gap -> new Row()
+                                .cell("partition", gap.partition())
+                                .cell("first", gap.from())
+                                .cell("last", gap.until() - 1))
+                        .toList(),
                 row -> false);
         if (execution.follows("stop reporting these offsets as lost, which brings no record back", report)) {
             try (DecisionTopic topic = new DecisionTopic(sink)) {
-                topic.write(lost.stream().map(gap -> Decision.acknowledged(gap, authorship.author())).toList());
+                topic.write(lost.stream()
+                        .map(gap -> Decision.acknowledged(gap, authorship.author()))
+                        .toList());
             }
         }
         return ExitCodes.OK;

@@ -91,8 +91,10 @@ final class ListDeadLettersCommand extends AbstractCommand {
     }
 
     private static Row summary(List<Open> group) {
-        DeadLetter oldest = group.stream().map(Open::letter)
-                .min(Comparator.comparingLong(letter -> letter.original().timestamp())).orElseThrow();
+        DeadLetter oldest = group.stream()
+                .map(Open::letter)
+                .min(Comparator.comparingLong(letter -> letter.original().timestamp()))
+                .orElseThrow();
         return new Row()
                 .cell("connector", oldest.connector())
                 .cell("open", group.size())

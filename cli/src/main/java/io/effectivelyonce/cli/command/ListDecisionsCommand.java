@@ -58,7 +58,11 @@ final class ListDecisionsCommand extends AbstractCommand {
     private Row row(Sink sink, Decision decision) {
         Row row = new Row()
                 .cell("connector", sink.name())
-                .cell("record", decision.removed().map(OffsetRange::text).or(() -> decision.place().map(Place::toString)))
+                .cell(
+                        "record",
+                        decision.removed()
+                                .map(OffsetRange::text)
+                                .or(() -> decision.place().map(Place::toString)))
                 .cell("decision", decision.kind())
                 .cell("at", decision.at())
                 .below("id", decision.eventId())

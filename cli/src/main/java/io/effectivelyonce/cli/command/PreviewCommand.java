@@ -89,7 +89,8 @@ final class PreviewCommand extends AbstractCommand {
             report.field("outcome", "invalid");
             report.field("why", sink.secrets().hiddenIn(e.getMessage()));
             if (valueFile.isPresent() && (key.isEmpty() || headers.isEmpty())) {
-                report.note("The file is only the value. If the sink needs more, add --key TEXT or --header NAME=TEXT.");
+                report.note(
+                        "The file is only the value. If the sink needs more, add --key TEXT or --header NAME=TEXT.");
             }
             return ExitCodes.ATTENTION;
         }

@@ -155,11 +155,13 @@ final class StatusCommand extends AbstractCommand {
                 .below("why", health.why())
                 .below("do", health.remedy());
         health.notices().stream()
-                .collect(Collectors.groupingBy(Notice::kind, LinkedHashMap::new, Collectors.mapping(Notice::text, Collectors.toList())))
+                .collect(Collectors.groupingBy(
+                        Notice::kind, LinkedHashMap::new, Collectors.mapping(Notice::text, Collectors.toList())))
                 .forEach((kind, texts) -> row.below(
                         Texts.word(kind),
                         kind == Notice.Kind.ADVICE && !json && !verbose
-                                ? "warnings about its table: " + texts.size() + "; --verbose shows them with their remedies"
+                                ? "warnings about its table: " + texts.size()
+                                        + "; --verbose shows them with their remedies"
                                 : String.join(". ", texts)));
         if (json) {
             health.figures().forEach((figure, value) -> row.below(Texts.word(figure), value));

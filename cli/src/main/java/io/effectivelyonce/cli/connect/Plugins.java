@@ -85,7 +85,11 @@ public final class Plugins {
             }
             T plugin = type.getConstructor().newInstance();
             String version = plugin instanceof Versioned versioned ? versioned.version() : null;
-            return new Loaded<>(plugin, type.getName(), Objects.toString(version, ""), Plugins.class.getClassLoader().equals(type.getClassLoader()));
+            return new Loaded<>(
+                    plugin,
+                    type.getName(),
+                    Objects.toString(version, ""),
+                    Plugins.class.getClassLoader().equals(type.getClassLoader()));
         });
     }
 

@@ -32,7 +32,9 @@ final class WorkersTransforms {
 
     /** Empty unless these files are the jars of one Kafka. */
     static Optional<WorkersTransforms> among(List<Path> files) {
-        List<Path> jars = files.stream().filter(file -> JAR.matcher(file.getFileName().toString()).matches()).toList();
+        List<Path> jars = files.stream()
+                .filter(file -> JAR.matcher(file.getFileName().toString()).matches())
+                .toList();
         return jars.size() == 3 ? Optional.of(new WorkersTransforms(jars)) : Optional.empty();
     }
 
@@ -55,6 +57,9 @@ final class WorkersTransforms {
             }
         };
         return new Plugins.Loaded<>(
-                kind.cast(Proxy.newProxyInstance(kind.getClassLoader(), new Class<?>[] {kind}, forwarding)), name, version, false);
+                kind.cast(Proxy.newProxyInstance(kind.getClassLoader(), new Class<?>[] {kind}, forwarding)),
+                name,
+                version,
+                false);
     }
 }

@@ -99,8 +99,19 @@ public record Decision(
     }
 
     private static Decision aboutLoss(Kind kind, OffsetRange removed, Author author) {
-        return new Decision(UUID.randomUUID().toString(), kind, true, Optional.empty(), Optional.empty(), Instant.now(),
-                Optional.of(author), Optional.empty(), Optional.empty(), Map.of(), Optional.of(removed), Optional.empty());
+        return new Decision(
+                UUID.randomUUID().toString(),
+                kind,
+                true,
+                Optional.empty(),
+                Optional.empty(),
+                Instant.now(),
+                Optional.of(author),
+                Optional.empty(),
+                Optional.empty(),
+                Map.of(),
+                Optional.of(removed),
+                Optional.empty());
     }
 
     public Decision done() {
@@ -109,7 +120,19 @@ public record Decision(
 
     /** What takes the place of a write that had no effect. */
     public Decision rejected(String why) {
-        return new Decision(key, Kind.REJECTED, true, record, eventId, at, author, Optional.empty(), Optional.empty(), queueEnds, removed, Optional.of(why));
+        return new Decision(
+                key,
+                Kind.REJECTED,
+                true,
+                record,
+                eventId,
+                at,
+                author,
+                Optional.empty(),
+                Optional.empty(),
+                queueEnds,
+                removed,
+                Optional.of(why));
     }
 
     public Decision withValue(byte[] corrected) {

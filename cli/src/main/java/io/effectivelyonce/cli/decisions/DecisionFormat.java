@@ -44,7 +44,8 @@ final class DecisionFormat {
         decision.author().ifPresent(author -> json.put("by", author.name()).put("note", author.note()));
         decision.claim().ifPresent(claim -> json.put("consumer", claim.consumer()));
         decision.claim().flatMap(Decision.Claim::at).ifPresent(at -> json.put("claimed", at.toString()));
-        decision.removed().ifPresent(gap -> json.put("from", gap.first().toString()).put("until", gap.until()));
+        decision.removed()
+                .ifPresent(gap -> json.put("from", gap.first().toString()).put("until", gap.until()));
         decision.reason().ifPresent(reason -> json.put("reason", reason));
         decision.queueEnds().forEach(json.putObject("queue")::put);
         ProducerRecord<byte[], byte[]> record = new ProducerRecord<>(
@@ -97,7 +98,12 @@ final class DecisionFormat {
                         .map(consumer -> new Decision.Claim(
                                 consumer, text(json, "claimed").map(Instant::parse))),
                 Map.copyOf(ends),
-                text(json, "from").flatMap(Place::parse).map(first -> new OffsetRange(first.partition(), first.offset(), json.path("until").asLong())),
+                text(json, "from")
+                        .flatMap(Place::parse)
+                        .map(first -> new OffsetRange(
+                                first.partition(),
+                                first.offset(),
+                                json.path("until").asLong())),
                 text(json, "reason"));
     }
 

@@ -292,7 +292,8 @@ public final class Assessor {
     /** A command's attempt leaves no dead letter, and may have failed for another reason. */
     private Optional<Rejection> rejection(String identity) {
         return Optional.ofNullable(snapshot.rejections().get(identity))
-                .map(letter -> decisions().lastRejected(identity)
+                .map(letter -> decisions()
+                        .lastRejected(identity)
                         .filter(attempt -> !attempt.precedes(letter) && !letter.inDoubt())
                         .flatMap(Decision::reason)
                         .map(letter::because)

@@ -144,7 +144,8 @@ public record Facts(
 
     /** The dismissal that was interrupted, if nothing was decided or replayed since. A skip leaves its claim as it is. */
     public Optional<Decision> interruptedDismissal() {
-        return last(decision -> decision.kind() != Kind.SKIPPED).filter(decision -> decision.kind() == Kind.DISMISSED && !decision.finished());
+        return last(decision -> decision.kind() != Kind.SKIPPED)
+                .filter(decision -> decision.kind() == Kind.DISMISSED && !decision.finished());
     }
 
     /** Whether a command has removed its claim, and may not have written a new one. */

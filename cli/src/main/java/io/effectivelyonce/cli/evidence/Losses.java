@@ -48,7 +48,8 @@ public final class Losses {
 
     private List<OffsetRange> newIn(OffsetRange gap) {
         List<OffsetRange> parts = gap.size() == 0 ? List.of() : List.of(gap);
-        for (OffsetRange known : Stream.concat(acknowledged.stream(), open.stream()).toList()) {
+        for (OffsetRange known :
+                Stream.concat(acknowledged.stream(), open.stream()).toList()) {
             if (known.partition().equals(gap.partition())) {
                 parts = parts.stream()
                         .flatMap(part -> Stream.of(part.before(known.from()), part.notBefore(known.until())))
@@ -61,12 +62,16 @@ public final class Losses {
 
     /** Sorted, and joined where one follows another. */
     public List<OffsetRange> open() {
-        open.sort(Comparator.comparing((OffsetRange gap) -> gap.partition().toString()).thenComparingLong(OffsetRange::from));
+        open.sort(Comparator.comparing((OffsetRange gap) -> gap.partition().toString())
+                .thenComparingLong(OffsetRange::from));
         List<OffsetRange> joined = new ArrayList<>();
         for (OffsetRange gap : open) {
             int last = joined.size() - 1;
-            if (last >= 0 && joined.get(last).partition().equals(gap.partition()) && joined.get(last).until() == gap.from()) {
-                joined.set(last, new OffsetRange(gap.partition(), joined.get(last).from(), gap.until()));
+            if (last >= 0
+                    && joined.get(last).partition().equals(gap.partition())
+                    && joined.get(last).until() == gap.from()) {
+                joined.set(
+                        last, new OffsetRange(gap.partition(), joined.get(last).from(), gap.until()));
             } else {
                 joined.add(gap);
             }

@@ -69,8 +69,7 @@ public final class Sink implements AutoCloseable {
     public Events events() {
         if (events == null) {
             plugins = cluster.plugins();
-            events = new Events(
-                    configured(config -> new RecordDecoder(config, worker(), plugins)), inspector());
+            events = new Events(configured(config -> new RecordDecoder(config, worker(), plugins)), inspector());
         }
         return events;
     }

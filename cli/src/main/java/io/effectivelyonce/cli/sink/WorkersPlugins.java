@@ -65,7 +65,8 @@ final class WorkersPlugins {
         brought.forEach((type, version) -> {
             List<String> theirs = ask(workers -> workers.versions(type)).orElse(List.of());
             if (!theirs.equals(List.of(version))) {
-                throw CommandException.refused("nothing was changed: the command has " + type + " of Kafka " + version + ", and the workers' version is "
+                throw CommandException.refused("nothing was changed: the command has " + type + " of Kafka " + version
+                        + ", and the workers' version is "
                         + (theirs.isEmpty() ? "unknown" : String.join(", ", theirs))
                         + "; set KAFKA_HOME to the workers' Kafka, or add the folder with its jars to --plugin-path");
             }

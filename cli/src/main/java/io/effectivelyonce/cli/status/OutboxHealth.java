@@ -30,7 +30,9 @@ record OutboxHealth(Connector connector, WorkerConfig worker) {
             if (stuck.isPresent()) {
                 return stuck.get().withLag(status.unpublished());
             }
-            List<Notice> advice = status.advice().stream().map(text -> new Notice(Notice.Kind.ADVICE, text, false)).toList();
+            List<Notice> advice = status.advice().stream()
+                    .map(text -> new Notice(Notice.Kind.ADVICE, text, false))
+                    .toList();
             return flowing(status).withLag(status.unpublished()).with(advice, Map.of());
         }
     }
@@ -40,7 +42,9 @@ record OutboxHealth(Connector connector, WorkerConfig worker) {
             return Health.of(Health.State.IDLE, "", "");
         }
         return status.oldest().filter(age -> age.compareTo(OVERDUE) > 0).isPresent()
-                ? since(status, Health.of(Health.State.BEHIND, status.line(), "if the lag doesn't fall, see the worker's log"))
+                ? since(
+                        status,
+                        Health.of(Health.State.BEHIND, status.line(), "if the lag doesn't fall, see the worker's log"))
                 : Health.of(Health.State.MOVING, status.line(), "");
     }
 

@@ -45,10 +45,16 @@ public final class RemovedRecords {
                         TaskNote.parse(commit.metadata()).map(TaskNote::reading);
                 noted.stream()
                         .flatMap(reading -> reading.lost().stream())
-                        .forEach(gap -> losses.add(new OffsetRange(range.partition(), gap.from(), gap.until()), true, part -> heldRecords(part, range)));
+                        .forEach(gap -> losses.add(
+                                new OffsetRange(range.partition(), gap.from(), gap.until()),
+                                true,
+                                part -> heldRecords(part, range)));
                 long next = Math.max(
                         commit.offset(), noted.map(TaskNote.Reading::passed).orElse(0L));
-                losses.add(new OffsetRange(range.partition(), next, range.from()), sink.connector().hasNoLiveTask(), part -> heldRecords(part, range));
+                losses.add(
+                        new OffsetRange(range.partition(), next, range.from()),
+                        sink.connector().hasNoLiveTask(),
+                        part -> heldRecords(part, range));
             }
         }
     }
@@ -83,7 +89,9 @@ public final class RemovedRecords {
             return Optional.empty();
         }
         // without reading the topic, each run would store them again
-        return hidden.or(this::store).map(why -> "A restart of the task erases the loss of " + named(lost()) + " from status, because it can't be kept: " + why);
+        return hidden.or(this::store)
+                .map(why -> "A restart of the task erases the loss of " + named(lost())
+                        + " from status, because it can't be kept: " + why);
     }
 
     private Optional<String> store() {
@@ -100,14 +108,16 @@ public final class RemovedRecords {
         if (!lost().isEmpty()) {
             return Optional.of(new Notice(
                     Notice.Kind.LOST,
-                    "Kafka removed " + named(lost()) + " before the sink had finished them; publish them again from their source,"
+                    "Kafka removed " + named(lost())
+                            + " before the sink had finished them; publish them again from their source,"
                             + " then run: effectively-once acknowledge " + sink.name()
                             + keep().map(problem -> ". " + problem).orElse(""),
                     true));
         }
         return Optional.of(doubtful)
                 .filter(gaps -> !gaps.isEmpty())
-                .map(gaps -> "Kafka removed " + named(gaps) + " unread; that was no record if the topic is written in transactions")
+                .map(gaps -> "Kafka removed " + named(gaps)
+                        + " unread; that was no record if the topic is written in transactions")
                 .or(() -> hidden.map(why -> "nothing is known of earlier losses, because " + why))
                 .map(text -> new Notice(Notice.Kind.LOST, text, false));
     }

@@ -67,7 +67,8 @@ class HistoriesTest {
 
         Assessor assessor = sink.assessor();
 
-        assertThat(assessor.forWriting(assessor.assess(sink.topic)).get(0).risk()).isPresent();
+        assertThat(assessor.forWriting(assessor.assess(sink.topic)).get(0).risk())
+                .isPresent();
     }
 
     private static List<History> run(SimulatedSink.Kind kind, boolean calm) {

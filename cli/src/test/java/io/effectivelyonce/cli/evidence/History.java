@@ -344,7 +344,8 @@ final class History {
                 && anyOpen(assessor).isEmpty()) {
             idle++;
             sink.topic.forEach(record -> require(
-                    givenUp.contains(record.offset()) || sink.finished.contains(Value.of(record).event()),
+                    givenUp.contains(record.offset())
+                            || sink.finished.contains(Value.of(record).event()),
                     "idle, but offset " + record.offset() + " is not finished"));
         }
     }

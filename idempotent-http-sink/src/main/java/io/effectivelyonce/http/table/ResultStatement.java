@@ -46,7 +46,13 @@ final class ResultStatement {
         statement.setObject(3, texts(work, result -> result.claim().id().toString()));
         statement.setObject(4, texts(work, result -> result.status().word()));
         statement.setObject(5, texts(work, result -> result.response().orElse(null)));
-        statement.setObject(6, work.results().stream().map(TableWork.Result::claim).filter(claim -> !claim.counts()).map(claim -> claim.id().toString()).toArray(String[]::new));
+        statement.setObject(
+                6,
+                work.results().stream()
+                        .map(TableWork.Result::claim)
+                        .filter(claim -> !claim.counts())
+                        .map(claim -> claim.id().toString())
+                        .toArray(String[]::new));
         return 6;
     }
 

@@ -133,7 +133,8 @@ abstract class AbstractCrashPointsIT {
                             .hasMessageContaining("partition 0, offset 0")
                             .hasMessageContaining("it is unknown whether the request was processed");
                 }
-                assertThat(table.database().rows("SELECT status, attempt FROM deliveries")).containsExactly("unknown 1");
+                assertThat(table.database().rows("SELECT status, attempt FROM deliveries"))
+                        .containsExactly("unknown 1");
             }
 
             String id = table.database().rows("SELECT event_id FROM deliveries").get(0);
