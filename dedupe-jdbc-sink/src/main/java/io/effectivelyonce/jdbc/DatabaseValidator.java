@@ -1,6 +1,7 @@
 package io.effectivelyonce.jdbc;
 
 import io.effectivelyonce.database.DatabaseCheck;
+import io.effectivelyonce.database.OwnTable;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.claims.ClaimsTable;
 import io.effectivelyonce.jdbc.config.ClaimsConfig;
@@ -13,6 +14,7 @@ import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.config.TableModeOptions;
 import io.effectivelyonce.jdbc.dialect.Dialect;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable;
+import io.effectivelyonce.jdbc.table.TableAccess;
 import io.effectivelyonce.jdbc.table.TableValidator;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -54,11 +56,11 @@ final class DatabaseValidator {
 
     private void checkTable(Connection connection, ClaimsConfig claims) throws SQLException {
         ClaimsTable table = dialect.claimsTable().orElseThrow();
-        database.run(connection, DedupeOptions.TABLE, "looking at claims table " + claims.table(), () -> {
-            Optional<String> loss = table.lossProblem(connection, dialect.offsetsTable());
-            Optional<String> problem = loss.isPresent() ? loss : table.problem(connection);
-            return problem.isPresent() || table.exists(connection) ? problem : table.creationProblem(connection);
-        });
+        database.run(
+                connection,
+                DedupeOptions.TABLE,
+                "looking at claims table " + claims.table(),
+                () -> table.problem(connection, traces(connection)));
         database.run(
                 connection,
                 RetentionOptions.KEEP,
@@ -68,25 +70,34 @@ final class DatabaseValidator {
 
     private void checkTable(Connection connection, OffsetsConfig offsets) throws SQLException {
         OffsetsTable table = dialect.offsetsTable().orElseThrow();
-        database.run(connection, OffsetOptions.TABLE, "looking at offsets table " + offsets.table(), () -> {
-            Optional<String> problem = table.problem(connection);
-            return problem.isPresent() || table.exists(connection) ? problem : table.creationProblem(connection);
-        });
+        database.run(
+                connection,
+                OffsetOptions.TABLE,
+                "looking at offsets table " + offsets.table(),
+                () -> table.problem(connection, OwnTable.Traces.NONE));
     }
 
     private void checkRows(Connection connection, TableConfig rows) throws SQLException {
-        TableValidator check = new TableValidator(dialect.tables(connection, () -> {
+        TableAccess access = dialect.tables(connection, () -> {
             throw new IllegalStateException("validation alters no table");
-        }));
-        database.run(connection, TableModeOptions.GUARD_TABLE, "looking at the guard table", () -> {
-            database.add(check.guardProblems(OffsetsTable.consumerHasWritten(connection, dialect.offsetsTable())));
-            return Optional.empty();
         });
+        if (access.deletedRows().isPresent()) {
+            database.run(
+                    connection,
+                    TableModeOptions.GUARD_TABLE,
+                    "looking at the guard table",
+                    () -> access.deletedRows().get().problem(connection, traces(connection)));
+        }
+        TableValidator check = new TableValidator(access);
         for (TableName table : TableValidator.tables(rows)) {
             database.run(connection, TableModeOptions.TABLE_NAME_FORMAT, "looking at table " + table, () -> {
                 database.add(check.problems(table));
                 return Optional.empty();
             });
         }
+    }
+
+    private OwnTable.Traces traces(Connection connection) {
+        return OffsetsTable.traces(connection, dialect.offsetsTable());
     }
 }

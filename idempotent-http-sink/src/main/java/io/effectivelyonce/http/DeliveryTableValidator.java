@@ -1,13 +1,14 @@
 package io.effectivelyonce.http;
 
+import io.effectivelyonce.http.table.DeliveryTable;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseError;
 import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.OwnTable;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.database.SqlStateHints;
 import io.effectivelyonce.http.config.DeliveryOptions;
 import io.effectivelyonce.http.config.DeliveryTableConfig;
-import io.effectivelyonce.http.table.DeliveryTable;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
@@ -22,8 +23,8 @@ final class DeliveryTableValidator {
     static Map<String, String> problems(DeliveryTableConfig table) {
         try (Connection connection = ConnectionFactory.connect(
                 table.connection("idempotent-http-sink-validate").within(STEP_SECONDS))) {
-            return new DeliveryTable(table)
-                    .problem(connection)
+            return DeliveryTable.of(table)
+                    .problem(connection, OwnTable.Traces.NONE)
                     .map(problem -> Map.of(DeliveryOptions.TABLE, problem))
                     .orElse(Map.of());
         } catch (SQLException e) {

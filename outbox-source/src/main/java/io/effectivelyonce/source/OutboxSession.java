@@ -56,6 +56,7 @@ final class OutboxSession implements AutoCloseable {
     boolean own() throws SQLException {
         describe();
         state.create(connection);
+        state.warnIfUnreliable(connection);
         dialect.begin(connection);
         boolean first = state.own(connection);
         connection.commit();

@@ -67,11 +67,18 @@ public interface Database {
     /** Why the user can't create the table, as the end of a sentence; empty if it can. */
     Optional<String> reasonNotCreatable(Connection connection, TableName table) throws SQLException;
 
-    /** The same with the remedy, for a table that the message calls {@code kind}. */
-    default Optional<String> creationProblem(Connection connection, TableName table, String kind, String definition)
-            throws SQLException {
-        return reasonNotCreatable(connection, table)
-                .map(reason ->
-                        kind + " " + table + " does not exist and " + reason + "; create it with: " + definition);
-    }
+    /** Whether the user has SELECT, INSERT, UPDATE or DELETE on the table or on one of its columns. */
+    boolean isGranted(Connection connection, TableName table, String privilege) throws SQLException;
+
+    /** The types of the table's columns, by name. */
+    Map<String, String> columns(Connection connection, TableName table) throws SQLException;
+
+    /** The columns of each unique key that an upsert can match. A part of a column has an empty name. */
+    List<Set<String>> uniqueKeys(Connection connection, TableName table) throws SQLException;
+
+    /** Why the table may not keep exactly what was committed, as a predicate that follows its name. */
+    Optional<String> durabilityProblem(Connection connection, TableName table) throws SQLException;
+
+    /** The same for triggers and rules, which may change what INSERT or UPDATE writes. */
+    Optional<String> triggerProblem(Connection connection, TableName table, List<String> writes) throws SQLException;
 }

@@ -49,6 +49,17 @@ public final class DatabaseCheck {
     /** A check on the server, which returns the problem, if any. */
     public interface Check {
         Optional<String> problem() throws SQLException;
+
+        /** Runs checks until one finds a problem. */
+        static Optional<String> first(Check... checks) throws SQLException {
+            for (Check check : checks) {
+                Optional<String> problem = check.problem();
+                if (problem.isPresent()) {
+                    return problem;
+                }
+            }
+            return Optional.empty();
+        }
     }
 
     /** Runs a check in its own transaction, which is rolled back. */

@@ -19,20 +19,29 @@ public final class Sql {
         T read(ResultSet row) throws SQLException;
     }
 
-    private Sql() {}
+    /** Uses the current row. */
+@FunctionalInterface
+public interface RowUser {
+ void use(ResultSet row) throws SQLException;
+}
 
-    public static <T> List<T> query(Connection connection, String sql, RowReader<T> reader, Object... arguments)
-            throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            bind(statement, arguments);
-            List<T> found = new ArrayList<>();
-            ResultSet rows = statement.executeQuery();
-            while (rows.next()) {
-                found.add(reader.read(rows));
-            }
-            return found;
-        }
-    }
+private Sql() {}
+
+    public static <T> List<T> query(Connection connection, String sql, RowReader<T> reader, Object... arguments) throws SQLException {
+ List<T> found = new ArrayList<>();
+ forEach(connection, sql, row -> found.add(reader.read(row)), arguments);
+ return found;
+}
+
+public static void forEach(Connection connection, String sql, RowUser user, Object... arguments) throws SQLException {
+ try (PreparedStatement statement = connection.prepareStatement(sql)) {
+  bind(statement, arguments);
+  ResultSet rows = statement.executeQuery();
+  while (rows.next()) {
+   user.use(rows);
+  }
+ }
+}
 
     /** The first value of each row. */
     public static List<String> texts(Connection connection, String sql, Object... arguments) throws SQLException {

@@ -15,9 +15,10 @@ import org.slf4j.LoggerFactory;
 public final class MySqlCatalog {
     private static final Logger LOG = LoggerFactory.getLogger(MySqlDatabase.class);
 
-    private static final String ENGINE = """
-            SELECT coalesce(engine, '') FROM information_schema.tables
-            WHERE table_schema = coalesce(?, database()) AND table_name = ?""";
+    /** The condition for one table of {@code information_schema}, whose parameters {@link #about} sets. */
+    public static final String OF_TABLE = " WHERE TABLE_SCHEMA = coalesce(?, database()) AND TABLE_NAME = ?";
+
+    private static final String ENGINE = "SELECT coalesce(engine, '') FROM information_schema.tables" + OF_TABLE;
 
     private MySqlCatalog() {}
 

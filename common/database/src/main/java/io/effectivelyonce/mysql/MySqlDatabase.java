@@ -1,5 +1,10 @@
 package io.effectivelyonce.mysql;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toMap;
+import static java.util.stream.Collectors.toSet;
+
 import io.effectivelyonce.core.connector.ServerCheck;
 import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.Database;
@@ -18,9 +23,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** MySQL and MariaDB. Either kind of URL works with either server. */
 public final class MySqlDatabase implements Database {
+    /** MariaDB shows integers with a width. */
+    private static final String COLUMNS =
+            "SELECT lower(column_name), concat(if(data_type LIKE '%int', data_type, column_type),"
+                    + " if(lower(column_default) LIKE 'current_timestamp%', ' DEFAULT CURRENT_TIMESTAMP(6)', '')) FROM information_schema.columns"
+                    + MySqlCatalog.OF_TABLE;
+
+    private static final String KEYS =
+            "SELECT index_name, if(sub_part IS NULL, lower(coalesce(column_name, '')), '') FROM information_schema.statistics"
+                    + MySqlCatalog.OF_TABLE + " AND non_unique = 0";
+
+    private static final String TRIGGERS =
+            "SELECT trigger_name FROM information_schema.triggers WHERE event_object_schema = coalesce(?, database())"
+                    + " AND event_object_table = ? AND action_timing = 'BEFORE'";
+
     @Override
     public DatabaseKind kind() {
         return DatabaseKind.MYSQL;
@@ -98,5 +118,55 @@ public final class MySqlDatabase implements Database {
     @Override
     public Optional<String> reasonNotCreatable(Connection connection, TableName table) throws SQLException {
         return MySqlCatalog.reasonNotCreatable(connection, table);
+    }
+
+    /** The catalog hides the columns from a user who may neither read nor write them. */
+    @Override
+    public boolean isGranted(Connection connection, TableName table, String privilege) throws SQLException {
+        for (String name : columns(connection, table).keySet()) {
+            String column = identifiers().quoted(name);
+            String statement = switch (privilege) {
+                case "SELECT" -> "SELECT 1 FROM " + table.sql();
+                case "INSERT" -> "INSERT INTO " + table.sql() + " (" + column + ") SELECT ''";
+                case "UPDATE" -> "UPDATE " + table.sql() + " SET " + column + " = ''";
+                default -> "DELETE FROM " + table.sql();
+            };
+            if (MySqlCatalog.permits(connection, statement)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    @Override
+    public Map<String, String> columns(Connection connection, TableName table) throws SQLException {
+        return pairs(connection, table, COLUMNS).collect(toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    @Override
+    public List<Set<String>> uniqueKeys(Connection connection, TableName table) throws SQLException {
+        return List.copyOf(pairs(connection, table, KEYS)
+                .collect(groupingBy(Map.Entry::getKey, mapping(Map.Entry::getValue, toSet())))
+                .values());
+    }
+
+    private static Stream<Map.Entry<String, String>> pairs(Connection connection, TableName table, String query)
+            throws SQLException {
+        return MySqlCatalog.about(connection, table, query, row -> Map.entry(row.getString(1), row.getString(2)))
+                .stream();
+    }
+
+    @Override
+    public Optional<String> durabilityProblem(Connection connection, TableName table) throws SQLException {
+        return MySqlCatalog.engineProblem(connection, table)
+                .map(any -> "is not an InnoDB table, so a rollback would leave its rows");
+    }
+
+    @Override
+    public Optional<String> triggerProblem(Connection connection, TableName table, List<String> writes)
+            throws SQLException {
+        return MySqlCatalog.about(connection, table, TRIGGERS).stream()
+                .findFirst()
+                .map(trigger -> "has the trigger " + trigger + ", which may change its rows");
     }
 }

@@ -7,13 +7,16 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 
-/** Queries the server's catalog and creates a plugin's own tables. */
+/** Queries the server's catalog. */
 public final class Catalog {
-    private static final String MAY_CREATE = """
-            SELECT has_schema_privilege(oid, 'CREATE') FROM pg_namespace
-            WHERE nspname = coalesce(?::text, current_schema())""";
 
-    private Catalog() {}
+        /** The table and its partitions, each of which may have triggers and settings of its own. */
+    private static final String TREE = """
+            WITH named AS (SELECT to_regclass(?)::oid AS id),
+                 tree AS (SELECT id FROM named UNION SELECT relid FROM named, pg_partition_tree(id))
+            """;
+
+private Catalog() {}
 
     /** Whether the table exists, as far as the role can see it. */
     public static boolean exists(Connection connection, TableName table) throws SQLException {
@@ -34,22 +37,16 @@ public final class Catalog {
         return Sql.text(connection, "SELECT quote_ident(current_user)").orElseThrow();
     }
 
-    /**
-     * Creates a table in a transaction of its own. Tasks that start at the same time wait for each other, because with
-     * {@code IF NOT EXISTS} alone one of them could fail with a conflict in the server's catalog.
-     */
-    public static void create(Connection connection, TableName table, String definition) throws SQLException {
-        new AdvisoryLock(table).run(connection, () -> Sql.run(connection, definition));
-    }
 
-    /** Why the role can't create a table of this name, as the end of a sentence; empty if it can. */
-    public static Optional<String> reasonNotCreatable(Connection connection, TableName table) throws SQLException {
-        String schema = table.parts().size() == 2 ? table.parts().get(0) : null;
-        List<Boolean> allowed = Sql.query(connection, MAY_CREATE, row -> row.getBoolean(1), schema);
-        if (allowed.isEmpty()) {
-            return Optional.of(
-                    schema == null ? "no schema of the search path exists" : "its schema doesn't exist either");
-        }
-        return allowed.get(0) ? Optional.empty() : Optional.of("the role may not create it there");
-    }
+
+    /** Whether the role may alter the table, which isn't a view. */
+public static boolean owns(Connection connection, TableName table) throws SQLException {
+ String query = "SELECT pg_has_role(relowner, 'USAGE') AND relkind <> 'v' FROM pg_class WHERE oid = to_regclass(?)";
+ return isTrue(connection, query, table.sql());
+}
+
+/** The names that a query about the table's {@link #TREE} finds, with commas between; empty if there are none. */
+public static Optional<String> inTree(Connection connection, TableName table, String query) throws SQLException {
+ return Sql.texts(connection, TREE + query, table.sql()).stream().reduce((first, next) -> first + ", " + next);
+}
 }

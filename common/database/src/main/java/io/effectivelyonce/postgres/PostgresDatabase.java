@@ -3,6 +3,7 @@ package io.effectivelyonce.postgres;
 import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.Database;
 import io.effectivelyonce.database.DatabaseCheck;
+import io.effectivelyonce.database.DatabaseCheck.Check;
 import io.effectivelyonce.database.DatabaseError;
 import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.DatabaseOptions;
@@ -12,6 +13,7 @@ import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +32,32 @@ public final class PostgresDatabase implements Database {
 
     private static final String READ_ONLY =
             "SELECT pg_is_in_recovery() OR current_setting('transaction_read_only')::boolean";
+
+    private static final String MAY_CREATE = """
+            SELECT has_schema_privilege(oid, 'CREATE') FROM pg_namespace
+            WHERE nspname = coalesce(?::text, current_schema())""";
+
+    private static final String COLUMNS = """
+            SELECT attname, format_type(atttypid, NULL)
+            FROM pg_attribute WHERE attrelid = to_regclass(?) AND attnum > 0 AND NOT attisdropped""";
+
+    private static final String KEYS = """
+            SELECT ARRAY(SELECT attname::text FROM pg_attribute
+                         WHERE attrelid = indrelid AND attnum = ANY ((indkey::int2[])[0:indnkeyatts - 1]))
+            FROM pg_index
+            WHERE indrelid = to_regclass(?) AND indisunique AND indimmediate AND indisvalid
+                  AND indpred IS NULL AND indexprs IS NULL""";
+
+    private static final String UNLOGGED =
+            "SELECT relname FROM pg_class JOIN tree ON pg_class.oid = id WHERE relpersistence <> 'p'";
+
+    /** Bit 2 is BEFORE, bit 4 INSERT and bit 16 UPDATE. AFTER triggers, such as pg_repack's, can't change the row. */
+    private static final String TRIGGERS = """
+            SELECT DISTINCT tgname FROM pg_trigger JOIN tree ON tgrelid = id
+            WHERE NOT tgisinternal AND tgenabled <> 'D' AND tgtype & 2 <> 0 AND tgtype & %d <> 0""";
+
+    private static final String RULES =
+            "SELECT DISTINCT rulename FROM pg_rewrite JOIN tree ON ev_class = id WHERE ev_enabled <> 'D'";
 
     @Override
     public DatabaseKind kind() {
@@ -115,13 +143,60 @@ public final class PostgresDatabase implements Database {
         return Catalog.exists(connection, table);
     }
 
+    /** Tasks wait for each other, because with {@code IF NOT EXISTS} alone one could fail with a conflict in the server's catalog. */
     @Override
     public void create(Connection connection, TableName table, String definition) throws SQLException {
-        Catalog.create(connection, table, definition);
+        new AdvisoryLock(table).run(connection, () -> Sql.run(connection, definition));
     }
 
     @Override
     public Optional<String> reasonNotCreatable(Connection connection, TableName table) throws SQLException {
-        return Catalog.reasonNotCreatable(connection, table);
+        String schema = table.parts().size() == 2 ? table.parts().get(0) : null;
+        List<Boolean> allowed = Sql.query(connection, MAY_CREATE, row -> row.getBoolean(1), schema);
+        if (allowed.isEmpty()) {
+            return Optional.of(
+                    schema == null ? "no schema of the search path exists" : "its schema doesn't exist either");
+        }
+        return allowed.get(0) ? Optional.empty() : Optional.of("the role may not create it there");
+    }
+
+    @Override
+    public boolean isGranted(Connection connection, TableName table, String privilege) throws SQLException {
+        String function = privilege.equals("DELETE") ? "has_table_privilege" : "has_any_column_privilege";
+        return Catalog.isTrue(connection, "SELECT " + function + "(to_regclass(?), ?)", table.sql(), privilege);
+    }
+
+    @Override
+    public Map<String, String> columns(Connection connection, TableName table) throws SQLException {
+        Map<String, String> types = new HashMap<>();
+        Sql.forEach(connection, COLUMNS, row -> types.put(row.getString(1), row.getString(2)), table.sql());
+        return types;
+    }
+
+    @Override
+    public List<Set<String>> uniqueKeys(Connection connection, TableName table) throws SQLException {
+        return Sql.query(
+                connection, KEYS, key -> Set.of((String[]) key.getArray(1).getArray()), table.sql());
+    }
+
+    @Override
+    public Optional<String> durabilityProblem(Connection connection, TableName table) throws SQLException {
+        return Catalog.inTree(connection, table, UNLOGGED)
+                .map(names -> "is unlogged or temporary (" + names
+                        + "): a crash or a failover of the server would lose its rows;"
+                        + " make it permanent with ALTER TABLE ... SET LOGGED");
+    }
+
+    @Override
+    public Optional<String> triggerProblem(Connection connection, TableName table, List<String> writes)
+            throws SQLException {
+        String triggers =
+                TRIGGERS.formatted((writes.contains("INSERT") ? 4 : 0) | (writes.contains("UPDATE") ? 16 : 0));
+        return Check.first(
+                        () -> Catalog.inTree(connection, table, triggers)
+                                .map(names ->
+                                        "has triggers BEFORE " + String.join(" or ", writes) + " (" + names + ")"),
+                        () -> Catalog.inTree(connection, table, RULES).map(names -> "has rules (" + names + ")"))
+                .map(found -> found + ", which may change or drop its rows; drop them");
     }
 }

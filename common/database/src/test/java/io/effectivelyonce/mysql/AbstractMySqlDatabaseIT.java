@@ -511,7 +511,7 @@ abstract class AbstractMySqlDatabaseIT {
         Database kind = Database.of(scheme);
         TableName table = kind.tableName(database.name() + ".`Odd ``?'; name`");
         try (Connection connection = connect()) {
-            assertThat(kind.creationProblem(connection, table, "table", "")).isEmpty();
+            assertThat(kind.reasonNotCreatable(connection, table)).isEmpty();
             assertThat(kind.exists(connection, table)).isFalse();
             kind.create(connection, table, "CREATE TABLE IF NOT EXISTS " + table.sql() + " (id int) ENGINE=MyISAM");
 

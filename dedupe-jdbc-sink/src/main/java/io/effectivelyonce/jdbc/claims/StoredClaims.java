@@ -82,7 +82,7 @@ public final class StoredClaims implements EventTable {
         boolean prepared = exists();
         database.run("claiming the event", connection -> {
             if (!prepared) {
-                table.prepare(connection, false, offsets);
+                table.prepare(connection, false, OffsetsTable.traces(connection, offsets));
             }
             TransactionStart begin = transactions.on(connection);
             connection.setAutoCommit(false);

@@ -10,7 +10,7 @@ import org.apache.kafka.common.config.ConfigDef.Importance;
 public final class OffsetOptions {
     public static final String MODE = "offsets.mode";
     public static final String TABLE = "offsets.table.name";
-    static final String CREATE = "offsets.table.create";
+    public static final String CREATE = "offsets.table.create";
 
     private OffsetOptions() {}
 

@@ -4,6 +4,7 @@ import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseCheck;
 import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.OwnTable;
 import io.effectivelyonce.database.RefreshableConnectionConfig;
 import io.effectivelyonce.jdbc.claims.ClaimsTable;
 import io.effectivelyonce.jdbc.claims.TransactionStart;
@@ -25,10 +26,10 @@ public interface Dialect {
     /** Checks these two tables, and creates them if that is allowed. */
     default void prepareOwnTables(Connection connection, boolean connectedBefore) throws DatabaseException {
         if (claimsTable().isPresent()) {
-            claimsTable().get().prepare(connection, connectedBefore, offsetsTable());
+            claimsTable().get().prepare(connection, connectedBefore, OffsetsTable.traces(connection, offsetsTable()));
         }
         if (offsetsTable().isPresent()) {
-            offsetsTable().get().prepare(connection, connectedBefore);
+            offsetsTable().get().prepare(connection, connectedBefore, OwnTable.Traces.NONE);
         }
     }
 

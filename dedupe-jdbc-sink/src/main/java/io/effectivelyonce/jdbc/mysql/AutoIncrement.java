@@ -45,7 +45,7 @@ final class AutoIncrement {
         int bits = BITS.get(column.type().name()) - (column.type().isUnsigned() ? 0 : 1);
         // MySQL would show a number that it has cached for up to a day; MariaDB skips the comment
         Sql.run(connection, "/*!80003 SET information_schema_stats_expiry = 0 */");
-        String query = "SELECT 1 FROM information_schema.tables" + MySqlColumns.OF_TABLE
+        String query = "SELECT 1 FROM information_schema.tables" + MySqlCatalog.OF_TABLE
                 + " AND auto_increment + @@auto_increment_increment >= " + (1L << bits);
         return !MySqlCatalog.about(connection, table, query).isEmpty();
     }

@@ -61,7 +61,7 @@ public final class MySqlDialect implements Dialect {
         Optional<TableWriter> writer = config.table().map(any -> new TableWriter(tables(connection, others)));
         if (writer.isPresent()) {
             writer.get()
-                    .prepareGuardTable(connectedBefore || OffsetsTable.consumerHasWritten(connection, offsetsTable()));
+                    .prepareGuardTable(connection, connectedBefore, OffsetsTable.traces(connection, offsetsTable()));
         }
         return new MySqlSession(config, connection, others, describe(connection), writer);
     }

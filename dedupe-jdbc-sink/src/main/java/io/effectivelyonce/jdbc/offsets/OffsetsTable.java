@@ -1,13 +1,12 @@
 package io.effectivelyonce.jdbc.offsets;
 
 import io.effectivelyonce.database.Database;
-import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.DatabaseCheck.Check;
+import io.effectivelyonce.database.OwnTable;
 import io.effectivelyonce.database.Sql;
-import io.effectivelyonce.database.SqlStateClassifier;
+import io.effectivelyonce.jdbc.config.OffsetOptions;
 import io.effectivelyonce.jdbc.config.OffsetsConfig;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,35 +16,27 @@ import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
 
 /** The offsets table has a row for each consumer, topic and partition. All records below its {@code next_offset} were applied, rejected or filtered. */
-public abstract class OffsetsTable {
+public abstract class OffsetsTable extends OwnTable {
     /** A regular expression for what follows the topic's name in the row of a marker. */
     protected static final String ANY_MARKER = OffsetUpdate.ANY_MARKER;
 
     protected final OffsetsConfig config;
-    private final Database database;
 
     protected OffsetsTable(OffsetsConfig config, Database database) {
+        super(
+                database,
+                "offsets table",
+                config.table(),
+                unless(config.create(), OffsetOptions.CREATE)
+                        .map(refusal -> refusal + " (offsets.mode=none needs no table)"));
         this.config = config;
-        this.database = database;
     }
 
     /** The offset and the time of a row that is written once: see {@link PartitionStarts}. */
     public record Start(long offset, long millis) {}
 
-    /** The table's definition, as an administrator would type it. */
-    protected abstract String definition();
-
-    public boolean exists(Connection connection) throws SQLException {
-        return database.exists(connection, config.table());
-    }
-
-    /** Why the role could not create the table. */
-    public Optional<String> creationProblem(Connection connection) throws SQLException {
-        return database.creationProblem(connection, config.table(), "offsets table", definition());
-    }
-
-    /** Why the existing table can't be used. */
-    protected abstract Optional<String> layoutProblem(Connection connection) throws SQLException;
+    /** The columns with their types. */
+    protected abstract List<String> columns();
 
     /** Inserts a row unless it exists. Its name is the topic's, followed by the kind. */
     protected abstract void store(Connection connection, TopicPartition partition, String kind, Start start)
@@ -60,41 +51,20 @@ public abstract class OffsetsTable {
     /** The statement that removes an offset and its markers. It takes consumer, topic and partition. */
     protected abstract String remove();
 
-    /**
-     * Checks the table. Creates it if that is configured and this task had none before. Must be called outside of transactions.
-     *
-     * @param existed whether this task has used the table before
-     * @throws DatabaseException if the table is missing or can't be used
-     */
-    public void prepare(Connection connection, boolean existed) throws DatabaseException {
-        try {
-            if (existed && !exists(connection)) {
-                throw DatabaseException.configuration("offsets table " + config.table()
-                        + " has disappeared since this task wrote to it: an empty table could not show that commits were lost."
-                        + " Restore it under this name, or restart the task to create a new one");
-            }
-            if (config.create() && !exists(connection)) {
-                database.create(connection, config.table(), definition());
-            }
-            Optional<String> problem = problem(connection);
-            if (problem.isPresent()) {
-                throw DatabaseException.configuration(problem.get());
-            }
-        } catch (SQLException e) {
-            throw SqlStateClassifier.beforeAnyRecord(database.kind(), "preparing offsets table " + config.table(), e);
-        }
+    @Override
+    protected String loss() {
+        return "has disappeared since this task wrote to it: an empty table could not show that commits were lost."
+                + " Restore it under this name, or restart the task to create a new one";
     }
 
-    /** Why the table can't be used; empty if it can, or if it is missing and may be created. */
-    public Optional<String> problem(Connection connection) throws SQLException {
-        if (!exists(connection)) {
-            return config.create()
-                    ? Optional.empty()
-                    : Optional.of(
-                            "offsets table " + config.table() + " does not exist and may not be created; create it"
-                                    + " with: " + definition() + ", or switch it off with offsets.mode=none");
-        }
-        return layoutProblem(connection);
+    /** Lost commits can't be detected if a crash or a failover loses the rows, or if a rule or trigger changes them. */
+    @Override
+    protected Optional<String> defect(Connection connection) throws SQLException {
+        return Check.first(
+                () -> layoutProblem(connection, name, columns(), "consumer", "topic", "partition")
+                        .map(this::unlikeDefinition),
+                () -> unreliability(connection, name, "INSERT", "UPDATE").map(this::unlikeDefinition),
+                () -> privilegeProblem(connection, name, "INSERT", "SELECT", "UPDATE"));
     }
 
     /** The sum of the consumer's offsets and markers. */
@@ -104,9 +74,9 @@ public abstract class OffsetsTable {
         return Sql.text(connection, sum, config.consumer()).orElseThrow();
     }
 
-    /** Whether the offsets table shows that the consumer has written before; false without such a table. */
-    public static boolean consumerHasWritten(Connection connection, Optional<OffsetsTable> table) throws SQLException {
-        return table.isPresent() && table.get().knowsConsumer(connection);
+    /** Whether the offsets table shows that the consumer has written before; it doesn't without such a table. */
+    public static Traces traces(Connection connection, Optional<OffsetsTable> table) {
+        return () -> table.isPresent() && table.get().knowsConsumer(connection);
     }
 
     /** Whether the table contains an offset of this consumer. */
@@ -131,14 +101,17 @@ public abstract class OffsetsTable {
             if (removed || entry.getValue() > 0) {
                 storeClaimsBegin(connection, entry.getKey(), entry.getValue());
             }
-            try (PreparedStatement change = connection.prepareStatement(removed ? remove() : set())) {
-                change.setString(1, config.consumer());
-                change.setString(2, entry.getKey().topic());
-                change.setInt(3, entry.getKey().partition());
-                if (!removed) {
-                    change.setLong(4, entry.getValue());
-                }
-                change.executeUpdate();
+            TopicPartition partition = entry.getKey();
+            if (removed) {
+                Sql.execute(connection, remove(), config.consumer(), partition.topic(), partition.partition());
+            } else {
+                Sql.execute(
+                        connection,
+                        set(),
+                        config.consumer(),
+                        partition.topic(),
+                        partition.partition(),
+                        entry.getValue());
             }
         }
     }
@@ -176,18 +149,10 @@ public abstract class OffsetsTable {
 
     /** The rows whose names match a pattern for LIKE, by topic and partition. */
     private Map<TopicPartition, Start> read(Connection connection, String pattern) throws SQLException {
-        try (PreparedStatement query = connection.prepareStatement(selectStarts())) {
-            query.setString(1, config.consumer());
-            query.setString(2, pattern);
-            Map<TopicPartition, Start> starts = new HashMap<>();
-            try (ResultSet rows = query.executeQuery()) {
-                while (rows.next()) {
-                    starts.put(
-                            new TopicPartition(rows.getString(1), rows.getInt(2)),
-                            new Start(rows.getLong(3), rows.getLong(4)));
-                }
-            }
-            return starts;
-        }
+        Map<TopicPartition, Start> starts = new HashMap<>();
+        Sql.RowUser add = row -> starts.put(
+                new TopicPartition(row.getString(1), row.getInt(2)), new Start(row.getLong(3), row.getLong(4)));
+        Sql.forEach(connection, selectStarts(), add, config.consumer(), pattern);
+        return starts;
     }
 }

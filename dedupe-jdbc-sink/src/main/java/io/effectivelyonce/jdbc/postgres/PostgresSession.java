@@ -76,7 +76,7 @@ final class PostgresSession extends JdbcSession {
         this.tableConfig = config.table();
         this.tables = config.table().map(rows -> new TableWriter(PostgresTables.on(connection, others, rows)));
         if (tables.isPresent()) {
-            tables.get().prepareGuardTable(connectedBefore || OffsetsTable.consumerHasWritten(connection, offsets));
+            tables.get().prepareGuardTable(connection, connectedBefore, OffsetsTable.traces(connection, offsets));
         }
         this.copyRules = tables.isPresent()
                 ? Optional.of(copyRules(connection, config.table().orElseThrow()))

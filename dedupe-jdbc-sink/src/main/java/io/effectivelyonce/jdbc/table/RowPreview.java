@@ -89,7 +89,7 @@ public final class RowPreview {
 
     /** The guard table is missing before a task's first start. */
     private boolean isNewer(TableDefinition table, RowChange change) throws SQLException {
-        return (config.remembersDeleted() && !access.deletedRows().orElseThrow().exists())
+        return (config.remembersDeleted() && !access.deletedRows().orElseThrow().exists(access.connection()))
                 || access.rows().isNewer(table, change);
     }
 

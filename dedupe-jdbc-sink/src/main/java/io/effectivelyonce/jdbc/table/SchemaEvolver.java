@@ -154,12 +154,6 @@ public abstract class SchemaEvolver {
         return names.quoted(column.name()) + " " + rules.typeOf(column.value().schema());
     }
 
-    /** Runs a statement that has no effect if another task was faster. */
-    void run(TableName table, String definition) throws SQLException {
-        try (Connection connection = connections.open()) {
-            exclusively(connection, table, () -> executeAndLog(connection, table, definition));
-        }
-    }
 
     private static void executeAndLog(Connection connection, TableName table, String sql) throws SQLException {
         Sql.run(connection, sql);

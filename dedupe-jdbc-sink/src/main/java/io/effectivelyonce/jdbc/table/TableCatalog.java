@@ -24,9 +24,6 @@ public interface TableCatalog {
     /** For each table, a text that changes when it is altered. */
     Map<TableName, String> digests(Set<TableName> tables) throws SQLException;
 
-    /** Why the role can't create the table, as the end of a sentence; empty if it can. */
-    Optional<String> reasonNotCreatable(TableName table) throws SQLException;
-
     /** False if it is known that the role can't add columns. */
     boolean mayAlter(TableName table) throws SQLException;
 
@@ -41,9 +38,6 @@ public interface TableCatalog {
 
     /** The statement after which a column tells all texts apart; empty if it does. */
     Optional<String> makingExact(TableDefinition table, String column) throws SQLException;
-
-    /** The role, as GRANT names it. */
-    String role() throws SQLException;
 
     /** The table whose name is the missing name in lower case, if there is one. */
     default Optional<String> folded(TableName missing) throws SQLException {

@@ -40,21 +40,6 @@ public final class TableValidator {
         return topics.stream().map(config.tables()::of).distinct().toList();
     }
 
-    /**
-     * The problem with the guard table, by the option that causes it.
-     *
-     * @param writtenBefore whether this consumer has written before
-     */
-    public Map<String, String> guardProblems(boolean writtenBefore) throws SQLException {
-        if (config.remembersDeleted()) {
-            DeletedRowsTable table = access.deletedRows().orElseThrow();
-            Optional<String> loss = table.lossProblem(writtenBefore);
-            (loss.isPresent() ? loss : table.problem())
-                    .ifPresent(problem -> problems.put(TableModeOptions.GUARD_TABLE, problem));
-        }
-        return problems;
-    }
-
     /** The problems with a table, by the option that causes each. */
     public Map<String, String> problems(TableName table) throws SQLException {
 
@@ -85,7 +70,7 @@ public final class TableValidator {
     }
 
     private void reportPrivilege(String key, String message, String privilege, TableName table) throws SQLException {
-        String role = catalog.role();
+        String role = access.kind().database().grantee(access.connection());
         report(new Problem(key, message, Optional.of("GRANT " + privilege + " ON " + table.sql() + " TO " + role)));
     }
 
@@ -99,7 +84,9 @@ public final class TableValidator {
                             + ", or set " + TableModeOptions.AUTO_CREATE + "=true");
             return;
         }
-        catalog.reasonNotCreatable(table)
+        access.kind()
+                .database()
+                .reasonNotCreatable(access.connection(), table)
                 .ifPresent(reason -> problems.put(
                         TableModeOptions.AUTO_CREATE,
                         "table " + table + " does not exist and " + reason + "; "

@@ -1,5 +1,7 @@
 package io.effectivelyonce.jdbc.table;
 
+import java.sql.Connection;
+import io.effectivelyonce.database.OwnTable;
 import io.effectivelyonce.database.BoundValue;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.DatabaseKind;
@@ -51,33 +53,12 @@ public final class TableWriter {
         this.versions = new TableVersions(access, definitions, shared);
     }
 
-    /**
-     * Checks the guard table, if one is needed, and creates it if that is configured. Must be called before the first transaction.
-     *
-     * @param writtenBefore whether this consumer has written before; if so, a missing table isn't replaced by an empty one
-     * @throws DatabaseException if it is missing or doesn't fit
-     */
-    public void prepareGuardTable(boolean writtenBefore) throws DatabaseException {
-        if (deletedRows.isEmpty()) {
-            return;
-        }
-        DeletedRowsTable table = deletedRows.get();
-        try {
-            Optional<String> loss = table.lossProblem(writtenBefore);
-            if (loss.isPresent()) {
-                throw DatabaseException.configuration(loss.get());
-            }
-            if (table.mayCreate() && !table.exists()) {
-                evolver.run(table.name(), table.definition());
-            }
-            Optional<String> problem = table.problem();
-            if (problem.isPresent()) {
-                throw DatabaseException.configuration(problem.get());
-            }
-        } catch (SQLException e) {
-            throw SqlStateClassifier.beforeAnyRecord(kind, "preparing the guard table", e);
-        }
-    }
+    /** Checks the guard table, if one is needed: see {@link OwnTable#prepare}. Must be called before the first transaction. */
+public void prepareGuardTable(Connection connection, boolean existed, OwnTable.Traces traces) throws DatabaseException {
+ if (deletedRows.isPresent()) {
+  deletedRows.get().prepare(connection, existed, traces);
+ }
+}
 
     /** Whether the tables have everything that the changes need, according to the cached definitions. */
     public boolean isPrepared(List<RowChange> changes) {

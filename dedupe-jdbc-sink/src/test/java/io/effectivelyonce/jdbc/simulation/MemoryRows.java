@@ -252,17 +252,17 @@ final class MemoryRows implements RowStore {
 
     private final class DeletedRows extends DeletedRowsTable {
         DeletedRows(TableConfig.Guard guard) {
-            super(MemoryRows.this.catalog, guard);
+            super(DatabaseKind.POSTGRES.database(), guard);
         }
 
         @Override
-        protected String definition() {
-            return "";
+        protected List<String> definitions() {
+            return List.of();
         }
 
         @Override
-        protected boolean hasLayout() {
-            return true;
+        protected List<String> columns() {
+            return List.of();
         }
 
         @Override

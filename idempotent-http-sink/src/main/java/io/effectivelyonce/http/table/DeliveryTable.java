@@ -1,77 +1,63 @@
 package io.effectivelyonce.http.table;
 
 import io.effectivelyonce.database.DatabaseException;
-import io.effectivelyonce.database.SqlStateClassifier;
-import io.effectivelyonce.database.TableName;
+import io.effectivelyonce.database.OwnTable;
 import io.effectivelyonce.http.config.DeliveryOptions;
 import io.effectivelyonce.http.config.DeliveryTableConfig;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 
-/** Creates and validates the delivery table. {@link TableTransaction} writes its rows. */
-public final class DeliveryTable {
-    private final DeliveryTableConfig config;
-    private final TableName name;
-    private final TableDialect dialect;
+/** The delivery table, with the operations that each kind of database does in its own way. */
+public abstract class DeliveryTable extends OwnTable {
+    final DeliveryTableConfig config;
 
-    public DeliveryTable(DeliveryTableConfig config) {
+    DeliveryTable(DeliveryTableConfig config) {
+        super(config.database(), "delivery table", config.tableName(), unless(config.create(), DeliveryOptions.CREATE));
         this.config = config;
-        this.name = config.tableName();
-        this.dialect = TableDialect.of(config);
+    }
+
+    public static DeliveryTable of(DeliveryTableConfig config) {
+        return switch (config.database().kind()) {
+            case POSTGRES -> new PostgresTable(config);
+            case MYSQL -> new MySqlTable(config);
+        };
+    }
+
+    @Override
+    protected String loss() {
+        return "no longer exists, although this task has written to it: with an empty one, requests could be sent"
+                + " again. Restore it under this name, or, if no records can be read again, create it with: "
+                + definition();
     }
 
     /**
-     * Makes sure that the table exists. Creates it if that is configured and this task hasn't used it before. Must be called outside of
-     * transactions.
+     * Writes the results, then the claims, and commits. It can be repeated if the connection was lost before the response: a claim recognises
+     * its own row by its id, and a result that was already written stays unchanged.
      *
-     * @param existed whether this task has used the table before; then a new, empty one would cause requests to be sent again
-     * @throws DatabaseException if it doesn't exist and isn't created
+     * @param lease how long no other task can claim a request
+     * @param tooOld the events that are too old unless they have a row
      */
-    void prepare(Connection connection, boolean existed) throws DatabaseException {
-        try {
-            Optional<String> problem = dialect.problem(connection);
-            if (problem.isPresent()) {
-                throw DatabaseException.configuration(problem.get());
-            }
-            if (config.database().exists(connection, name)) {
-                dialect.upgrade(connection);
-                return;
-            }
-            if (existed) {
-                throw DatabaseException.configuration("delivery table " + name
-                        + " no longer exists, although this task has written to it: with an empty one, requests could be sent"
-                        + " again. Restore it under this name, or, if no records can be read again, create it with: "
-                        + dialect.definition());
-            }
-            if (!config.create()) {
-                throw DatabaseException.configuration(missing());
-            }
-            config.database().create(connection, name, dialect.definition());
-        } catch (SQLException e) {
-            throw SqlStateClassifier.beforeAnyRecord(config.database().kind(), "preparing delivery table " + name, e);
-        }
-    }
+    abstract Written write(
+            Connection connection, TableWork work, Duration lease, Map<String, ClaimAnswer.TooOld> tooOld)
+            throws SQLException, DatabaseException;
 
-    private String missing() {
-        return "delivery table " + name + " does not exist and " + DeliveryOptions.CREATE
-                + " is false; create it with: " + dialect.definition();
-    }
+    /**
+     * What a transaction has written, by event id.
+     *
+     * @param results the recorded results, each with the claim that its row had; empty if the row was lost
+     */
+    record Written(Map<String, Optional<UUID>> results, Map<String, ClaimAnswer> answers) {}
 
-    /** The reason why requests can't be recorded; empty if the table exists or can be created. Changes nothing. */
-    public Optional<String> problem(Connection connection) throws SQLException {
-        Optional<String> problem = dialect.problem(connection);
-        if (problem.isPresent() || config.database().exists(connection, name)) {
-            return problem;
-        }
-        return config.create()
-                ? config.database().creationProblem(connection, name, "delivery table", dialect.definition())
-                : Optional.of(missing());
-    }
+    /**
+     * Deletes some sent and rejected requests, and moves the cutoff if there were any, which it returns. They are kept for an hour longer than
+     * the retention, which allows for clocks that differ. The caller commits.
+     */
+    abstract boolean forget(Connection connection, Duration retention, String cutoffConsumer) throws SQLException;
 
-    /** The name for messages. */
-    @Override
-    public String toString() {
-        return name.toString();
-    }
+    /** Records an event as sent, and commits. Returns false if a task is sending it. */
+    abstract boolean dismiss(Connection connection, String eventId) throws SQLException, DatabaseException;
 }

@@ -1,8 +1,8 @@
 package io.effectivelyonce.http.table;
 
+import io.effectivelyonce.database.DatabaseCheck.Check;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.Sql;
-import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.http.config.DeliveryTableConfig;
 import io.effectivelyonce.mysql.MySqlCatalog;
 import java.sql.Connection;
@@ -11,14 +11,12 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 
 /** The delivery table in MySQL or MariaDB. Their upsert doesn't tell what it did, so rows are locked, and {@link DeliveryRow} decides. */
-final class MySqlTable implements TableDialect {
+final class MySqlTable extends DeliveryTable {
     /** The key is binary, because collations treat different ids as equal. Times are in UTC. */
     private static final String DEFINITION = """
             CREATE TABLE IF NOT EXISTS %s (
@@ -28,9 +26,8 @@ final class MySqlTable implements TableDialect {
               in_doubt_since datetime(6), request longblob, updated_at datetime(6) NOT NULL, response json,
               PRIMARY KEY (consumer, event_id)) ENGINE=InnoDB ROW_FORMAT=DYNAMIC DEFAULT CHARSET=utf8mb4""";
 
-    private static final Set<String> KEY = Set.of("PRIMARY consumer", "PRIMARY event_id");
-    private static final Set<String> EXACT_COLUMNS =
-            Set.of("consumer varbinary", "event_id varbinary", "request longblob");
+    private static final List<String> EXACT_COLUMNS =
+            List.of("consumer varbinary", "event_id varbinary", "request longblob");
 
     private static final String EXPIRED =
             "status IN ('sent', 'rejected') AND updated_at < now(6) - INTERVAL %s SECOND - INTERVAL 1 HOUR";
@@ -39,48 +36,32 @@ final class MySqlTable implements TableDialect {
             VALUES (?, '', 'sent', 0, uuid(), now(6), now(6) - INTERVAL ? SECOND)
             ON DUPLICATE KEY UPDATE updated_at = greatest(updated_at, VALUES(updated_at))""";
 
-    private final DeliveryTableConfig config;
-    private final TableName name;
-
     MySqlTable(DeliveryTableConfig config) {
-        this.config = config;
-        this.name = config.tableName();
+        super(config);
     }
 
     @Override
-    public String definition() {
-        return DEFINITION.formatted(name.sql());
+    protected List<String> definitions() {
+        return List.of(DEFINITION.formatted(name.sql()));
     }
 
     @Override
-    public Optional<String> problem(Connection connection) throws SQLException {
-        Optional<String> ofServer = MySqlCatalog.serverProblem(connection);
-        if (ofServer.isPresent() || !config.database().exists(connection, name)) {
-            return ofServer;
-        }
-        return keepsRequestsApart(connection)
+    public Optional<String> problem(Connection connection, Traces traces) throws SQLException {
+        return Check.first(() -> MySqlCatalog.serverProblem(connection), () -> super.problem(connection, traces));
+    }
+
+    @Override
+    protected Optional<String> defect(Connection connection) throws SQLException {
+        return layoutProblem(connection, name, EXACT_COLUMNS, "consumer", "event_id")
+                        .isEmpty()
                 ? MySqlCatalog.engineProblem(connection, name)
-                : Optional.of("delivery table " + name
-                        + " could mix up or change requests: consumer and event_id must be varbinary"
+                : Optional.of(this + " could mix up or change requests: consumer and event_id must be varbinary"
                         + " and, in full length, its only unique key, and request must be longblob; alter it to match: "
                         + definition());
     }
 
-    private boolean keepsRequestsApart(Connection connection) throws SQLException {
-        List<String> columns = Sql.query(
-                connection,
-                "SHOW COLUMNS FROM " + name.sql(),
-                row -> row.getString("Field") + " " + row.getString("Type").replaceFirst("\\(.*", ""));
-        List<String> unique = Sql.query(
-                connection,
-                "SHOW INDEX FROM " + name.sql() + " WHERE Non_unique = 0",
-                row -> row.getString("Key_name") + " " + row.getString("Column_name")
-                        + Objects.toString(row.getString("Sub_part"), ""));
-        return columns.containsAll(EXACT_COLUMNS) && Set.copyOf(unique).equals(KEY);
-    }
-
     @Override
-    public Written write(Connection connection, TableWork work, Duration lease, Map<String, ClaimAnswer.TooOld> tooOld)
+    Written write(Connection connection, TableWork work, Duration lease, Map<String, ClaimAnswer.TooOld> tooOld)
             throws SQLException, DatabaseException {
         Stream<Claim> claims = Stream.concat(
                 work.results().stream().map(TableWork.Result::claim),
@@ -147,7 +128,7 @@ final class MySqlTable implements TableDialect {
 
     /** Finds the rows without locks and deletes them by key, because a DELETE that searches waits for every open claim. */
     @Override
-    public boolean forget(Connection connection, Duration retention, String cutoffConsumer) throws SQLException {
+    boolean forget(Connection connection, Duration retention, String cutoffConsumer) throws SQLException {
         String expired = " FROM " + name.sql() + " WHERE " + EXPIRED.formatted(retention.toSeconds()) + " AND ";
         List<String> ids = Sql.query(
                 connection,
@@ -168,7 +149,7 @@ final class MySqlTable implements TableDialect {
     }
 
     @Override
-    public boolean dismiss(Connection connection, String eventId) throws SQLException, DatabaseException {
+    boolean dismiss(Connection connection, String eventId) throws SQLException, DatabaseException {
         connection.setAutoCommit(false);
         MySqlRows rows = new MySqlRows(connection, name, config.consumer(), Stream.of(eventId));
         DeliveryRow row = rows.get(eventId).orElseGet(() -> DeliveryRow.absent(rows.now()));

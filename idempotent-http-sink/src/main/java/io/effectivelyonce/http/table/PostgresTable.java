@@ -2,7 +2,6 @@ package io.effectivelyonce.http.table;
 
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.Sql;
-import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.http.config.DeliveryOptions;
 import io.effectivelyonce.http.config.DeliveryTableConfig;
 import io.effectivelyonce.postgres.Catalog;
@@ -10,12 +9,13 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
 /** The delivery table in PostgreSQL. */
-final class PostgresTable implements TableDialect {
+final class PostgresTable extends DeliveryTable {
     private static final String DEFINITION = """
             CREATE TABLE IF NOT EXISTS %s (
               consumer text NOT NULL, event_id text NOT NULL,
@@ -23,11 +23,6 @@ final class PostgresTable implements TableDialect {
               attempt int NOT NULL, claim uuid NOT NULL, lease_until timestamptz NOT NULL,
               in_doubt_since timestamptz, request bytea, updated_at timestamptz NOT NULL DEFAULT now(), response jsonb,
               PRIMARY KEY (consumer, event_id)) WITH (fillfactor = 70)""";
-
-    private static final String HAS_RESPONSE =
-            "SELECT true FROM pg_attribute WHERE attrelid = to_regclass(?) AND attname = 'response'";
-    private static final String IS_OWNER =
-            "SELECT pg_has_role(relowner, 'USAGE') FROM pg_class WHERE oid = to_regclass(?)";
 
     private static final String FORGET = """
             WITH cutoff (at) AS (SELECT now() - ?::bigint * interval '1 millisecond'),
@@ -48,15 +43,12 @@ final class PostgresTable implements TableDialect {
     private static final String DURABLE = "SELECT set_config('synchronous_commit', 'on', true)"
             + " WHERE current_setting('synchronous_commit') = 'off'";
 
-    private final DeliveryTableConfig config;
-    private final TableName name;
     private final ResultStatement results;
     private final ClaimStatement claims;
     private final String transaction;
 
     PostgresTable(DeliveryTableConfig config) {
-        this.config = config;
-        this.name = config.tableName();
+        super(config);
         this.results = new ResultStatement(name, !config.responseFields().isEmpty());
         this.claims = new ClaimStatement(name, config.resendsRejected());
         // the results first, because a claim may depend on one of them
@@ -64,29 +56,26 @@ final class PostgresTable implements TableDialect {
     }
 
     @Override
-    public String definition() {
-        return DEFINITION.formatted(name.sql());
+    protected List<String> definitions() {
+        return List.of(DEFINITION.formatted(name.sql()));
     }
 
     @Override
-    public Optional<String> problem(Connection connection) throws SQLException {
-        return Catalog.exists(connection, name) ? responseProblem(connection) : Optional.empty();
-    }
-
-    @Override
-    public void upgrade(Connection connection) throws SQLException {
+    protected void complete(Connection connection) throws SQLException {
         if (lacksResponse(connection)) {
-            Catalog.create(connection, name, addResponse());
+            database.create(connection, name, addResponse());
         }
     }
 
     /** Tables of the first format lack the column, which only one option needs. */
     private boolean lacksResponse(Connection connection) throws SQLException {
-        return !config.responseFields().isEmpty() && !Catalog.isTrue(connection, HAS_RESPONSE, name.sql());
+        return !config.responseFields().isEmpty()
+                && !database.columns(connection, name).containsKey("response");
     }
 
-    private Optional<String> responseProblem(Connection connection) throws SQLException {
-        return lacksResponse(connection) && !(config.create() && Catalog.isTrue(connection, IS_OWNER, name.sql()))
+    @Override
+    protected Optional<String> defect(Connection connection) throws SQLException {
+        return lacksResponse(connection) && !(config.create() && Catalog.owns(connection, name))
                 ? Optional.of("delivery table " + name + " has no column for " + DeliveryOptions.RESPONSE_FIELDS
                         + "; add it with: " + addResponse())
                 : Optional.empty();
@@ -98,7 +87,7 @@ final class PostgresTable implements TableDialect {
 
     /** One round trip, including the commit, because on a busy machine a round trip takes longer than the work. */
     @Override
-    public Written write(Connection connection, TableWork work, Duration lease, Map<String, ClaimAnswer.TooOld> tooOld)
+    Written write(Connection connection, TableWork work, Duration lease, Map<String, ClaimAnswer.TooOld> tooOld)
             throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(transaction)) {
             statement.setFetchSize(ConnectionFactory.ALL_ROWS);
@@ -112,13 +101,13 @@ final class PostgresTable implements TableDialect {
     }
 
     @Override
-    public boolean forget(Connection connection, Duration retention, String cutoffConsumer) throws SQLException {
+    boolean forget(Connection connection, Duration retention, String cutoffConsumer) throws SQLException {
         String sql = FORGET.formatted(name.sql());
         return Sql.execute(connection, sql, retention.toMillis(), config.consumer(), cutoffConsumer) > 0;
     }
 
     @Override
-    public boolean dismiss(Connection connection, String eventId) throws SQLException {
+    boolean dismiss(Connection connection, String eventId) throws SQLException {
         return Sql.execute(connection, DISMISS.formatted(name.sql()), config.consumer(), eventId) > 0;
     }
 }

@@ -1,6 +1,7 @@
 package io.effectivelyonce.http.table;
 
 import io.effectivelyonce.database.OnDemandConnection;
+import io.effectivelyonce.database.OwnTable;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.http.config.AgeLimits;
 import io.effectivelyonce.http.config.DeliveryTableConfig;
@@ -120,9 +121,9 @@ public final class StoredRequests implements EventTable, RequestsInDoubt, AutoCl
         boolean prepared = exists();
         if (!database.run("using " + config, connection -> {
             if (!prepared) {
-                new DeliveryTable(config).prepare(connection, false);
+                DeliveryTable.of(config).prepare(connection, false, OwnTable.Traces.NONE);
             }
-            return TableDialect.of(config).dismiss(connection, id);
+            return DeliveryTable.of(config).dismiss(connection, id);
         })) {
             throw new ConnectException(
                     "a task is sending event " + id + " at this moment; try again when it has an outcome");

@@ -25,16 +25,16 @@ final class TableRetention {
             SELECT coalesce(min(updated_at), current_timestamp(6)), (SELECT updated_at FROM %1$s WHERE consumer = ? AND event_id = '')
             FROM (SELECT updated_at FROM %1$s WHERE consumer = ? ORDER BY event_id LIMIT 1000) AS some_rows""";
 
-    private final String table;
-    private final TableDialect dialect;
+    private final String name;
+private final DeliveryTable table;
     private final String ownConsumer;
     private final AgeLimits limits;
     private final Map<String, AgeCheck> byConsumer = new HashMap<>();
     private long readAt = System.nanoTime();
 
     TableRetention(DeliveryTableConfig config, AgeLimits limits) {
-        this.table = config.tableName().sql();
-        this.dialect = TableDialect.of(config);
+        this.name = config.tableName().sql();
+        this.table = DeliveryTable.of(config);
         this.ownConsumer = config.consumer();
         this.limits = limits;
     }
@@ -45,7 +45,7 @@ final class TableRetention {
 
     /** Deletes some of the results whose retention time has passed; unknown ones stay. Returns whether there may be more. */
     boolean forget(Connection connection) throws SQLException {
-        return dialect.forget(connection, limits.retention().orElseThrow(), ownConsumer + CUTOFF);
+        return table.forget(connection, limits.retention().orElseThrow(), ownConsumer + CUTOFF);
     }
 
     AgeCheck ageCheck(Connection connection, String consumer) throws SQLException {
@@ -60,7 +60,7 @@ final class TableRetention {
     }
 
     private AgeCheck read(Connection connection, String consumer) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(REACH.formatted(table))) {
+        try (PreparedStatement statement = connection.prepareStatement(REACH.formatted(name))) {
             statement.setString(1, consumer + CUTOFF);
             statement.setString(2, consumer);
             ResultSet row = statement.executeQuery();

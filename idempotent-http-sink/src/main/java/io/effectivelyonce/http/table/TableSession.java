@@ -2,6 +2,7 @@ package io.effectivelyonce.http.table;
 
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.OwnTable;
 import io.effectivelyonce.database.RefreshableConnectionConfig;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.SqlStateClassifier;
@@ -37,7 +38,7 @@ final class TableSession {
 
     TableSession(HttpSinkConfig sink, RefreshableConnectionConfig config) {
         DeliveryTableConfig options = sink.deliveryTable().orElseThrow();
-        this.table = new DeliveryTable(options);
+        this.table = DeliveryTable.of(options);
         this.config = config;
         this.transaction = new TableTransaction(options, lease(sink));
         this.retention = new TableRetention(options, sink.ageLimits());
@@ -61,7 +62,7 @@ final class TableSession {
             return transaction.write(open, work, retention.ageCheck(open, work.consumer()));
         } catch (SQLException e) {
             DatabaseException failure =
-                    SqlStateClassifier.ofStatement(config.current().kind(), "writing delivery table " + table, e);
+                    SqlStateClassifier.ofStatement(config.current().kind(), "writing " + table, e);
             rollBack(open, failure);
             throw failure;
         } catch (DatabaseException e) {
@@ -84,7 +85,7 @@ final class TableSession {
             throw failure;
         }
         try {
-            table.prepare(connection, prepared);
+            table.prepare(connection, prepared, OwnTable.Traces.NONE);
             prepared = true;
             connection.setAutoCommit(false);
             return connection;
@@ -146,7 +147,7 @@ final class TableSession {
     }
 
     private void postponeCleanup(DatabaseException failure) {
-        LOG.warn("Old results can't be deleted from delivery table {}: {}", table, failure.getMessage());
+        LOG.warn("Old results can't be deleted from {}: {}", table, failure.getMessage());
         nextCleanup = System.nanoTime() + BETWEEN_CLEANUPS.toNanos();
     }
 

@@ -18,13 +18,13 @@ import org.slf4j.LoggerFactory;
 final class TableTransaction {
     private static final Logger LOG = LoggerFactory.getLogger(TableTransaction.class);
 
-    private final TableDialect dialect;
+    private final DeliveryTable table;
     private final Duration lease;
     private final RepeatedWarning warning = new RepeatedWarning(InstantSource.system());
 
     /** @param lease how long no other task can claim a request */
     TableTransaction(DeliveryTableConfig config, Duration lease) {
-        this.dialect = TableDialect.of(config);
+        this.table = DeliveryTable.of(config);
         this.lease = lease;
     }
 
@@ -35,7 +35,7 @@ final class TableTransaction {
             ages.check(request.claim())
                     .ifPresent(found -> tooOld.put(request.claim().eventId(), found));
         }
-        TableDialect.Written written = dialect.write(connection, work, lease, tooOld);
+        DeliveryTable.Written written = table.write(connection, work, lease, tooOld);
         work.results().forEach(result -> warnIfClaimWasLost(result, written));
         return () -> {
             work.results()
@@ -47,7 +47,7 @@ final class TableTransaction {
         };
     }
 
-    private void warnIfClaimWasLost(TableWork.Result result, TableDialect.Written written) {
+    private void warnIfClaimWasLost(TableWork.Result result, DeliveryTable.Written written) {
         Claim claim = result.claim();
         Optional<UUID> own = Optional.of(claim.id());
         if (!own.equals(written.results().getOrDefault(claim.eventId(), own)) && warning.isDue("")) {

@@ -25,11 +25,11 @@ final class PostgresStateTables extends StateTables {
             WHERE c.oid IN (TABLE below UNION TABLE above) AND c.oid <> ?::text::regclass
               AND has_schema_privilege(n.oid, 'USAGE') AND has_table_privilege(owners.oid, 'SELECT')""";
 
-    private final String name;
+    private final String outboxName;
 
     PostgresStateTables(OutboxTable<?> table, SourceConfig config) {
         super(table, config);
-        this.name = table.name().sql();
+        this.outboxName = table.name().sql();
     }
 
     @Override
@@ -38,10 +38,10 @@ final class PostgresStateTables extends StateTables {
                 connection,
                 RELATIVES,
                 row -> new TableName(List.of(row.getString(1), row.getString(2))),
-                name,
-                name,
+                outboxName,
+                outboxName,
                 owners.parts().get(1),
-                name);
+                outboxName);
     }
 
     @Override

@@ -3,7 +3,8 @@ package io.effectivelyonce.source.table;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
-import io.effectivelyonce.database.Database;
+import io.effectivelyonce.database.DatabaseCheck.Check;
+import io.effectivelyonce.database.OwnTable;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.source.config.OptionException;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -27,7 +29,7 @@ import java.util.stream.Stream;
  * from before it is sent until it is marked, so that the offset in Kafka tells the next task which rows to mark. Each batch has its own
  * row, so a task that was replaced can't disturb its successor. Further rows there are the task's {@link Note}s.
  */
-public abstract class StateTables {
+public abstract class StateTables extends OwnTable {
     /** What a task tells those who can't ask it. */
     public enum Note {
         /** For the command: why it gets nowhere. */
@@ -40,20 +42,25 @@ public abstract class StateTables {
     protected final String connector;
     protected final TableName owners;
     protected final TableName batches;
-    private final Database database;
     private final int keyColumns;
 
     protected StateTables(OutboxTable<?> table, SourceConfig config) {
+        super(config.connection().database(), "table", beside(table, "outbox_source_owners"), Optional.empty());
         this.outbox = table.simpleName();
         this.keyColumns = table.key().size();
         this.connector = config.name();
-        this.database = config.connection().database();
-        this.owners = new TableName(List.of(table.schema(), "outbox_source_owners"), database.identifiers());
-        this.batches = new TableName(List.of(table.schema(), "outbox_source_batches"), database.identifiers());
+        this.owners = name;
+        this.batches = beside(table, "outbox_source_batches");
     }
 
-    /** The statements that create the tables if they are missing. */
-    protected abstract List<String> definitions();
+    private static TableName beside(OutboxTable<?> table, String name) {
+        return new TableName(List.of(table.schema(), name), table.name().syntax());
+    }
+
+    @Override
+    protected List<TableName> parts() {
+        return List.of(owners, batches);
+    }
 
     /** Names this connector as the owner, unless the outbox has one, and returns the number of new rows. */
     protected abstract int insertOwner(Connection connection) throws SQLException;
@@ -72,36 +79,31 @@ public abstract class StateTables {
     /** The keys in the first column of a result. */
     protected abstract List<List<String>> decode(ResultSet row) throws SQLException;
 
-    private boolean exist(Connection connection) throws SQLException {
-        return database.exists(connection, owners) && database.exists(connection, batches);
-    }
-
     /** Why this connector can't use the tables; empty if it can. */
     public Optional<String> problem(Connection connection) throws SQLException {
-        Grants grants = new Grants(connection, database);
-        if (!exist(connection)) {
-            TableName missing = database.exists(connection, owners) ? batches : owners;
-            List<String> statements = new ArrayList<>(definitions());
-            for (TableName table : List.of(owners, batches)) {
-                statements.add(grants.statement("SELECT, INSERT, DELETE", table.sql()));
-            }
-            Optional<String> other = overlappingOwner(connection);
-            return other.isPresent()
-                    ? other
-                    : database.creationProblem(connection, missing, "table", String.join("; ", statements));
-        }
-        grants.tryStateTable(owners);
-        grants.tryStateTable(batches);
-        return grants.problem().isPresent() ? grants.problem() : otherOwner(connection);
+        return Check.first(
+                () -> exists(connection) ? Optional.empty() : overlappingOwner(connection),
+                () -> problem(connection, Traces.NONE));
     }
 
-    /** Creates missing tables, in transactions of their own. */
-    public void create(Connection connection) throws SQLException {
-        if (!exist(connection)) {
-            for (String definition : definitions()) {
-                database.create(connection, owners, definition);
-            }
+    @Override
+    protected Optional<String> defect(Connection connection) throws SQLException {
+        if (!exists(connection)) {
+            return Optional.empty();
         }
+        Grants grants = new Grants(connection, database);
+        grants.tryStateTable(owners);
+        grants.tryStateTable(batches);
+        return Check.first(grants::problem, () -> otherOwner(connection));
+    }
+
+    @Override
+    protected String creationByHand(Connection connection) throws SQLException {
+        StringJoiner statements = new StringJoiner("; ").add(definition());
+        for (TableName table : parts()) {
+            statements.add(new Grants(connection, database).statement("SELECT, INSERT, DELETE", table.sql()));
+        }
+        return statements.toString();
     }
 
     /** Becomes the owner of an outbox that has none, and returns whether it had none. Throws {@link OptionException} if it has another. */

@@ -1,11 +1,14 @@
 package io.effectivelyonce.jdbc.mysql.claims;
 
+import io.effectivelyonce.database.DatabaseCheck.Check;
 import io.effectivelyonce.database.Sql;
+import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.claims.ClaimsCleaner;
 import io.effectivelyonce.jdbc.claims.ClaimsMigration;
 import io.effectivelyonce.jdbc.claims.ClaimsTable;
 import io.effectivelyonce.jdbc.config.ClaimsConfig;
 import io.effectivelyonce.jdbc.config.RetentionConfig;
+import io.effectivelyonce.mysql.MySqlDatabase;
 import io.effectivelyonce.mysql.NamedLock;
 import io.effectivelyonce.sink.event.EventId;
 import io.effectivelyonce.sink.event.EventIdType;
@@ -25,45 +28,46 @@ import java.util.stream.Collectors;
 /** The claims table in MySQL, and the table of retention cutoffs. */
 public final class MySqlClaimsTable extends ClaimsTable {
     /** In bytes. */
-    public static final int LONGEST_CONSUMER = OwnTable.LONGEST_CONSUMER;
+    public static final int LONGEST_CONSUMER = 255;
 
-    private final OwnTable claims;
-    private final OwnTable horizon;
+    static final String CONSUMER = "consumer varbinary(" + LONGEST_CONSUMER + ")";
+    private static final List<String> HORIZON = List.of(CONSUMER, "forgotten_before date");
+
+    private final List<String> columns = new ArrayList<>(List.of(CONSUMER));
+    private final TableName horizon;
     private final Optional<Duration> keep;
 
     public MySqlClaimsTable(ClaimsConfig config) {
-        super(config, OwnTable.DATABASE);
+        super(config, new MySqlDatabase());
         this.keep = config.retention().flatMap(RetentionConfig::keep);
-        List<OwnTable.Column> columns = new ArrayList<>(List.of(OwnTable.CONSUMER));
-        columns.add(
-                new OwnTable.Column("event_id", config.type() == EventIdType.UUID ? "binary(16)" : "varbinary(1024)"));
-        keep.ifPresent(time -> columns.add(new OwnTable.Column("event_day", "date")));
-        columns.add(new OwnTable.Column("processed_at", OwnTable.TIME));
-        this.claims = new OwnTable(config.table(), columns, List.of("event_id", "consumer"));
-        this.horizon = new OwnTable(
-                horizonOf(config.table()),
-                List.of(OwnTable.CONSUMER, new OwnTable.Column("forgotten_before", "date")),
-                List.of("consumer"));
+        this.horizon = horizonOf(name);
+        columns.add("event_id " + (config.type() == EventIdType.UUID ? "binary(16)" : "varbinary(1024)"));
+        keep.ifPresent(time -> columns.add("event_day date"));
+        columns.add("processed_at " + Micros.TYPE);
     }
 
     ClaimRows rows(Connection connection) throws SQLException {
         return new ClaimRows(connection, config);
     }
 
-    private List<OwnTable> tables() {
-        return keep.isPresent() ? List.of(claims, horizon) : List.of(claims);
+    @Override
+    protected List<TableName> parts() {
+        return keep.isPresent() ? List.of(name, horizon) : List.of(name);
     }
 
     @Override
-    protected String definition() {
-        return tables().stream().map(OwnTable::definition).collect(Collectors.joining("; "));
+    protected List<String> definitions() {
+        String claims = definition(name, columns, "event_id", "consumer");
+        return keep.isPresent() ? List.of(claims, definition(horizon, HORIZON, "consumer")) : List.of(claims);
     }
 
-    @Override
-    protected void create(Connection connection) throws SQLException {
-        for (OwnTable table : tables()) {
-            OwnTable.DATABASE.create(connection, table.name(), table.definition());
-        }
+    /** Names and ids are binary, because a collation would treat different ones as equal. */
+    static String definition(TableName table, List<String> columns, String... key) {
+        return "CREATE TABLE IF NOT EXISTS " + table.sql()
+                + columns.stream()
+                        .map(column -> "`" + column.replaceFirst(" ", "` ") + " NOT NULL")
+                        .collect(Collectors.joining(", ", " (", ""))
+                + ", PRIMARY KEY (`" + String.join("`, `", key) + "`)) ENGINE=InnoDB";
     }
 
     @Override
@@ -73,32 +77,27 @@ public final class MySqlClaimsTable extends ClaimsTable {
 
     @Override
     protected Optional<String> layoutProblem(Connection connection) throws SQLException {
-        Optional<String> problem = claims.problem(connection)
+        Optional<String> problem = problemOf(connection, name, columns, "event_id", "consumer")
                 .map(found -> found.contains("event_day date")
                         ? found + "; ALTER TABLE ... ADD event_day date NOT NULL DEFAULT '"
                                 + LocalDate.now(ZoneOffset.UTC) + "' gives existing claims today's date"
                         : found);
         return problem.isEmpty() && hasHorizon(connection)
-                ? horizon.problem(connection).map(found -> "needs table " + horizon.name() + ", which " + found)
+                ? problemOf(connection, horizon, HORIZON, "consumer")
+                        .map(found -> "needs table " + horizon + ", which " + found)
                 : problem;
     }
 
-    @Override
-    protected Optional<String> privilegeProblem(Connection connection) throws SQLException {
-        Optional<String> problem = keep.isPresent()
-                ? claims.privilegeProblem(connection, "SELECT", "INSERT", "DELETE")
-                : claims.privilegeProblem(connection, "SELECT", "INSERT");
-        return problem.isEmpty() && hasHorizon(connection)
-                ? horizon.privilegeProblem(connection, "SELECT", "INSERT", "UPDATE")
-                : problem;
+    private Optional<String> problemOf(Connection connection, TableName part, List<String> expected, String... key)
+            throws SQLException {
+        return Check.first(
+                () -> unreliability(connection, part, "INSERT", "UPDATE"),
+                () -> layoutProblem(connection, part, expected, key));
     }
 
-    private boolean hasHorizon(Connection connection) throws SQLException {
-        return keep.isPresent() && exists(connection);
-    }
-
+    /** Stores the cutoff before any event is claimed, so that a first run over old events doesn't get it half way through. */
     @Override
-    protected void storeFirstCutoff(Connection connection) throws SQLException {
+    protected void complete(Connection connection) throws SQLException {
         storeCutoff(connection, "forgotten_before");
     }
 
@@ -139,12 +138,12 @@ public final class MySqlClaimsTable extends ClaimsTable {
         return rows(connection)
                 .delete(
                         List.of(id),
-                        "processed_at < " + OwnTable.TIME_PARAMETER,
+                        "processed_at < " + Micros.PARAMETER,
                         ChronoUnit.MICROS.between(Instant.EPOCH, before));
     }
 
     @Override
     public Optional<ClaimsCleaner> cleaner() {
-        return keep.map(time -> new MySqlClaimsCleaner(this, new NamedLock(horizon.name())));
+        return keep.map(time -> new MySqlClaimsCleaner(this, new NamedLock(horizon)));
     }
 }

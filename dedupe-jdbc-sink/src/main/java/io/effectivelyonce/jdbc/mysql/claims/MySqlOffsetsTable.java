@@ -5,6 +5,7 @@ import io.effectivelyonce.jdbc.config.OffsetsConfig;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable.Start;
+import io.effectivelyonce.mysql.MySqlDatabase;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -12,7 +13,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
@@ -21,20 +21,8 @@ import org.apache.kafka.common.TopicPartition;
 public final class MySqlOffsetsTable extends OffsetsTable {
     private static final String TOPIC = "convert(topic USING utf8mb4)";
 
-    private final OwnTable table;
-
     public MySqlOffsetsTable(OffsetsConfig config) {
-        super(config, OwnTable.DATABASE);
-        this.table = new OwnTable(
-                config.table(),
-                List.of(
-                        OwnTable.CONSUMER,
-                        // the 249 characters of a topic, and the suffix of a marker
-                        new OwnTable.Column("topic", "varbinary(300)"),
-                        new OwnTable.Column("partition", "int"),
-                        new OwnTable.Column("next_offset", "bigint"),
-                        new OwnTable.Column("updated_at", OwnTable.TIME)),
-                List.of("consumer", "topic", "partition"));
+        super(config, new MySqlDatabase());
     }
 
     /** Reads the previous offsets, and writes the new ones. None is lowered, because a task that has lost its partition may still be writing. */
@@ -62,8 +50,8 @@ public final class MySqlOffsetsTable extends OffsetsTable {
         List<Object> keys = new ArrayList<>(List.of(config.consumer()));
         rows.forEach(row -> Collections.addAll(keys, row.topic(), row.partition()));
         try (PreparedStatement query = connection.prepareStatement(
-                "SELECT " + TOPIC + ", `partition`, next_offset, round(" + OwnTable.micros("updated_at")
-                        + " / 1000000) FROM " + table.sql() + " WHERE consumer = ? AND (topic, `partition`) IN ("
+                "SELECT " + TOPIC + ", `partition`, next_offset, round(" + Micros.of("updated_at")
+                        + " / 1000000) FROM " + name.sql() + " WHERE consumer = ? AND (topic, `partition`) IN ("
                         + Sql.repeated(rows.size(), "(?, ?)") + ")")) {
             Sql.bind(query, keys.toArray());
             offsets.read(query.executeQuery());
@@ -71,20 +59,24 @@ public final class MySqlOffsetsTable extends OffsetsTable {
     }
 
     private String upsert(int rows) {
-        return "INSERT INTO " + table.sql() + " (consumer, topic, `partition`, next_offset) VALUES "
+        return "INSERT INTO " + name.sql() + " (consumer, topic, `partition`, next_offset) VALUES "
                 + Sql.repeated(rows, "(?, ?, ?, ?)") + " ON DUPLICATE KEY UPDATE ";
     }
 
     @Override
-    protected String definition() {
-        return table.definition();
+    protected List<String> definitions() {
+        return List.of(MySqlClaimsTable.definition(name, columns(), "consumer", "topic", "partition"));
     }
 
+    /** A topic has up to 249 characters, and a marker adds its suffix. */
     @Override
-    protected Optional<String> layoutProblem(Connection connection) throws SQLException {
-        Optional<String> layout = table.problem(connection)
-                .map(problem -> "offsets table " + config.table() + " " + problem + "; expected: " + definition());
-        return layout.isPresent() ? layout : table.privilegeProblem(connection, "SELECT", "INSERT", "UPDATE");
+    protected List<String> columns() {
+        return List.of(
+                MySqlClaimsTable.CONSUMER,
+                "topic varbinary(300)",
+                "partition int",
+                "next_offset bigint",
+                "updated_at " + Micros.TYPE);
     }
 
     @Override
@@ -92,9 +84,9 @@ public final class MySqlOffsetsTable extends OffsetsTable {
             throws SQLException {
         Sql.execute(
                 connection,
-                "INSERT INTO " + table.sql()
+                "INSERT INTO " + name.sql()
                         + " (consumer, topic, `partition`, next_offset, updated_at) VALUES (?, ?, ?, ?, "
-                        + OwnTable.TIME_PARAMETER + ") ON DUPLICATE KEY UPDATE next_offset = next_offset",
+                        + Micros.PARAMETER + ") ON DUPLICATE KEY UPDATE next_offset = next_offset",
                 config.consumer(),
                 partition.topic() + kind,
                 partition.partition(),
@@ -105,7 +97,7 @@ public final class MySqlOffsetsTable extends OffsetsTable {
     @Override
     protected String selectStarts() {
         return "SELECT substring_index(" + TOPIC + ", ' ', 1), `partition`, next_offset, "
-                + OwnTable.micros("updated_at") + " DIV 1000 FROM " + table.sql()
+                + Micros.of("updated_at") + " DIV 1000 FROM " + name.sql()
                 + " WHERE consumer = ? AND topic LIKE ?";
     }
 
@@ -116,7 +108,7 @@ public final class MySqlOffsetsTable extends OffsetsTable {
 
     @Override
     protected String remove() {
-        return "DELETE FROM " + table.sql() + " WHERE consumer = ? AND cast(regexp_replace(" + TOPIC + ", '"
-                + ANY_MARKER + "', '') AS binary) = ? AND `partition` = ?";
+        return "DELETE FROM " + name.sql() + " WHERE consumer = ? AND cast(regexp_replace(" + TOPIC + ", '" + ANY_MARKER
+                + "', '') AS binary) = ? AND `partition` = ?";
     }
 }

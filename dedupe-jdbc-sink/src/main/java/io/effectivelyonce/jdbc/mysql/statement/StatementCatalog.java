@@ -65,7 +65,7 @@ final class StatementCatalog {
         return MySqlCatalog.about(
                 connection,
                 table,
-                "SELECT column_name FROM information_schema.columns" + MySqlColumns.OF_TABLE
+                "SELECT column_name FROM information_schema.columns" + MySqlCatalog.OF_TABLE
                         + " AND extra NOT LIKE '%INVISIBLE%' ORDER BY ordinal_position");
     }
 

@@ -2,13 +2,12 @@ package io.effectivelyonce.jdbc.mysql.table;
 
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.encoding.JsonEncoder;
-import io.effectivelyonce.jdbc.mysql.value.MySqlType;
 import io.effectivelyonce.jdbc.mysql.value.MySqlValues;
 import io.effectivelyonce.jdbc.table.DeletedRowsTable;
 import io.effectivelyonce.jdbc.table.EncodedChange;
 import io.effectivelyonce.jdbc.table.RowState;
-import io.effectivelyonce.jdbc.table.TableCatalog;
 import io.effectivelyonce.jdbc.table.TableDefinition;
+import io.effectivelyonce.mysql.MySqlDatabase;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -18,7 +17,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -35,45 +33,29 @@ final class MySqlDeletedRows extends DeletedRowsTable {
     private static final int MOST_ROWS = 500;
 
     private final SqlRunner runner;
-    private final TableCatalog catalog;
     private String ownDatabase;
 
-    MySqlDeletedRows(SqlRunner runner, TableCatalog catalog, TableConfig.Guard guard) {
-        super(catalog, guard);
+    MySqlDeletedRows(SqlRunner runner, TableConfig.Guard guard) {
+        super(new MySqlDatabase(), guard);
         this.runner = runner;
-        this.catalog = catalog;
     }
 
     @Override
-    protected String definition() {
-        return "CREATE TABLE IF NOT EXISTS " + name.sql()
+    protected List<String> definitions() {
+        return List.of("CREATE TABLE IF NOT EXISTS " + name.sql()
                 + " (table_name varbinary(400) NOT NULL, key_hash varbinary(32) NOT NULL, row_key text NOT NULL,"
                 + " version bigint NOT NULL, deleted_at datetime(6) NOT NULL DEFAULT CURRENT_TIMESTAMP(6),"
-                + " PRIMARY KEY (table_name, key_hash)) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4";
+                + " PRIMARY KEY (table_name, key_hash)) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4");
     }
 
     @Override
-    protected boolean hasLayout() throws SQLException {
-        Map<String, String> types = Map.of(
-                "table_name",
-                "varbinary(400)",
-                "key_hash",
-                "varbinary(32)",
-                "row_key",
-                "text",
-                "version",
-                "bigint",
-                "deleted_at",
-                "datetime");
-        return catalog.read(name)
-                .filter(table ->
-                        table.problem().isEmpty() && table.upserts() && table.unique(Set.of("table_name", "key_hash")))
-                .filter(table -> types.keySet().stream()
-                        .allMatch(column -> table.has(column)
-                                && ((MySqlType) table.column(column).type())
-                                        .declared()
-                                        .startsWith(types.get(column))))
-                .isPresent();
+    protected List<String> columns() {
+        return List.of(
+                "table_name varbinary(400)",
+                "key_hash varbinary(32)",
+                "row_key text",
+                "version bigint",
+                "deleted_at datetime");
     }
 
     /** Inserting the row locks it exclusively. Its date keeps it from being deleted with old versions. */

@@ -29,12 +29,8 @@ import java.util.regex.Pattern;
 final class MySqlTableCatalog implements TableCatalog {
     private static final String TABLE =
             "SELECT TABLE_SCHEMA, TABLE_NAME, TABLE_TYPE = 'VIEW' FROM information_schema.TABLES"
-                    + MySqlColumns.OF_TABLE;
+                    + MySqlCatalog.OF_TABLE;
 
-    /** A prefix or an expression gives an empty name, because such a key doesn't identify a row by the values of columns. */
-    private static final String KEYS =
-            "SELECT INDEX_NAME, IF(SUB_PART IS NULL, coalesce(COLUMN_NAME, ''), '') FROM information_schema.STATISTICS"
-                    + MySqlColumns.OF_TABLE + " AND NON_UNIQUE = 0";
 
     private static final Pattern NEXT_NUMBER = Pattern.compile(" AUTO_INCREMENT=\\d+");
 
@@ -109,13 +105,8 @@ final class MySqlTableCatalog implements TableCatalog {
     }
 
     private List<Set<String>> keys(TableName table) throws SQLException {
-        Map<String, Set<String>> keys = new TreeMap<>();
-        for (Map.Entry<String, String> column :
-                MySqlCatalog.about(connection, table, KEYS, row -> Map.entry(row.getString(1), row.getString(2)))) {
-            keys.computeIfAbsent(column.getKey(), index -> inAnyCase(List.of())).add(column.getValue());
-        }
-        return List.copyOf(keys.values());
-    }
+ return new MySqlDatabase().uniqueKeys(connection, table).stream().map(key -> inAnyCase(List.copyOf(key))).toList();
+}
 
     @Override
     public Map<TableName, String> digests(Set<TableName> tables) throws SQLException {
@@ -143,10 +134,6 @@ final class MySqlTableCatalog implements TableCatalog {
         return text("SHOW CREATE TABLE " + table.sql(), 2);
     }
 
-    @Override
-    public Optional<String> reasonNotCreatable(TableName table) throws SQLException {
-        return MySqlCatalog.reasonNotCreatable(connection, table);
-    }
 
     /** Only altering it would tell. */
     @Override
@@ -190,10 +177,6 @@ final class MySqlTableCatalog implements TableCatalog {
                 + shape.sqlType().replaceFirst("^(\\S+)( CHARACTER SET \\w+)?( COLLATE \\w+)?", exact));
     }
 
-    @Override
-    public String role() throws SQLException {
-        return new MySqlDatabase().grantee(connection);
-    }
 
     private String text(String sql, int column) throws SQLException {
         return Sql.query(connection, sql, row -> row.getString(column)).get(0);

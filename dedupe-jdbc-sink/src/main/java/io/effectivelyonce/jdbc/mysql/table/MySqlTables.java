@@ -23,7 +23,7 @@ public final class MySqlTables {
         ColumnRules columns = new MySqlColumnRules();
         Optional<DeletedRowsTable> deletedRows = config.guard()
                 .filter(guard -> config.remembersDeleted())
-                .map(guard -> new MySqlDeletedRows(runner, catalog, guard));
+                .map(guard -> new MySqlDeletedRows(runner, guard));
         return new TableAccess(
                 DatabaseKind.MYSQL,
                 connection,

@@ -10,12 +10,11 @@ import java.util.TreeMap;
 
 /** Reads the columns of a table from the server's catalog. */
 public final class MySqlColumns {
-    /** The condition for one table of {@code information_schema}, whose parameters {@link MySqlCatalog#about} sets. */
-    public static final String OF_TABLE = " WHERE TABLE_SCHEMA = coalesce(?, database()) AND TABLE_NAME = ?";
 
     private static final String COLUMNS =
             "SELECT COLUMN_NAME, COLUMN_TYPE, coalesce(COLLATION_NAME, ''), IS_NULLABLE = 'NO', COLUMN_DEFAULT IS NULL,"
-                    + " lower(EXTRA) FROM information_schema.COLUMNS" + OF_TABLE + " ORDER BY ORDINAL_POSITION";
+                    + " lower(EXTRA) FROM information_schema.COLUMNS" + MySqlCatalog.OF_TABLE
+                    + " ORDER BY ORDINAL_POSITION";
 
     /**
      * A column.

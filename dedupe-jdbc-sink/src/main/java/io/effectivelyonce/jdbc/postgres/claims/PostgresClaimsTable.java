@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.postgres.claims;
 
+import io.effectivelyonce.database.DatabaseCheck.Check;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.claims.ClaimsCleaner;
 import io.effectivelyonce.jdbc.claims.ClaimsMigration;
@@ -30,13 +31,7 @@ import java.util.Optional;
  */
 public final class PostgresClaimsTable extends ClaimsTable {
 
-    /** Which of these privileges the role lacks. */
-    private static final String LACKING = """
-            SELECT string_agg(privilege, ', ') FROM unnest(?::text[]) AS privilege
-            WHERE NOT has_table_privilege(to_regclass(?), privilege)""";
 
-    private static final String OWNED =
-            "SELECT pg_has_role(relowner, 'USAGE') FROM pg_class WHERE oid = to_regclass(?)";
 
     /** Days are sent as numbers, which the server doesn't have to parse. */
     private static final String DAY = "date '1970-01-01' + day";
@@ -49,14 +44,13 @@ public final class PostgresClaimsTable extends ClaimsTable {
     }
 
     @Override
-    public String definition() {
-        boolean daily = config.daily();
-        return "CREATE TABLE IF NOT EXISTS " + config.table().sql() + " (consumer text NOT NULL, event_id "
+    protected List<String> definitions() {
+String claims = "CREATE TABLE IF NOT EXISTS " + config.table().sql() + " (consumer text NOT NULL, event_id "
                 + config.type().columnType() + " NOT NULL, "
                 + (config.retention().isPresent() ? "event_day date NOT NULL, " : "")
                 + "processed_at timestamptz NOT NULL DEFAULT now(), PRIMARY KEY (" + keyColumns() + "))"
-                + (daily ? " PARTITION BY RANGE (event_day)" : "")
-                + horizon.map(table -> "; " + table.definition()).orElse("");
+                + (config.daily() ? " PARTITION BY RANGE (event_day)" : "");
+return horizon.map(table -> List.of(claims, table.definition())).orElse(List.of(claims));
     }
 
     private String keyColumns() {
@@ -64,41 +58,12 @@ public final class PostgresClaimsTable extends ClaimsTable {
     }
 
     @Override
-    public Optional<String> privilegeProblem(Connection connection) throws SQLException {
-        Optional<RetentionConfig> retention = config.retention();
-        boolean deletes =
-                retention.filter(how -> !how.daily() && how.keep().isPresent()).isPresent();
-        Optional<String> claims = lacking(
-                connection,
-                config.table().sql(),
-                deletes ? "{INSERT,SELECT,DELETE}" : "{INSERT,SELECT}",
-                "claims table " + config.table());
-        if (claims.isPresent()) {
-            return claims;
-        }
-        if (config.daily() && !Catalog.isTrue(connection, OWNED, config.table().sql())) {
-            return Optional.of("the role must own claims table " + config.table() + " to add and drop its partitions ("
-                    + RetentionOptions.LAYOUT + "=daily); run ALTER TABLE "
-                    + config.table().sql()
-                    + " OWNER TO "
-                    + Catalog.currentRole(connection));
-        }
-        return horizon.isEmpty() || !Catalog.exists(connection, horizon.get().table())
-                ? Optional.empty()
-                : lacking(
-                        connection,
-                        horizon.get().table().sql(),
-                        "{INSERT,SELECT,UPDATE}",
-                        "table " + horizon.get().table().sql());
-    }
+    protected Optional<String> privilegeProblem(Connection connection) throws SQLException {
+ Optional<String> lacking = super.privilegeProblem(connection);
+ return lacking.isPresent() || !config.daily() || Catalog.owns(connection, name) ? lacking
+  : Optional.of("the role must own " + this + " to add and drop its partitions (" + RetentionOptions.LAYOUT + "=daily); run ALTER TABLE " + name.sql() + " OWNER TO " + database.grantee(connection));
+}
 
-    private static Optional<String> lacking(Connection connection, String table, String privileges, String name)
-            throws SQLException {
-        String role = Catalog.currentRole(connection);
-        return Sql.text(connection, LACKING, privileges, table)
-                .map(lacking -> "the role lacks " + lacking + " on " + name + "; run GRANT " + lacking + " ON " + table
-                        + " TO " + role);
-    }
 
     /** Claims many events: returns the new ones and leaves existing claims alone. */
     String claim() {
@@ -143,11 +108,11 @@ public final class PostgresClaimsTable extends ClaimsTable {
 
     @Override
     protected Optional<String> layoutProblem(Connection connection) throws SQLException {
-        return new ClaimsTableValidator(config).problem(connection);
+        return Check.first(() -> new ClaimsTableValidator(config, database).problem(connection), () -> unreliability(connection, name, "INSERT"));
     }
 
     @Override
-    protected void storeFirstCutoff(Connection connection) throws SQLException {
+    protected void complete(Connection connection) throws SQLException {
         if (horizon.isPresent()) {
             horizon.get().begin(connection);
         }

@@ -1,18 +1,18 @@
 package io.effectivelyonce.jdbc.postgres.claims;
 
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.config.OffsetsConfig;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable.Start;
-import io.effectivelyonce.postgres.Catalog;
 import io.effectivelyonce.postgres.PostgresDatabase;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import org.apache.kafka.common.TopicPartition;
 
@@ -25,46 +25,16 @@ public final class PostgresOffsetsTable extends OffsetsTable {
     /** How many parameters {@link #update()} has. */
     public static final int PARAMETERS = 5;
 
-    private static final String LAYOUT = """
-            SELECT NOT EXISTS (
-                    SELECT FROM (VALUES ('consumer', 'text'), ('topic', 'text'), ('partition', 'integer'),
-                                        ('next_offset', 'bigint'), ('updated_at', 'timestamp with time zone'))
-                                AS wanted(name, type)
-                    WHERE NOT EXISTS (SELECT FROM pg_attribute WHERE attrelid = named.oid AND attname = name
-                                      AND format_type(atttypid, NULL) = type AND NOT attisdropped))
-               AND EXISTS (
-                    SELECT FROM pg_index WHERE indrelid = named.oid AND indisunique AND indimmediate AND indisvalid
-                        AND indpred IS NULL AND indexprs IS NULL
-                        AND (SELECT string_agg(attname, ' ' ORDER BY attname) FROM pg_attribute
-                             WHERE attrelid = indrelid AND attnum = ANY ((indkey::int2[])[0:indnkeyatts - 1]))
-                            = 'consumer partition topic')
-            FROM to_regclass(?) AS named(oid)""";
-
-    /**
-     * Lost commits can't be detected if a crash or a failover loses the rows, or if a rule or trigger changes them. Only triggers BEFORE
-     * (bit 2) INSERT or UPDATE (bits 4 and 16) can change them; pg_repack uses AFTER triggers.
-     */
-    private static final String RELIABLE = """
-            SELECT NOT EXISTS (SELECT FROM pg_class WHERE pg_class.oid = named.oid AND relpersistence <> 'p')
-               AND NOT EXISTS (SELECT FROM pg_trigger WHERE tgrelid = named.oid AND NOT tgisinternal
-                               AND tgenabled <> 'D' AND tgtype & 2 <> 0 AND tgtype & 20 <> 0)
-               AND NOT EXISTS (SELECT FROM pg_rewrite WHERE ev_class = named.oid AND ev_enabled <> 'D')
-            FROM to_regclass(?) AS named(oid)""";
-
-    private static final String PRIVILEGES = """
-            SELECT has_table_privilege(named.oid, 'INSERT') AND has_table_privilege(named.oid, 'SELECT')
-               AND has_table_privilege(named.oid, 'UPDATE')
-            FROM to_regclass(?) AS named(oid)""";
-
     public PostgresOffsetsTable(OffsetsConfig config) {
         super(config, new PostgresDatabase());
     }
 
     @Override
-    public String definition() {
-        return "CREATE TABLE IF NOT EXISTS " + config.table().sql() + " (consumer text NOT NULL, topic text NOT NULL,"
-                + " partition int NOT NULL, next_offset bigint NOT NULL, updated_at timestamptz NOT NULL DEFAULT now(),"
-                + " PRIMARY KEY (consumer, topic, partition))";
+    protected List<String> definitions() {
+        return List.of(
+                "CREATE TABLE IF NOT EXISTS " + config.table().sql() + " (consumer text NOT NULL, topic text NOT NULL,"
+                        + " partition int NOT NULL, next_offset bigint NOT NULL, updated_at timestamptz NOT NULL DEFAULT now(),"
+                        + " PRIMARY KEY (consumer, topic, partition))");
     }
 
     /**
@@ -86,21 +56,13 @@ public final class PostgresOffsetsTable extends OffsetsTable {
     }
 
     @Override
-    protected Optional<String> layoutProblem(Connection connection) throws SQLException {
-        String name = config.table().sql();
-        if (!Catalog.isTrue(connection, LAYOUT, name)) {
-            return Optional.of(
-                    "offsets table " + config.table() + " has other columns or another key; expected: " + definition());
-        }
-        if (!Catalog.isTrue(connection, RELIABLE, name)) {
-            return Optional.of(
-                    "offsets table " + config.table() + " is unlogged or temporary, or has rules or triggers BEFORE"
-                            + " INSERT or UPDATE:"
-                            + " its offsets could be wrong after a failover; make it a permanent table without them");
-        }
-        return Catalog.isTrue(connection, PRIVILEGES, name)
-                ? Optional.empty()
-                : Optional.of("the role needs INSERT, SELECT and UPDATE on offsets table " + config.table());
+    protected List<String> columns() {
+        return List.of(
+                "consumer text",
+                "topic text",
+                "partition integer",
+                "next_offset bigint",
+                "updated_at timestamp with time zone");
     }
 
     @Override
@@ -119,16 +81,15 @@ public final class PostgresOffsetsTable extends OffsetsTable {
     @Override
     protected void store(Connection connection, TopicPartition partition, String kind, Start start)
             throws SQLException {
-        try (PreparedStatement insert = connection.prepareStatement(
-                "INSERT INTO " + config.table().sql()
-                        + " (consumer, topic, partition, next_offset, updated_at) VALUES (?, ?, ?, ?, ?) ON CONFLICT DO NOTHING")) {
-            insert.setString(1, config.consumer());
-            insert.setString(2, partition.topic() + kind);
-            insert.setInt(3, partition.partition());
-            insert.setLong(4, start.offset());
-            insert.setObject(5, Instant.ofEpochMilli(start.millis()).atOffset(ZoneOffset.UTC));
-            insert.executeUpdate();
-        }
+        Sql.execute(
+                connection,
+                "INSERT INTO " + name.sql()
+                        + " (consumer, topic, partition, next_offset, updated_at) VALUES (?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
+                config.consumer(),
+                partition.topic() + kind,
+                partition.partition(),
+                start.offset(),
+                Instant.ofEpochMilli(start.millis()).atOffset(ZoneOffset.UTC));
     }
 
     @Override

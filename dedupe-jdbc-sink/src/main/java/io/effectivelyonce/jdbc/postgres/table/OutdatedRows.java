@@ -46,8 +46,7 @@ final class OutdatedRows {
         if (found.isEmpty() || deleteHasEffects(table)) {
             return List.of();
         }
-        DeletedRowsTable deletedRows =
-                new PostgresDeletedRows(connection, new TableDefinitionReader(connection), guard);
+        DeletedRowsTable deletedRows = new PostgresDeletedRows(connection, guard);
         deletedRows.lock(table, false);
         List<String> stored = storedColumns(table);
         List<RowChange> outdated = found.stream()

@@ -1,5 +1,7 @@
 package io.effectivelyonce.jdbc.postgres.table;
 
+import io.effectivelyonce.database.Sql;
+import io.effectivelyonce.postgres.PostgresDatabase;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.postgres.statement.SqlFragments;
 import io.effectivelyonce.jdbc.table.DeletedRowsTable;
@@ -23,17 +25,6 @@ import java.util.function.Function;
  * table's name in SQL with its schema, {@code row_key} an array of the key's values in the order of the key.
  */
 final class PostgresDeletedRows extends DeletedRowsTable {
-    private static final String LAYOUT = """
-            SELECT (SELECT string_agg(attname || ' ' || format_type(atttypid, NULL), ', ' ORDER BY attname) FROM pg_attribute
-                    WHERE attrelid = c.oid AND attname IN ('table_name', 'row_key', 'version') AND NOT attisdropped)
-                       = 'row_key jsonb, table_name text, version bigint'
-                AND EXISTS (SELECT FROM pg_index WHERE indrelid = c.oid AND indisunique AND indimmediate AND indisvalid
-                            AND indpred IS NULL AND indexprs IS NULL AND indnkeyatts = 2
-                            AND (SELECT count(*) FROM pg_attribute
-                                 WHERE attrelid = c.oid AND attnum = ANY ((indkey::int2[])[0:indnkeyatts - 1])
-                                       AND attname IN ('table_name', 'row_key')) = 2)
-                AND relpersistence = 'p'
-            FROM pg_class c WHERE oid = to_regclass(?)""";
 
     /** Makes the JSON of equal keys equal, for types whose text depends on the session or differs between equal values. */
     private static final Map<String, Function<String, String>> COMPARABLE = Map.of(
@@ -43,30 +34,27 @@ final class PostgresDeletedRows extends DeletedRowsTable {
 
     private final Connection connection;
 
-    PostgresDeletedRows(Connection connection, TableCatalog catalog, TableConfig.Guard guard) {
-        super(catalog, guard);
+    PostgresDeletedRows(Connection connection,  TableConfig.Guard guard) {
+        super(new PostgresDatabase(), guard);
         this.connection = connection;
     }
 
     @Override
-    protected String definition() {
-        return "CREATE TABLE IF NOT EXISTS " + name.sql()
+    protected List<String> definitions() {
+return List.of("CREATE TABLE IF NOT EXISTS " + name.sql()
                 + " (table_name text NOT NULL, row_key jsonb NOT NULL, version bigint NOT NULL, deleted_at timestamptz NOT"
-                + " NULL DEFAULT now(), PRIMARY KEY (table_name, row_key))";
+                + " NULL DEFAULT now(), PRIMARY KEY (table_name, row_key))");
     }
 
     @Override
-    protected boolean hasLayout() throws SQLException {
-        return Catalog.isTrue(connection, LAYOUT, name.sql());
-    }
+    protected List<String> columns() {
+ return List.of("table_name text", "row_key jsonb", "version bigint");
+}
 
     @Override
     public void lock(TableDefinition table, boolean exclusive) throws SQLException {
-        try (PreparedStatement lock = connection.prepareStatement("SELECT pg_advisory_xact_lock"
-                + (exclusive ? "" : "_shared") + "(hashtextextended('effectively once guards ' || ?, 0))")) {
-            lock.setString(1, table.sql());
-            lock.execute();
-        }
+        String lock = exclusive ? "pg_advisory_xact_lock" : "pg_advisory_xact_lock_shared";
+Sql.execute(connection, "SELECT " + lock + "(hashtextextended('effectively once guards ' || ?, 0))", table.sql());
     }
 
     @Override

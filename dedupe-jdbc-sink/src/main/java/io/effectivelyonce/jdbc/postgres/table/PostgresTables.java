@@ -20,7 +20,7 @@ public final class PostgresTables {
         ColumnRules columns = new PostgresColumnRules();
         Optional<DeletedRowsTable> deletedRows = config.guard()
                 .filter(guard -> config.remembersDeleted())
-                .map(guard -> new PostgresDeletedRows(connection, catalog, guard));
+                .map(guard -> new PostgresDeletedRows(connection, guard));
         return new TableAccess(
                 DatabaseKind.POSTGRES,
                 connection,

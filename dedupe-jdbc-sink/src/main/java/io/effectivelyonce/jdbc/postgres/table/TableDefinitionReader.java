@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.postgres.table;
 
+import io.effectivelyonce.database.Database;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.TableConfig;
@@ -12,9 +13,9 @@ import io.effectivelyonce.jdbc.table.TableCatalog;
 import io.effectivelyonce.jdbc.table.TableDefinition;
 import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
 import io.effectivelyonce.postgres.Catalog;
+import io.effectivelyonce.postgres.PostgresDatabase;
 import io.effectivelyonce.postgres.SqlIdentifier;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Savepoint;
@@ -63,16 +64,7 @@ final class TableDefinitionReader implements TableCatalog {
                 LEFT JOIN pg_attrdef ON adrelid = own.attrelid AND adnum = own.attnum
             WHERE a.attrelid = to_regclass(?) AND a.attnum > 0 AND NOT a.attisdropped ORDER BY a.attnum""";
 
-    private static final String KEYS = """
-            SELECT ARRAY(SELECT attname::text FROM pg_attribute
-                         WHERE attrelid = indrelid AND attnum = ANY ((indkey::int2[])[0:indnkeyatts - 1]))
-            FROM pg_index
-            WHERE indrelid = to_regclass(?) AND indisunique AND indimmediate AND indisvalid
-                  AND indpred IS NULL AND indexprs IS NULL""";
-
-    private static final String OWNS =
-            "SELECT pg_has_role(relowner, 'USAGE') AND relkind <> 'v' FROM pg_class WHERE oid = to_regclass(?)";
-
+    private final Database database = new PostgresDatabase();
     private final Connection connection;
 
     TableDefinitionReader(Connection connection) {
@@ -81,10 +73,8 @@ final class TableDefinitionReader implements TableCatalog {
 
     @Override
     public Optional<TableDefinition> read(TableName table) throws SQLException {
-        try (PreparedStatement statement = prepare(TABLE, table);
-                ResultSet row = statement.executeQuery()) {
-            return row.next() ? Optional.of(read(table, row)) : Optional.empty();
-        }
+        return Sql.query(connection, TABLE, row -> read(table, row), table.sql()).stream()
+                .findFirst();
     }
 
     @Override
@@ -102,19 +92,13 @@ final class TableDefinitionReader implements TableCatalog {
     }
 
     @Override
-    public Optional<String> reasonNotCreatable(TableName table) throws SQLException {
-        return Catalog.reasonNotCreatable(connection, table);
-    }
-
-    @Override
     public boolean mayAlter(TableName table) throws SQLException {
-        return Catalog.isTrue(connection, OWNS, table.sql());
+        return Catalog.owns(connection, table);
     }
 
     @Override
     public boolean isGranted(String privilege, TableName table) throws SQLException {
-        String function = privilege.equals("DELETE") ? "has_table_privilege" : "has_any_column_privilege";
-        return Catalog.isTrue(connection, "SELECT " + function + "(to_regclass(?), ?)", table.sql(), privilege);
+        return database.isGranted(connection, table, privilege);
     }
 
     @Override
@@ -135,43 +119,35 @@ final class TableDefinitionReader implements TableCatalog {
                         + " TYPE text COLLATE \"default\"");
     }
 
-    @Override
-    public String role() throws SQLException {
-        return Catalog.currentRole(connection);
-    }
-
     private TableDefinition read(TableName table, ResultSet row) throws SQLException {
         Map<String, ColumnShape> columns = new LinkedHashMap<>();
         List<String> required = new ArrayList<>();
         List<String> numbered = new ArrayList<>();
-        try (PreparedStatement statement = prepare(COLUMNS, table);
-                ResultSet column = statement.executeQuery()) {
-            while (column.next()) {
-                String name = column.getString(1);
-                columns.put(
-                        name,
-                        new ColumnShape(
-                                SqlIdentifier.quoted(column.getString(2)) + "."
-                                        + SqlIdentifier.quoted(column.getString(3)),
-                                new PostgresType(column.getString(3)),
-                                column.getBoolean(4),
-                                column.getBoolean(5),
-                                column.getBoolean(6),
-                                column.getInt("modifier")));
-                if (column.getBoolean(7)) {
-                    required.add(name);
-                }
-                if (column.getBoolean(8)) {
-                    numbered.add(name);
-                }
+        Sql.RowUser add = column -> {
+            String name = column.getString(1);
+            columns.put(
+                    name,
+                    new ColumnShape(
+                            SqlIdentifier.quoted(column.getString(2)) + "." + SqlIdentifier.quoted(column.getString(3)),
+                            new PostgresType(column.getString(3)),
+                            column.getBoolean(4),
+                            column.getBoolean(5),
+                            column.getBoolean(6),
+                            column.getInt("modifier")));
+            if (column.getBoolean(7)) {
+                required.add(name);
             }
-        }
+            if (column.getBoolean(8)) {
+                numbered.add(name);
+            }
+        };
+        Sql.forEach(connection, COLUMNS, add, table.sql());
         resolveDomains(columns);
         return new TableDefinition(
                 row.getString(1),
                 columns,
                 required,
-                keys(table),
+                database.uniqueKeys(connection, table),
                 row.getBoolean(2),
                 row.getBoolean(3),
                 numbered,
@@ -224,16 +200,5 @@ final class TableDefinitionReader implements TableCatalog {
                 connection.rollback(before);
             }
         }
-    }
-
-    private List<Set<String>> keys(TableName table) throws SQLException {
-        return Sql.query(
-                connection, KEYS, key -> Set.of((String[]) key.getArray(1).getArray()), table.sql());
-    }
-
-    private PreparedStatement prepare(String sql, TableName table) throws SQLException {
-        PreparedStatement statement = connection.prepareStatement(sql);
-        statement.setString(1, table.sql());
-        return statement;
     }
 }
