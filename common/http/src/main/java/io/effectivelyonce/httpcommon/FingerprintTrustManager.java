@@ -5,6 +5,7 @@ import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.HexFormat;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
@@ -12,7 +13,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
  * Trusts certificate chains that contain a certificate with a known fingerprint. That certificate is then the only authority, and signatures, dates
  * and the host name are checked as usual.
  */
-final class FingerprintTrustManager extends ServerTrustManager {
+final class FingerprintTrustManager extends X509ExtendedTrustManager {
     private final byte[] sha256;
     private final String option;
 
@@ -20,6 +21,18 @@ final class FingerprintTrustManager extends ServerTrustManager {
     FingerprintTrustManager(byte[] sha256, String option) {
         this.sha256 = sha256.clone();
         this.option = option;
+    }
+
+    /** The bytes of a fingerprint; none for an empty text. */
+    static byte[] parse(String text) {
+        String digits = text.replace(":", "").trim();
+        if (!digits.matches("(\\p{XDigit}{2})*")) {
+            throw new IllegalArgumentException("must be hexadecimal digits, with or without colons");
+        }
+        if (!text.isEmpty() && digits.length() != 64) {
+            throw new IllegalArgumentException("must have 64 hexadecimal digits, because it is a SHA-256 hash");
+        }
+        return HexFormat.of().parseHex(digits);
     }
 
     @Override
@@ -57,5 +70,22 @@ final class FingerprintTrustManager extends ServerTrustManager {
     @Override
     public X509Certificate[] getAcceptedIssuers() {
         return new X509Certificate[0];
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
+            throws CertificateException {
+        throw new CertificateException("no server");
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String authType, Socket socket)
+            throws CertificateException {
+        throw new CertificateException("no server");
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String authType) throws CertificateException {
+        throw new CertificateException("no server");
     }
 }

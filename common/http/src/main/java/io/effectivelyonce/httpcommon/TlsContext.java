@@ -21,9 +21,7 @@ record TlsContext(SSLContext context, SSLParameters parameters) {
     static TlsContext of(HttpSettings settings) throws InvalidOptionException {
         KeyStoreLoader stores = new KeyStoreLoader(settings);
         X509ExtendedTrustManager trust = trust(settings, stores);
-        if (!settings.isSet(HttpSetting.HOST_CHECK)) {
-            trust = new NoHostnameCheckTrustManager(trust);
-        }
+        
         Optional<KeyStoreLoader.Keys> own = stores.own();
         try {
             SSLContext context = SSLContext.getInstance("TLS");
@@ -41,7 +39,7 @@ record TlsContext(SSLContext context, SSLParameters parameters) {
             throws InvalidOptionException {
         if (settings.isSet(HttpSetting.FINGERPRINT)) {
             return new FingerprintTrustManager(
-                    FingerprintValidator.parse(settings.text(HttpSetting.FINGERPRINT)),
+                    FingerprintTrustManager.parse(settings.text(HttpSetting.FINGERPRINT)),
                     settings.option(HttpSetting.FINGERPRINT));
         }
         try {
@@ -81,7 +79,7 @@ record TlsContext(SSLContext context, SSLParameters parameters) {
 
     private static SSLParameters parameters(HttpSettings settings, SSLContext context) throws InvalidOptionException {
         SSLParameters parameters = context.getDefaultSSLParameters();
-        parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        parameters.setEndpointIdentificationAlgorithm(settings.isSet(HttpSetting.HOST_CHECK) ? "HTTPS" : "");
         choice(
                         settings,
                         HttpSetting.PROTOCOLS,

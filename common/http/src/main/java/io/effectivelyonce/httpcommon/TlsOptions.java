@@ -2,6 +2,7 @@ package io.effectivelyonce.httpcommon;
 
 import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.core.config.OptionGroup;
+import io.effectivelyonce.core.config.ParsingValidator;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
@@ -64,7 +65,8 @@ public final class TlsOptions {
                         names.get(HttpSetting.FINGERPRINT),
                         ConfigDef.Type.STRING,
                         "",
-                        new FingerprintValidator(),
+                        ParsingValidator.of(
+                                "a SHA-256 fingerprint in hexadecimal digits", FingerprintTrustManager::parse),
                         Importance.MEDIUM,
                         "The SHA-256 fingerprint of the certificate authority, in hexadecimal digits with or without colons. Only"
                                 + " chains that end in a certificate with this fingerprint are trusted; the server must send that"
