@@ -7,8 +7,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Texts;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -18,12 +16,11 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import javax.net.ssl.HttpsURLConnection;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 
 /** Sends requests to Connect's REST API, and repeats them while the workers rebalance. */
 public final class ConnectHttp {
+    private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration CONNECTING = Duration.ofSeconds(5);
     private static final Duration READING = Duration.ofSeconds(30);
     private static final Duration CHANGING = Duration.ofMinutes(2);
@@ -31,10 +28,7 @@ public final class ConnectHttp {
 
     private final String address;
     private final Optional<String> authorization;
-    private final Optional<SSLContext> tls;
-    private HttpClient client;
-
-    private record Response(int status, String body) {}
+    private final HttpClient client;
 
     /** The login is {@code USER:PASSWORD}. */
     public ConnectHttp(String address, Optional<String> login, WorkerConfig worker, Optional<Path> authorities) {
@@ -43,7 +37,12 @@ public final class ConnectHttp {
         }
         this.address = address.replaceFirst("/+$", "");
         this.authorization = login.map(text -> "Basic " + Base64.getEncoder().encodeToString(text.getBytes(UTF_8)));
-        this.tls = address.startsWith("https") ? Optional.of(ConnectTls.of(worker, authorities)) : Optional.empty();
+        HttpClient.Builder builder =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECTING);
+        if (address.startsWith("https")) {
+            builder.sslContext(ConnectTls.of(worker, authorities));
+        }
+        this.client = builder.build();
     }
 
     JsonNode get(String path) {
@@ -53,13 +52,22 @@ public final class ConnectHttp {
     /** The body is null if there is none. */
     JsonNode send(String method, String path, Object body) {
         Duration limit = method.equals("GET") ? READING : CHANGING;
-        return Polling.until(limit, () -> answer(exchange(method, URI.create(address + path), body)))
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address + path))
+                .timeout(limit)
+                .header("Accept", "application/json")
+                .header("Content-Type", "application/json")
+                .method(
+                        method,
+                        HttpRequest.BodyPublishers.ofString(
+                                body == null ? "" : JSON.valueToTree(body).toString()));
+        authorization.ifPresent(value -> request.header("Authorization", value));
+        return Polling.until(limit, () -> answer(exchange(request.build())))
                 .orElseThrow(() -> failure("is still busy with a rebalance or a stop; run the command again"));
     }
 
-    private Response exchange(String method, URI uri, Object body) {
+    private HttpResponse<String> exchange(HttpRequest request) {
         try {
-            return method.equals("GET") ? read(uri) : change(method, uri, body);
+            return client.send(request, HttpResponse.BodyHandlers.ofString());
         } catch (SSLException e) {
             throw failure(
                     "has no trusted certificate for this name; check the address, or give its authority with --ca-file");
@@ -71,49 +79,14 @@ public final class ConnectHttp {
         }
     }
 
-    /** Java's older client can't send PATCH, but starts and ends much sooner than the newer one. */
-    private Response read(URI uri) throws IOException {
-        HttpURLConnection connection = (HttpURLConnection) uri.toURL().openConnection();
-        tls.ifPresent(context -> ((HttpsURLConnection) connection).setSSLSocketFactory(context.getSocketFactory()));
-        connection.setInstanceFollowRedirects(false);
-        connection.setConnectTimeout((int) CONNECTING.toMillis());
-        connection.setReadTimeout((int) READING.toMillis());
-        connection.setRequestProperty("Accept", "application/json");
-        authorization.ifPresent(value -> connection.setRequestProperty("Authorization", value));
-        int status = connection.getResponseCode();
-        try (InputStream body = status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
-            return new Response(status, body == null ? "" : new String(body.readAllBytes(), UTF_8));
-        }
-    }
-
-    private Response change(String method, URI uri, Object body) throws IOException, InterruptedException {
-        if (client == null) {
-            HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
-            tls.ifPresent(builder::sslContext);
-            client = builder.build();
-        }
-        HttpRequest.Builder request = HttpRequest.newBuilder(uri)
-                .timeout(CHANGING)
-                .header("Content-Type", "application/json")
-                .method(
-                        method,
-                        HttpRequest.BodyPublishers.ofString(
-                                body == null
-                                        ? ""
-                                        : new ObjectMapper().valueToTree(body).toString()));
-        authorization.ifPresent(value -> request.header("Authorization", value));
-        HttpResponse<String> response = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
-        return new Response(response.statusCode(), response.body());
-    }
-
-    private Optional<JsonNode> answer(Response response) {
-        int status = response.status();
+    private Optional<JsonNode> answer(HttpResponse<String> response) {
+        int status = response.statusCode();
         if (status == 401 || status == 403) {
             throw failure("refuses the login; check --user, and --password-file or EFFECTIVELY_ONCE_PASSWORD");
         }
         JsonNode body;
         try {
-            body = JsonTrees.parse(response.body());
+            body = JSON.readTree(response.body());
         } catch (IOException e) {
             throw failure("answers with status " + status + " and no JSON; check --connect");
         }
