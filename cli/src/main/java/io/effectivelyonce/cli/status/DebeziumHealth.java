@@ -12,8 +12,6 @@ import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.SqlStateClassifier;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
@@ -81,16 +79,12 @@ final class DebeziumHealth {
     private static Optional<Health> publication(Connection connection, Map<String, String> debezium)
             throws SQLException {
         String name = debezium.getOrDefault("publication.name", "dbz_publication");
-        try (PreparedStatement query = connection.prepareStatement(UNPUBLISHED)) {
-            query.setObject(1, OptionText.list(debezium, "table.include.list").toArray(String[]::new));
-            query.setString(2, name);
-            ResultSet row = query.executeQuery();
-            return Optional.ofNullable(row.next() ? row.getString(1) : null)
-                    .map(missing -> Health.of(
-                            Health.State.STUCK,
-                            missing + " is not in publication " + name,
-                            "run ALTER PUBLICATION " + name + " ADD TABLE with it; earlier rows need a snapshot"));
-        }
+        String[] tables = OptionText.list(debezium, "table.include.list").toArray(String[]::new);
+        return Sql.text(connection, UNPUBLISHED, tables, name)
+                .map(missing -> Health.of(
+                        Health.State.STUCK,
+                        missing + " is not in publication " + name,
+                        "run ALTER PUBLICATION " + name + " ADD TABLE with it; earlier rows need a snapshot"));
     }
 
     private static Optional<Health> mySql(Map<String, String> debezium) throws SQLException {

@@ -20,28 +20,37 @@ public final class Sql {
     }
 
     /** Uses the current row. */
-@FunctionalInterface
-public interface RowUser {
- void use(ResultSet row) throws SQLException;
-}
+    @FunctionalInterface
+    public interface RowUser {
+        void use(ResultSet row) throws SQLException;
+    }
 
-private Sql() {}
+    /** Work with a connection that the caller has. */
+    @FunctionalInterface
+    public interface Work {
+        void run() throws SQLException;
+    }
 
-    public static <T> List<T> query(Connection connection, String sql, RowReader<T> reader, Object... arguments) throws SQLException {
- List<T> found = new ArrayList<>();
- forEach(connection, sql, row -> found.add(reader.read(row)), arguments);
- return found;
-}
+    private Sql() {}
 
-public static void forEach(Connection connection, String sql, RowUser user, Object... arguments) throws SQLException {
- try (PreparedStatement statement = connection.prepareStatement(sql)) {
-  bind(statement, arguments);
-  ResultSet rows = statement.executeQuery();
-  while (rows.next()) {
-   user.use(rows);
-  }
- }
-}
+    public static <T> List<T> query(Connection connection, String sql, RowReader<T> reader, Object... arguments)
+            throws SQLException {
+        List<T> found = new ArrayList<>();
+        forEach(connection, sql, row -> found.add(reader.read(row)), arguments);
+        return found;
+    }
+
+    public static void forEach(Connection connection, String sql, RowUser user, Object... arguments)
+            throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            statement.setFetchSize(ConnectionFactory.ALL_ROWS);
+            bind(statement, arguments);
+            ResultSet rows = statement.executeQuery();
+            while (rows.next()) {
+                user.use(rows);
+            }
+        }
+    }
 
     /** The first value of each row. */
     public static List<String> texts(Connection connection, String sql, Object... arguments) throws SQLException {

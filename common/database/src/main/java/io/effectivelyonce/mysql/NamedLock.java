@@ -11,31 +11,25 @@ import java.util.UUID;
 public final class NamedLock {
     private static final int WAIT_SECONDS = 10;
 
-    /** Work that runs while the lock is held, and commits by itself. */
-    @FunctionalInterface
-    public interface Work {
-        void run() throws SQLException;
-    }
-
     private final TableName table;
 
     public NamedLock(TableName table) {
         this.table = table;
     }
 
-    /** Waits for other tasks, then runs the work. */
-    public void run(Connection connection, Work work) throws SQLException {
+    /** Waits for other tasks, then runs the work, which commits by itself. */
+    public void run(Connection connection, Sql.Work work) throws SQLException {
         if (!runWithin(WAIT_SECONDS, connection, work)) {
             throw new SQLException("another task is working on " + table, "HY000", MySqlCodes.LOCK_TIMEOUT);
         }
     }
 
     /** Runs the work unless another task holds the lock. Returns whether it has run. */
-    public boolean tryRun(Connection connection, Work work) throws SQLException {
+    public boolean tryRun(Connection connection, Sql.Work work) throws SQLException {
         return runWithin(0, connection, work);
     }
 
-    private boolean runWithin(int seconds, Connection connection, Work work) throws SQLException {
+    private boolean runWithin(int seconds, Connection connection, Sql.Work work) throws SQLException {
         // the names are shared by all databases of a server, and have at most 64 characters
         String qualified = (table.parts().size() == 1 ? connection.getCatalog() + "." : "") + table;
         String name = "effectively once: " + UUID.nameUUIDFromBytes(qualified.getBytes(StandardCharsets.UTF_8));

@@ -1,9 +1,9 @@
 package io.effectivelyonce.postgres;
 
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 
 /**
@@ -15,12 +15,6 @@ public final class AdvisoryLock {
     private static final Duration SHORT_WAIT = Duration.ofMillis(300);
 
     private static final Duration LONG_WAIT = Duration.ofSeconds(10);
-
-    /** Work that runs while the lock is held. */
-    @FunctionalInterface
-    public interface Work {
-        void run() throws SQLException;
-    }
 
     private final String name;
     private final Duration lockTimeout;
@@ -36,21 +30,22 @@ public final class AdvisoryLock {
     }
 
     /** Waits for other tasks, then runs the work. */
-    public void run(Connection connection, Work work) throws SQLException {
+    public void run(Connection connection, Sql.Work work) throws SQLException {
         inTransaction(connection, lockTimeout, "SELECT true FROM pg_advisory_xact_lock(hashtextextended(?, 0))", work);
     }
 
     /** Runs the work unless another task holds the lock. Returns whether it has run. */
-    public boolean tryRun(Connection connection, Work work) throws SQLException {
+    public boolean tryRun(Connection connection, Sql.Work work) throws SQLException {
         return inTransaction(connection, SHORT_WAIT, "SELECT pg_try_advisory_xact_lock(hashtextextended(?, 0))", work);
     }
 
-    private boolean inTransaction(Connection connection, Duration timeout, String locking, Work work)
+    private boolean inTransaction(Connection connection, Duration timeout, String locking, Sql.Work work)
             throws SQLException {
         boolean autocommit = connection.getAutoCommit();
         connection.setAutoCommit(false);
-        try (Statement settings = connection.createStatement()) {
-            settings.execute(
+        try {
+            Sql.run(
+                    connection,
                     "SET LOCAL lock_timeout = " + timeout.toMillis() + "; SET LOCAL statement_timeout = '30s'");
             boolean locked = Catalog.isTrue(connection, locking, name);
             if (locked) {

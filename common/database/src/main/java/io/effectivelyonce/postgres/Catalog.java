@@ -2,21 +2,22 @@ package io.effectivelyonce.postgres;
 
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
+import java.sql.Array;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.List;
+import java.util.Collection;
 import java.util.Optional;
 
 /** Queries the server's catalog. */
 public final class Catalog {
 
-        /** The table and its partitions, each of which may have triggers and settings of its own. */
+    /** The table and its partitions, each of which may have triggers and settings of its own. */
     private static final String TREE = """
             WITH named AS (SELECT to_regclass(?)::oid AS id),
                  tree AS (SELECT id FROM named UNION SELECT relid FROM named, pg_partition_tree(id))
             """;
 
-private Catalog() {}
+    private Catalog() {}
 
     /** Whether the table exists, as far as the role can see it. */
     public static boolean exists(Connection connection, TableName table) throws SQLException {
@@ -37,16 +38,20 @@ private Catalog() {}
         return Sql.text(connection, "SELECT quote_ident(current_user)").orElseThrow();
     }
 
-
-
     /** Whether the role may alter the table, which isn't a view. */
-public static boolean owns(Connection connection, TableName table) throws SQLException {
- String query = "SELECT pg_has_role(relowner, 'USAGE') AND relkind <> 'v' FROM pg_class WHERE oid = to_regclass(?)";
- return isTrue(connection, query, table.sql());
-}
+    public static boolean owns(Connection connection, TableName table) throws SQLException {
+        String query =
+                "SELECT pg_has_role(relowner, 'USAGE') AND relkind <> 'v' FROM pg_class WHERE oid = to_regclass(?)";
+        return isTrue(connection, query, table.sql());
+    }
 
-/** The names that a query about the table's {@link #TREE} finds, with commas between; empty if there are none. */
-public static Optional<String> inTree(Connection connection, TableName table, String query) throws SQLException {
- return Sql.texts(connection, TREE + query, table.sql()).stream().reduce((first, next) -> first + ", " + next);
-}
+    /** The names that a query about the table's {@link #TREE} finds, with commas between; empty if there are none. */
+    public static Optional<String> inTree(Connection connection, TableName table, String query) throws SQLException {
+        return Sql.texts(connection, TREE + query, table.sql()).stream().reduce((first, next) -> first + ", " + next);
+    }
+
+    /** Texts as one parameter. */
+    public static Array array(Connection connection, Collection<String> texts) throws SQLException {
+        return connection.createArrayOf("text", texts.toArray());
+    }
 }

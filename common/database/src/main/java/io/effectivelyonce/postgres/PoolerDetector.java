@@ -3,6 +3,7 @@ package io.effectivelyonce.postgres;
 import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.ConnectionOptionNames;
+import io.effectivelyonce.database.Sql;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -106,9 +107,7 @@ public final class PoolerDetector {
             }
             if (name.isPresent()) {
                 // otherwise the next client that gets this server connection could not use the name
-                try (Statement deallocate = connection.createStatement()) {
-                    deallocate.execute("DEALLOCATE \"" + name.get() + "\"");
-                }
+                Sql.run(connection, "DEALLOCATE \"" + name.get() + "\"");
             }
             return name.isPresent();
         } finally {

@@ -65,7 +65,7 @@ public final class PostgresDialect implements Dialect {
 
     @Override
     public TransactionStart claimsOnly(Connection connection) throws SQLException {
-        return BeginStatement.prepare(connection, config, "");
+        return new BeginStatement(connection, config, "");
     }
 
     @Override

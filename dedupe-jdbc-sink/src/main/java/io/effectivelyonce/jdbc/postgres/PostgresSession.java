@@ -81,7 +81,7 @@ final class PostgresSession extends JdbcSession {
         this.copyRules = tables.isPresent()
                 ? Optional.of(copyRules(connection, config.table().orElseThrow()))
                 : Optional.empty();
-        this.beginStatement = BeginStatement.prepare(
+        this.beginStatement = new BeginStatement(
                 connection,
                 config,
                 copyRules.map(rules -> BY_INDEX + rules.setting()).orElse(""));

@@ -2,12 +2,11 @@ package io.effectivelyonce.jdbc.postgres;
 
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.FailureCause;
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.sql.MentionedNames;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
@@ -31,20 +30,15 @@ record RefusingColumns(Optional<RowChange> change, List<StatementRun> runs) {
         if (failure.table().isEmpty() || !(ofKey || failure.reason() == FailureCause.MISSING_VALUE)) {
             return false;
         }
-        try (PreparedStatement statement = connection.prepareStatement(REFUSING)) {
-            statement.setString(1, failure.table().get());
-            statement.setString(2, ofKey ? null : failure.column().orElse(null));
-            statement.setString(3, ofKey ? failure.constraint().orElse(null) : null);
-            try (ResultSet columns = statement.executeQuery()) {
-                while (columns.next()) {
-                    if (hasValueFor(columns.getString(1), columns.getString(2), columns.getInt(3))) {
-                        return false;
-                    }
-                }
-            }
-            // also if the column has been dropped, as by a reverted migration; the record is retried in that case
-            return true;
-        }
+        // also if the column has been dropped, as by a reverted migration; the record is retried in that case
+        return !Sql.query(
+                        connection,
+                        REFUSING,
+                        column -> hasValueFor(column.getString(1), column.getString(2), column.getInt(3)),
+                        failure.table().get(),
+                        ofKey ? null : failure.column().orElse(null),
+                        ofKey ? failure.constraint().orElse(null) : null)
+                .contains(true);
     }
 
     private boolean hasValueFor(String table, String column, int position) {

@@ -43,13 +43,8 @@ public abstract class SchemaEvolver {
         this.names = names;
     }
 
-    /** Work with a connection. */
-    protected interface Work {
-        void run() throws SQLException;
-    }
-
     /** Does the work while no other task alters the table. */
-    protected abstract void exclusively(Connection connection, TableName table, Work work) throws SQLException;
+    protected abstract void exclusively(Connection connection, TableName table, Sql.Work work) throws SQLException;
 
     protected abstract TableCatalog catalog(Connection connection);
 
@@ -153,7 +148,6 @@ public abstract class SchemaEvolver {
     private String definition(ColumnValue column) {
         return names.quoted(column.name()) + " " + rules.typeOf(column.value().schema());
     }
-
 
     private static void executeAndLog(Connection connection, TableName table, String sql) throws SQLException {
         Sql.run(connection, sql);

@@ -1,10 +1,9 @@
 package io.effectivelyonce.http.table;
 
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.http.config.AgeLimits;
 import io.effectivelyonce.http.config.DeliveryTableConfig;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,7 +25,7 @@ final class TableRetention {
             FROM (SELECT updated_at FROM %1$s WHERE consumer = ? ORDER BY event_id LIMIT 1000) AS some_rows""";
 
     private final String name;
-private final DeliveryTable table;
+    private final DeliveryTable table;
     private final String ownConsumer;
     private final AgeLimits limits;
     private final Map<String, AgeCheck> byConsumer = new HashMap<>();
@@ -60,14 +59,12 @@ private final DeliveryTable table;
     }
 
     private AgeCheck read(Connection connection, String consumer) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(REACH.formatted(name))) {
-            statement.setString(1, consumer + CUTOFF);
-            statement.setString(2, consumer);
-            ResultSet row = statement.executeQuery();
-            row.next();
+        Sql.RowReader<AgeCheck> check = row -> {
             Optional<Instant> cutoff = Statements.time(row, 2);
             return new AgeCheck(
                     limits, cutoff.orElse(Statements.time(row, 1).orElseThrow()), cutoff.orElse(Instant.MIN));
-        }
+        };
+        return Sql.query(connection, REACH.formatted(name), check, consumer + CUTOFF, consumer)
+                .get(0);
     }
 }

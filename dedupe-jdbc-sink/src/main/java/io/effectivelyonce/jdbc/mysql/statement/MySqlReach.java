@@ -24,18 +24,16 @@ import java.util.Set;
 /** Follows statements through the catalog, as far as the user may see: triggers need the grant TRIGGER, and routines their definer. */
 public final class MySqlReach {
 
-    private static final String OF_TABLE = " WHERE TABLE_SCHEMA = coalesce(?, database()) AND TABLE_NAME = ?";
-
     private static final String COLUMNS =
             "SELECT lower(COLUMN_NAME), DATA_TYPE = 'date', coalesce(COLUMN_DEFAULT, ''), EXTRA FROM information_schema.COLUMNS"
-                    + OF_TABLE + " ORDER BY ORDINAL_POSITION";
+                    + MySqlCatalog.OF_TABLE + " ORDER BY ORDINAL_POSITION";
 
     private static final String KEYS =
-            "SELECT INDEX_NAME, lower(coalesce(COLUMN_NAME, '')) FROM information_schema.STATISTICS" + OF_TABLE
-                    + " AND NON_UNIQUE = 0";
+            "SELECT INDEX_NAME, lower(coalesce(COLUMN_NAME, '')) FROM information_schema.STATISTICS"
+                    + MySqlCatalog.OF_TABLE + " AND NON_UNIQUE = 0";
 
-    private static final String VERSIONED =
-            "SELECT TABLE_NAME FROM information_schema.TABLES" + OF_TABLE + " AND TABLE_TYPE = 'SYSTEM VERSIONED'";
+    private static final String VERSIONED = "SELECT TABLE_NAME FROM information_schema.TABLES" + MySqlCatalog.OF_TABLE
+            + " AND TABLE_TYPE = 'SYSTEM VERSIONED'";
 
     private static final String TRIGGERS =
             "SELECT TRIGGER_NAME, coalesce(ACTION_STATEMENT, '') FROM information_schema.TRIGGERS"

@@ -32,10 +32,10 @@ final class MySqlEvolver extends SchemaEvolver {
     }
 
     @Override
-    protected void exclusively(Connection connection, TableName table, SchemaEvolver.Work work) throws SQLException {
+    protected void exclusively(Connection connection, TableName table, Sql.Work work) throws SQLException {
         Sql.execute(connection, "SET SESSION lock_wait_timeout = ?", LOCK_TIMEOUT.toSeconds());
         Sql.run(connection, MODES);
-        new NamedLock(table).run(connection, work::run);
+        new NamedLock(table).run(connection, work);
     }
 
     @Override

@@ -14,7 +14,6 @@ import io.effectivelyonce.mysql.MySqlCatalog;
 import io.effectivelyonce.mysql.MySqlDatabase;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +29,6 @@ final class MySqlTableCatalog implements TableCatalog {
     private static final String TABLE =
             "SELECT TABLE_SCHEMA, TABLE_NAME, TABLE_TYPE = 'VIEW' FROM information_schema.TABLES"
                     + MySqlCatalog.OF_TABLE;
-
 
     private static final Pattern NEXT_NUMBER = Pattern.compile(" AUTO_INCREMENT=\\d+");
 
@@ -105,8 +103,11 @@ final class MySqlTableCatalog implements TableCatalog {
     }
 
     private List<Set<String>> keys(TableName table) throws SQLException {
- return new MySqlDatabase().uniqueKeys(connection, table).stream().map(key -> inAnyCase(List.copyOf(key))).toList();
-}
+        return new MySqlDatabase()
+                .uniqueKeys(connection, table).stream()
+                        .map(key -> inAnyCase(List.copyOf(key)))
+                        .toList();
+    }
 
     @Override
     public Map<TableName, String> digests(Set<TableName> tables) throws SQLException {
@@ -119,21 +120,20 @@ final class MySqlTableCatalog implements TableCatalog {
 
     /** Modes such as ANSI change the quotes and leave out attributes. The session keeps them for the user's statements. */
     String fullCreateTable(TableName table) throws SQLException {
-        try (Statement modes = connection.createStatement()) {
-            modes.execute(
-                    "SET @effectively_once_modes = @@sql_mode, sql_mode = 'STRICT_ALL_TABLES', sql_quote_show_create = 1");
-            try {
-                return createTable(table);
-            } finally {
-                modes.execute("SET sql_mode = @effectively_once_modes");
-            }
+        Sql.run(
+                connection,
+                "SET @effectively_once_modes = @@sql_mode, sql_mode = 'STRICT_ALL_TABLES', sql_quote_show_create = 1");
+        try {
+            return createTable(table);
+        } finally {
+            Sql.run(connection, "SET sql_mode = @effectively_once_modes");
         }
     }
 
     private String createTable(TableName table) throws SQLException {
-        return text("SHOW CREATE TABLE " + table.sql(), 2);
+        return Sql.query(connection, "SHOW CREATE TABLE " + table.sql(), row -> row.getString(2))
+                .get(0);
     }
-
 
     /** Only altering it would tell. */
     @Override
@@ -175,10 +175,5 @@ final class MySqlTableCatalog implements TableCatalog {
         String exact = "$1 CHARACTER SET utf8mb4 COLLATE " + MySqlCatalog.exactCollation(connection);
         return Optional.of("ALTER TABLE " + table.sql() + " MODIFY " + BoundSql.quoted(column) + " "
                 + shape.sqlType().replaceFirst("^(\\S+)( CHARACTER SET \\w+)?( COLLATE \\w+)?", exact));
-    }
-
-
-    private String text(String sql, int column) throws SQLException {
-        return Sql.query(connection, sql, row -> row.getString(column)).get(0);
     }
 }

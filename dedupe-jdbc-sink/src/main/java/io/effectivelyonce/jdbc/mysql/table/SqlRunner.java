@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.mysql.table;
 
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.mysql.statement.RunningStatements;
 import io.effectivelyonce.jdbc.mysql.value.PacketLimit;
 import java.sql.Connection;
@@ -16,11 +17,6 @@ final class SqlRunner {
 
     private final RunningStatements running;
     private PacketLimit packets;
-
-    /** Reads the current row of a result. */
-    interface RowReader {
-        void read(ResultSet row) throws SQLException;
-    }
 
     SqlRunner(Connection connection, RunningStatements running) {
         this.running = running;
@@ -45,12 +41,12 @@ final class SqlRunner {
     }
 
     /** Returns the number of rows that were read. */
-    int query(BoundSql sql, RowReader reader) throws SQLException {
+    int query(BoundSql sql, Sql.RowUser reader) throws SQLException {
         return running.run(connection, sql.text(), sql.values().toArray(), statement -> {
             int count = 0;
             try (ResultSet rows = statement.executeQuery()) {
                 while (rows.next()) {
-                    reader.read(rows);
+                    reader.use(rows);
                     count++;
                 }
             }

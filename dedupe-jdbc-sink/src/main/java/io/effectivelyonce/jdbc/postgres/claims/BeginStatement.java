@@ -72,7 +72,7 @@ public final class BeginStatement implements TransactionStart {
     private final Form forSeveral;
     private final Form forSingle;
 
-    private BeginStatement(Connection connection, JdbcSinkConfig config, String moreSettings) throws SQLException {
+    public BeginStatement(Connection connection, JdbcSinkConfig config, String moreSettings) throws SQLException {
         this.connection = connection;
         this.claims = config.claims();
         this.partitions = claims.filter(ClaimsConfig::daily).map(one -> new DailyPartitions(one.table()));
@@ -83,11 +83,6 @@ public final class BeginStatement implements TransactionStart {
                 .orElse("");
         this.forSeveral = form(begin + CONSTRAINTS_IMMEDIATE + move);
         this.forSingle = form(begin + move);
-    }
-
-    public static BeginStatement prepare(Connection connection, JdbcSinkConfig config, String moreSettings)
-            throws SQLException {
-        return new BeginStatement(connection, config, moreSettings);
     }
 
     /** How long a statement may take before the server ends it. */
@@ -247,7 +242,7 @@ public final class BeginStatement implements TransactionStart {
             throws SQLException {
         ClaimsConfig config = claims.orElseThrow();
         claim.setString(offsetParameters + 1, config.consumer());
-        EventIdArray.bind(config.type(), claim, offsetParameters + 2, ids.keySet());
+        claim.setObject(offsetParameters + 2, PostgresClaimsTable.array(connection, config.type(), ids.keySet()));
         if (config.retention().isPresent()) {
             claim.setArray(
                     offsetParameters + 3,

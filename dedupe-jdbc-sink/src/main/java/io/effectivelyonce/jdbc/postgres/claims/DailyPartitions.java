@@ -1,15 +1,12 @@
 package io.effectivelyonce.jdbc.postgres.claims;
 
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.postgres.AdvisoryLock;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -85,28 +82,19 @@ final class DailyPartitions {
     private void add(Connection connection, LocalDate day) throws SQLException {
         String name =
                 table.with("_" + day.format(DateTimeFormatter.BASIC_ISO_DATE)).sql();
-        try (Statement ddl = connection.createStatement()) {
-            ddl.execute("CREATE TABLE " + name + " (LIKE " + table.sql() + " INCLUDING ALL)");
-            ddl.execute("ALTER TABLE " + table.sql() + " ATTACH PARTITION " + name + " FOR VALUES FROM ('" + day
-                    + "') TO ('" + day.plusDays(1) + "')");
-        }
+
+        Sql.run(connection, "CREATE TABLE " + name + " (LIKE " + table.sql() + " INCLUDING ALL)");
+        Sql.run(
+                connection,
+                "ALTER TABLE " + table.sql() + " ATTACH PARTITION " + name + " FOR VALUES FROM ('" + day + "') TO ('"
+                        + day.plusDays(1) + "')");
     }
 
     List<Partition> partitions(Connection connection) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(PARTITIONS)) {
-            statement.setString(1, table.sql());
-            try (ResultSet rows = statement.executeQuery()) {
-                List<Partition> partitions = new ArrayList<>();
-                while (rows.next()) {
-                    String from = rows.getString(2);
-                    String until = rows.getString(3);
-                    partitions.add(new Partition(
-                            rows.getString(1),
-                            from == null ? LocalDate.MIN : LocalDate.parse(from),
-                            until == null ? LocalDate.MAX : LocalDate.parse(until)));
-                }
-                return partitions;
-            }
-        }
+        Sql.RowReader<Partition> partition = row -> new Partition(
+                row.getString(1),
+                row.getString(2) == null ? LocalDate.MIN : LocalDate.parse(row.getString(2)),
+                row.getString(3) == null ? LocalDate.MAX : LocalDate.parse(row.getString(3)));
+        return Sql.query(connection, PARTITIONS, partition, table.sql());
     }
 }

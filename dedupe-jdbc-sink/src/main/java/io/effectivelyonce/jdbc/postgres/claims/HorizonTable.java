@@ -1,11 +1,11 @@
 package io.effectivelyonce.jdbc.postgres.claims;
 
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.claims.ClaimsTable;
 import io.effectivelyonce.jdbc.config.ClaimsConfig;
 import io.effectivelyonce.jdbc.config.RetentionConfig;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
@@ -74,13 +74,10 @@ final class HorizonTable {
             return;
         }
         Duration keep = retention.keep().get();
-        try (PreparedStatement insert = connection.prepareStatement("INSERT INTO " + table.sql()
+        String insert = "INSERT INTO " + table.sql()
                 + " AS horizon VALUES (?, ((now() AT TIME ZONE 'UTC') - ? * interval '1 ms')::date)"
-                + " ON CONFLICT (consumer) DO " + onConflict)) {
-            insert.setString(1, key());
-            insert.setLong(2, keep.toMillis());
-            insert.executeUpdate();
-        }
+                + " ON CONFLICT (consumer) DO " + onConflict;
+        Sql.execute(connection, insert, key(), keep.toMillis());
     }
 
     /** The name under which the day is stored. */

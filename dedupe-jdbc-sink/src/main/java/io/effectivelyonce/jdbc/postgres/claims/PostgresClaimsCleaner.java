@@ -7,7 +7,6 @@ import io.effectivelyonce.jdbc.config.RetentionConfig;
 import io.effectivelyonce.postgres.AdvisoryLock;
 import io.effectivelyonce.postgres.Catalog;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.LocalDate;
@@ -132,10 +131,9 @@ final class PostgresClaimsCleaner implements ClaimsCleaner {
 
     /** Goes through the table once, in the order of its rows, so that no batch reads again what an earlier one deleted. */
     private boolean deleteClaims(Connection connection, LocalDate before) throws SQLException {
-        Batch batch = new Batch("(0,0)");
+        Batch batch = new Batch();
         while (batch.more) {
-            String from = batch.last;
-            if (!lock.tryRun(connection, () -> batch.delete(connection, from, before))) {
+            if (!lock.tryRun(connection, () -> batch.delete(connection, before.toString()))) {
                 return false;
             }
         }
@@ -143,32 +141,23 @@ final class PostgresClaimsCleaner implements ClaimsCleaner {
     }
 
     private final class Batch {
-        private String last;
+        private String last = "(0,0)";
         private boolean more = true;
 
-        Batch(String last) {
-            this.last = last;
-        }
-
-        void delete(Connection connection, String from, LocalDate before) throws SQLException {
+        void delete(Connection connection, String before) throws SQLException {
             Sql.run(connection, "SET LOCAL synchronize_seqscans = off");
-            try (PreparedStatement delete = connection.prepareStatement("WITH old AS (SELECT ctid FROM " + claims.sql()
+            String delete = "WITH old AS (SELECT ctid FROM " + claims.sql()
                     + " WHERE ctid > ?::tid AND consumer = ? AND event_day < ?::date AND NOT (" + RECENT + ") LIMIT "
                     + CLAIMS_AT_ONCE + "), gone AS (DELETE FROM " + claims.sql()
                     + " WHERE ctid = ANY (ARRAY(SELECT ctid FROM old)) AND consumer = ?"
                     + " AND event_day < ?::date AND NOT (" + RECENT + ") RETURNING ctid)"
-                    + " SELECT (SELECT ctid::text FROM gone ORDER BY ctid DESC LIMIT 1), count(*) FROM gone")) {
-                delete.setString(1, from);
-                delete.setString(2, consumer);
-                delete.setString(3, before.toString());
-                delete.setString(4, consumer);
-                delete.setString(5, before.toString());
-                try (ResultSet rows = delete.executeQuery()) {
-                    rows.next();
-                    last = rows.getString(1);
-                    more = rows.getLong(2) >= CLAIMS_AT_ONCE;
-                }
-            }
+                    + " SELECT (SELECT ctid::text FROM gone ORDER BY ctid DESC LIMIT 1), count(*) FROM gone";
+            Sql.forEach(connection, delete, this::deleted, last, consumer, before, consumer, before);
+        }
+
+        private void deleted(ResultSet row) throws SQLException {
+            last = row.getString(1);
+            more = row.getLong(2) >= CLAIMS_AT_ONCE;
         }
     }
 

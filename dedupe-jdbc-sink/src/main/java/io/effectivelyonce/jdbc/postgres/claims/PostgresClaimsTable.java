@@ -6,19 +6,19 @@ import io.effectivelyonce.jdbc.claims.ClaimsCleaner;
 import io.effectivelyonce.jdbc.claims.ClaimsMigration;
 import io.effectivelyonce.jdbc.claims.ClaimsTable;
 import io.effectivelyonce.jdbc.config.ClaimsConfig;
-import io.effectivelyonce.jdbc.config.RetentionConfig;
 import io.effectivelyonce.jdbc.config.RetentionOptions;
 import io.effectivelyonce.postgres.Catalog;
 import io.effectivelyonce.postgres.PostgresDatabase;
+import io.effectivelyonce.postgres.UuidArray;
 import io.effectivelyonce.sink.event.EventId;
+import io.effectivelyonce.sink.event.EventIdType;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,8 +30,6 @@ import java.util.Optional;
  * consumer[, event_day]))}. The day exists if claims expire or the table is partitioned; partitioning makes it a part of the key.
  */
 public final class PostgresClaimsTable extends ClaimsTable {
-
-
 
     /** Days are sent as numbers, which the server doesn't have to parse. */
     private static final String DAY = "date '1970-01-01' + day";
@@ -45,12 +43,12 @@ public final class PostgresClaimsTable extends ClaimsTable {
 
     @Override
     protected List<String> definitions() {
-String claims = "CREATE TABLE IF NOT EXISTS " + config.table().sql() + " (consumer text NOT NULL, event_id "
+        String claims = "CREATE TABLE IF NOT EXISTS " + config.table().sql() + " (consumer text NOT NULL, event_id "
                 + config.type().columnType() + " NOT NULL, "
                 + (config.retention().isPresent() ? "event_day date NOT NULL, " : "")
                 + "processed_at timestamptz NOT NULL DEFAULT now(), PRIMARY KEY (" + keyColumns() + "))"
                 + (config.daily() ? " PARTITION BY RANGE (event_day)" : "");
-return horizon.map(table -> List.of(claims, table.definition())).orElse(List.of(claims));
+        return horizon.map(table -> List.of(claims, table.definition())).orElse(List.of(claims));
     }
 
     private String keyColumns() {
@@ -59,11 +57,13 @@ return horizon.map(table -> List.of(claims, table.definition())).orElse(List.of(
 
     @Override
     protected Optional<String> privilegeProblem(Connection connection) throws SQLException {
- Optional<String> lacking = super.privilegeProblem(connection);
- return lacking.isPresent() || !config.daily() || Catalog.owns(connection, name) ? lacking
-  : Optional.of("the role must own " + this + " to add and drop its partitions (" + RetentionOptions.LAYOUT + "=daily); run ALTER TABLE " + name.sql() + " OWNER TO " + database.grantee(connection));
-}
-
+        Optional<String> lacking = super.privilegeProblem(connection);
+        return lacking.isPresent() || !config.daily() || Catalog.owns(connection, name)
+                ? lacking
+                : Optional.of("the role must own " + this + " to add and drop its partitions ("
+                        + RetentionOptions.LAYOUT + "=daily); run ALTER TABLE " + name.sql() + " OWNER TO "
+                        + database.grantee(connection));
+    }
 
     /** Claims many events: returns the new ones and leaves existing claims alone. */
     String claim() {
@@ -108,7 +108,9 @@ return horizon.map(table -> List.of(claims, table.definition())).orElse(List.of(
 
     @Override
     protected Optional<String> layoutProblem(Connection connection) throws SQLException {
-        return Check.first(() -> new ClaimsTableValidator(config, database).problem(connection), () -> unreliability(connection, name, "INSERT"));
+        return Check.first(
+                () -> new ClaimsTableValidator(config, database).problem(connection),
+                () -> unreliability(connection, name, "INSERT"));
     }
 
     @Override
@@ -128,28 +130,24 @@ return horizon.map(table -> List.of(claims, table.definition())).orElse(List.of(
     @Override
     protected Map<EventId, Optional<Instant>> find(Connection connection, List<EventId> ids) throws SQLException {
         // a table that was made by hand may lack the time
-        try (PreparedStatement query = connection.prepareStatement(
-                "SELECT event_id, (to_jsonb(claim) ->> 'processed_at')::timestamptz" + fromIds())) {
-            bind(query, ids);
-            Map<EventId, Optional<Instant>> found = new HashMap<>();
-            ResultSet rows = query.executeQuery();
-            while (rows.next()) {
-                found.put(
-                        config.type().parse(rows.getString(1)),
-                        Optional.ofNullable(rows.getObject(2, OffsetDateTime.class))
-                                .map(OffsetDateTime::toInstant));
-            }
-            return found;
-        }
+        String query = "SELECT event_id, (to_jsonb(claim) ->> 'processed_at')::timestamptz" + fromIds();
+        Map<EventId, Optional<Instant>> found = new HashMap<>();
+        Sql.RowUser add = row -> found.put(
+                config.type().parse(row.getString(1)),
+                Optional.ofNullable(row.getObject(2, OffsetDateTime.class)).map(OffsetDateTime::toInstant));
+        Sql.forEach(connection, query, add, config.consumer(), array(connection, config.type(), ids));
+        return found;
     }
 
     @Override
     protected int forget(Connection connection, EventId id, Instant before) throws SQLException {
-        try (PreparedStatement delete = connection.prepareStatement("DELETE" + fromIds() + " AND processed_at < ?")) {
-            bind(delete, List.of(id));
-            delete.setObject(3, before.atOffset(ZoneOffset.UTC));
-            return delete.executeUpdate();
-        }
+        Object ids = array(connection, config.type(), List.of(id));
+        return Sql.execute(
+                connection,
+                "DELETE" + fromIds() + " AND processed_at < ?",
+                config.consumer(),
+                ids,
+                before.atOffset(ZoneOffset.UTC));
     }
 
     private String fromIds() {
@@ -157,9 +155,12 @@ return horizon.map(table -> List.of(claims, table.definition())).orElse(List.of(
                 + config.type().columnType() + "[])";
     }
 
-    private void bind(PreparedStatement statement, List<EventId> ids) throws SQLException {
-        statement.setString(1, config.consumer());
-        EventIdArray.bind(config.type(), statement, 2, ids);
+    /** Ids as one parameter, in their order. */
+    static Object array(Connection connection, EventIdType type, Collection<EventId> ids) throws SQLException {
+        return type == EventIdType.UUID
+                ? new UuidArray(
+                        ids.stream().map(id -> id.asUuid().orElseThrow()).toList())
+                : Catalog.array(connection, ids.stream().map(EventId::text).toList());
     }
 
     @Override

@@ -1,10 +1,10 @@
 package io.effectivelyonce.jdbc.postgres.encoding;
 
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.encoding.ColumnType;
+import io.effectivelyonce.postgres.Catalog;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,18 +62,10 @@ public record PostgresType(String name) implements ColumnType {
     public static List<PostgresType> named(Connection connection, List<String> driversNames) throws SQLException {
         List<PostgresType> types =
                 new ArrayList<>(driversNames.stream().map(PostgresType::named).toList());
-        try (PreparedStatement statement = connection.prepareStatement(BASE_TYPES)) {
-            statement.setArray(
-                    1,
-                    connection.createArrayOf(
-                            "text",
-                            driversNames.stream().map(PostgresType::quoted).toArray()));
-            try (ResultSet rows = statement.executeQuery()) {
-                while (rows.next()) {
-                    types.set(rows.getInt(1) - 1, new PostgresType(rows.getString(2)));
-                }
-            }
-        }
+        Object names = Catalog.array(
+                connection, driversNames.stream().map(PostgresType::quoted).toList());
+        Sql.forEach(
+                connection, BASE_TYPES, row -> types.set(row.getInt(1) - 1, new PostgresType(row.getString(2))), names);
         return types;
     }
 

@@ -1,16 +1,17 @@
 package io.effectivelyonce.jdbc.postgres.statement;
 
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.encoding.GrowableBuffer;
 import io.effectivelyonce.jdbc.postgres.encoding.BinaryFormat;
 import io.effectivelyonce.jdbc.statement.BinaryRow;
 import io.effectivelyonce.jdbc.statement.RowToInsert;
+import io.effectivelyonce.postgres.Catalog;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyIn;
@@ -57,19 +58,10 @@ final class BinaryCopy {
      */
     static Optional<BinaryCopy> of(Connection connection, String table, List<String> names, Optional<KeyOrder> order)
             throws SQLException {
-        List<BinaryFormat> formats = new ArrayList<>();
-
-        try (PreparedStatement statement = connection.prepareStatement(COLUMNS)) {
-            statement.setArray(1, connection.createArrayOf("text", names.toArray()));
-            statement.setString(2, table);
-            try (ResultSet columns = statement.executeQuery()) {
-                while (columns.next()) {
-                    Optional.ofNullable(columns.getString(1))
-                            .flatMap(BinaryFormat::of)
-                            .ifPresent(formats::add);
-                }
-            }
-        }
+        List<BinaryFormat> formats = Sql.texts(connection, COLUMNS, Catalog.array(connection, names), table).stream()
+                .filter(Objects::nonNull)
+                .flatMap(type -> BinaryFormat.of(type).stream())
+                .toList();
         if (formats.size() < names.size()) {
             return Optional.empty();
         }

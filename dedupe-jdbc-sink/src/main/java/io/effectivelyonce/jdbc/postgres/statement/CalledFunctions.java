@@ -1,15 +1,16 @@
 package io.effectivelyonce.jdbc.postgres.statement;
 
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.sql.Expression;
 import io.effectivelyonce.jdbc.sql.NotCombinableException;
 import io.effectivelyonce.jdbc.sql.TableStatement;
+import io.effectivelyonce.postgres.Catalog;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -84,25 +85,18 @@ final class CalledFunctions {
 
     private static void refuseUnknown(Connection connection, TableStatement statement, Set<String> functions)
             throws SQLException, NotCombinableException {
-        Object[] known = Stream.of(RISING, RANDOM, SAME_IN_TRANSACTION)
+        List<String> known = Stream.of(RISING, RANDOM, SAME_IN_TRANSACTION)
                 .flatMap(Set::stream)
-                .toArray();
-        try (PreparedStatement query = connection.prepareStatement(OBSTACLE)) {
-            query.setArray(1, connection.createArrayOf("text", functions.toArray()));
-            query.setArray(2, connection.createArrayOf("text", known));
-            query.setArray(
-                    3,
-                    connection.createArrayOf(
-                            "text", collect(statement, Expression::names).toArray()));
-            query.setBoolean(
-                    4,
-                    statement.expressions().stream()
-                            .anyMatch(each -> each.tokens().size() > 1));
-            try (ResultSet obstacle = query.executeQuery()) {
-                if (obstacle.next()) {
-                    throw new NotCombinableException(obstacle.getString(1));
-                }
-            }
+                .toList();
+        Optional<String> obstacle = Sql.text(
+                connection,
+                OBSTACLE,
+                Catalog.array(connection, functions),
+                Catalog.array(connection, known),
+                Catalog.array(connection, collect(statement, Expression::names)),
+                statement.expressions().stream().anyMatch(each -> each.tokens().size() > 1));
+        if (obstacle.isPresent()) {
+            throw new NotCombinableException(obstacle.get());
         }
     }
 

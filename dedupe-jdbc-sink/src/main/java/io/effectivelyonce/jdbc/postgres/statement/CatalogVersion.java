@@ -1,11 +1,11 @@
 package io.effectivelyonce.jdbc.postgres.statement;
 
 import io.effectivelyonce.database.ConnectionFactory;
+import io.effectivelyonce.database.Sql;
+import io.effectivelyonce.postgres.Catalog;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,14 +53,12 @@ public record CatalogVersion(Map<String, String> digests, List<String> functions
             throws SQLException {
         Map<String, String> digests = new HashMap<>();
         if (!tables.isEmpty()) {
-            try (PreparedStatement statement = connection.prepareStatement(DIGESTS)) {
-                bind(statement, List.of(functions, tables));
-                try (ResultSet row = statement.executeQuery()) {
-                    while (row.next()) {
-                        digests.put(row.getString(1), row.getString(2));
-                    }
-                }
-            }
+            Sql.forEach(
+                    connection,
+                    DIGESTS,
+                    row -> digests.put(row.getString(1), row.getString(2)),
+                    Catalog.array(connection, functions),
+                    Catalog.array(connection, tables));
         }
         return new CatalogVersion(digests, functions);
     }
@@ -77,17 +75,11 @@ public record CatalogVersion(Map<String, String> digests, List<String> functions
                 .toList();
         PreparedStatement message = connection.prepareStatement(CHECK_AND_COMMIT);
         message.setFetchSize(ConnectionFactory.ALL_ROWS);
-        bind(message, List.of(functions, digests.keySet(), expected));
+        Sql.bind(
+                message,
+                Catalog.array(connection, functions),
+                Catalog.array(connection, digests.keySet()),
+                Catalog.array(connection, expected));
         return message;
-    }
-
-    private static void bind(PreparedStatement statement, List<Collection<String>> arrays) throws SQLException {
-        for (int i = 0; i < arrays.size(); i++) {
-            statement.setArray(
-                    i + 1,
-                    statement
-                            .getConnection()
-                            .createArrayOf("text", arrays.get(i).toArray()));
-        }
     }
 }

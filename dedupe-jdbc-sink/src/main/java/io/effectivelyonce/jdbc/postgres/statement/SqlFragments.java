@@ -1,7 +1,9 @@
 package io.effectivelyonce.jdbc.postgres.statement;
 
-import java.sql.PreparedStatement;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -24,17 +26,18 @@ public final class SqlFragments {
     }
 
     public static String listed(int count, IntFunction<String> each) {
-        return IntStream.range(0, count).mapToObj(each).collect(Collectors.joining(", "));
+        return joined(count, ", ", each);
     }
 
     public static String joined(int count, String separator, IntFunction<String> each) {
         return IntStream.range(0, count).mapToObj(each).collect(Collectors.joining(separator));
     }
 
-    /** Binds one array for each column, starting at parameter {@code first}. */
-    public static <R> void bindRows(
-            PreparedStatement target, int first, List<R> rows, Function<R, List<String>> columnsOf, int columns)
+    /** The arguments of a statement that takes one array for each column of these rows, of which there is at least one, and then more. */
+    public static <R> Object[] arguments(
+            Connection connection, List<R> rows, Function<R, List<String>> columnsOf, Object... more)
             throws SQLException {
+        int columns = columnsOf.apply(rows.get(0)).size();
         String[][] values = new String[columns][rows.size()];
         for (int row = 0; row < rows.size(); row++) {
             List<String> texts = columnsOf.apply(rows.get(row));
@@ -42,8 +45,11 @@ public final class SqlFragments {
                 values[i][row] = texts.get(i);
             }
         }
-        for (int i = 0; i < columns; i++) {
-            target.setArray(first + i, target.getConnection().createArrayOf("text", values[i]));
+        List<Object> arguments = new ArrayList<>();
+        for (String[] column : values) {
+            arguments.add(connection.createArrayOf("text", column));
         }
+        Collections.addAll(arguments, more);
+        return arguments.toArray();
     }
 }

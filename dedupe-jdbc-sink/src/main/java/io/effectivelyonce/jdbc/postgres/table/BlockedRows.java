@@ -1,15 +1,13 @@
 package io.effectivelyonce.jdbc.postgres.table;
 
-import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.table.TableDefinition;
 import io.effectivelyonce.jdbc.table.TableDefinitions;
 import io.effectivelyonce.jdbc.table.WaitReason;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -144,23 +142,12 @@ public final class BlockedRows {
 
     /** Read each time, because dropping a constraint is one way to end a wait. */
     private List<Rule> rules(TableDefinition table) throws SQLException {
-        List<Rule> rules = new ArrayList<>();
-        try (PreparedStatement query = connection.prepareStatement(RULES)) {
-            query.setFetchSize(ConnectionFactory.ALL_ROWS);
-            for (int parameter = 1; parameter <= 3; parameter++) {
-                query.setString(parameter, table.sql());
-            }
-            try (ResultSet rows = query.executeQuery()) {
-                while (rows.next()) {
-                    rules.add(new Rule(
-                            Kind.valueOf(rows.getString(1)),
-                            rows.getString(2),
-                            rows.getString(3),
-                            List.of((String[]) rows.getArray(4).getArray()),
-                            List.of((String[]) rows.getArray(5).getArray())));
-                }
-            }
-        }
-        return rules;
+        Sql.RowReader<Rule> rule = row -> new Rule(
+                Kind.valueOf(row.getString(1)),
+                row.getString(2),
+                row.getString(3),
+                List.of((String[]) row.getArray(4).getArray()),
+                List.of((String[]) row.getArray(5).getArray()));
+        return Sql.query(connection, RULES, rule, table.sql(), table.sql(), table.sql());
     }
 }

@@ -7,8 +7,6 @@ import io.effectivelyonce.jdbc.config.TableModeOptions;
 import io.effectivelyonce.jdbc.table.TableValidator;
 import io.effectivelyonce.postgres.Catalog;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,23 +94,13 @@ public final class CopyRules {
     }
 
     private void readActive(Connection connection) throws SQLException {
-        try (PreparedStatement query = connection.prepareStatement(ACTIVE)) {
-            query.setArray(
-                    1,
-                    connection.createArrayOf(
-                            "text",
-                            TableValidator.tables(config).stream()
-                                    .map(TableName::sql)
-                                    .toArray()));
-            query.setBoolean(2, off);
-            query.setBoolean(3, off);
-            try (ResultSet rows = query.executeQuery()) {
-                while (rows.next()) {
-                    cascades |= rows.getBoolean(1);
-                    remedies.add(rows.getString(2));
-                }
-            }
-        }
+        List<String> tables =
+                TableValidator.tables(config).stream().map(TableName::sql).toList();
+        Sql.RowUser add = row -> {
+            cascades |= row.getBoolean(1);
+            remedies.add(row.getString(2));
+        };
+        Sql.forEach(connection, ACTIVE, add, Catalog.array(connection, tables), off, off);
     }
 
     /** What each transaction adds to its settings. */

@@ -1,18 +1,15 @@
 package io.effectivelyonce.jdbc.postgres.table;
 
 import io.effectivelyonce.database.Sql;
-import io.effectivelyonce.postgres.PostgresDatabase;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.postgres.statement.SqlFragments;
 import io.effectivelyonce.jdbc.table.DeletedRowsTable;
 import io.effectivelyonce.jdbc.table.EncodedChange;
 import io.effectivelyonce.jdbc.table.RowState;
-import io.effectivelyonce.jdbc.table.TableCatalog;
 import io.effectivelyonce.jdbc.table.TableDefinition;
 import io.effectivelyonce.postgres.Catalog;
+import io.effectivelyonce.postgres.PostgresDatabase;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,27 +31,28 @@ final class PostgresDeletedRows extends DeletedRowsTable {
 
     private final Connection connection;
 
-    PostgresDeletedRows(Connection connection,  TableConfig.Guard guard) {
+    PostgresDeletedRows(Connection connection, TableConfig.Guard guard) {
         super(new PostgresDatabase(), guard);
         this.connection = connection;
     }
 
     @Override
     protected List<String> definitions() {
-return List.of("CREATE TABLE IF NOT EXISTS " + name.sql()
+        return List.of("CREATE TABLE IF NOT EXISTS " + name.sql()
                 + " (table_name text NOT NULL, row_key jsonb NOT NULL, version bigint NOT NULL, deleted_at timestamptz NOT"
                 + " NULL DEFAULT now(), PRIMARY KEY (table_name, row_key))");
     }
 
     @Override
     protected List<String> columns() {
- return List.of("table_name text", "row_key jsonb", "version bigint");
-}
+        return List.of("table_name text", "row_key jsonb", "version bigint");
+    }
 
     @Override
     public void lock(TableDefinition table, boolean exclusive) throws SQLException {
         String lock = exclusive ? "pg_advisory_xact_lock" : "pg_advisory_xact_lock_shared";
-Sql.execute(connection, "SELECT " + lock + "(hashtextextended('effectively once guards ' || ?, 0))", table.sql());
+        Sql.execute(
+                connection, "SELECT " + lock + "(hashtextextended('effectively once guards ' || ?, 0))", table.sql());
     }
 
     @Override
@@ -63,47 +61,39 @@ Sql.execute(connection, "SELECT " + lock + "(hashtextextended('effectively once 
         String sql = "SELECT a.ord, g.version FROM (SELECT ord, " + key(rows.get(0)) + " AS row_key FROM "
                 + SqlFragments.numberedRows(size, "s") + ") a JOIN " + name.sql()
                 + " AS g ON g.table_name = ? AND g.row_key = a.row_key";
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            statement.setFetchSize(0);
-            SqlFragments.bindRows(statement, 1, rows, EncodedChange::key, size);
-            statement.setString(size + 1, rows.get(0).definition().sql());
-            try (ResultSet resultSet = statement.executeQuery()) {
-                while (resultSet.next()) {
-                    int row = resultSet.getInt(1) - 1;
-                    states.set(row, states.get(row).deletedAt(resultSet.getLong(2)));
-                }
-            }
-        }
+        Sql.RowUser add = found -> {
+            int row = found.getInt(1) - 1;
+            states.set(row, states.get(row).deletedAt(found.getLong(2)));
+        };
+        String table = rows.get(0).definition().sql();
+        Sql.forEach(connection, sql, add, SqlFragments.arguments(connection, rows, EncodedChange::key, table));
     }
 
     @Override
     public boolean hasNewerDelete(List<EncodedChange> inserted) throws SQLException {
         int size = inserted.get(0).key().size();
-        String sql = "SELECT count(*) FROM (SELECT " + key(inserted.get(0)) + " AS row_key, s.c" + size
+        String sql = "SELECT count(*) > 0 FROM (SELECT " + key(inserted.get(0)) + " AS row_key, s.c" + size
                 + "::bigint AS version FROM " + SqlFragments.rows(size + 1, "s") + ") a JOIN " + name.sql()
                 + " AS g ON g.table_name = ? AND g.row_key = a.row_key AND g.version >= a.version";
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            SqlFragments.bindRows(statement, 1, inserted, PostgresDeletedRows::keyAndVersion, size + 1);
-            statement.setString(size + 2, inserted.get(0).definition().sql());
-            try (ResultSet resultSet = statement.executeQuery()) {
-                return resultSet.next() && resultSet.getLong(1) > 0;
-            }
-        }
+        return Catalog.isTrue(connection, sql, withVersions(inserted));
     }
 
     @Override
     public void saveVersions(List<EncodedChange> deleted) throws SQLException {
         int size = deleted.get(0).key().size();
-        String sql =
-                "INSERT INTO " + name.sql() + " AS g (table_name, row_key, version) SELECT ?, " + key(deleted.get(0))
-                        + ", s.c" + size + "::bigint FROM " + SqlFragments.rows(size + 1, "s")
-                        + " ORDER BY 2 ON CONFLICT (table_name, row_key) DO UPDATE SET version = EXCLUDED.version, deleted_at = now()"
-                        + " WHERE g.version < EXCLUDED.version";
-        try (PreparedStatement insert = connection.prepareStatement(sql)) {
-            insert.setString(1, deleted.get(0).definition().sql());
-            SqlFragments.bindRows(insert, 2, deleted, PostgresDeletedRows::keyAndVersion, size + 1);
-            insert.executeUpdate();
-        }
+        String sql = "INSERT INTO " + name.sql() + " AS g (table_name, row_key, version) SELECT own.name, "
+                + key(deleted.get(0))
+                + ", s.c" + size + "::bigint FROM " + SqlFragments.rows(size + 1, "s")
+                + ", (SELECT ?::text) AS own (name)"
+                + " ORDER BY 2 ON CONFLICT (table_name, row_key) DO UPDATE SET version = EXCLUDED.version, deleted_at = now()"
+                + " WHERE g.version < EXCLUDED.version";
+        Sql.execute(connection, sql, withVersions(deleted));
+    }
+
+    /** The keys and versions of rows, and then their table. */
+    private Object[] withVersions(List<EncodedChange> rows) throws SQLException {
+        String table = rows.get(0).definition().sql();
+        return SqlFragments.arguments(connection, rows, PostgresDeletedRows::keyAndVersion, table);
     }
 
     private static List<String> keyAndVersion(EncodedChange row) {

@@ -21,8 +21,8 @@ final class PostgresEvolver extends SchemaEvolver {
     }
 
     @Override
-    protected void exclusively(Connection connection, TableName table, SchemaEvolver.Work work) throws SQLException {
-        new AdvisoryLock(table, LOCK_TIMEOUT).run(connection, work::run);
+    protected void exclusively(Connection connection, TableName table, Sql.Work work) throws SQLException {
+        new AdvisoryLock(table, LOCK_TIMEOUT).run(connection, work);
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.effectivelyonce.jdbc.postgres.table;
 
-import io.effectivelyonce.database.ConnectionFactory;
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.postgres.statement.KeyForm;
 import io.effectivelyonce.jdbc.postgres.statement.SqlFragments;
 import io.effectivelyonce.jdbc.table.EncodedChange;
@@ -9,11 +9,9 @@ import io.effectivelyonce.jdbc.table.TableDefinition;
 import io.effectivelyonce.jdbc.table.WritePlanner.Step;
 import io.effectivelyonce.postgres.SqlIdentifier;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Two keys are the same if the table says so: by their type, their collation, and the digits that the column keeps. */
 final class RowKeys {
@@ -68,18 +66,15 @@ final class RowKeys {
                 + SqlFragments.listed(
                         size, i -> given(first.definition(), first.keyNames().get(i), i)) + ") FROM "
                 + SqlFragments.numberedRows(size, "s") + " ORDER BY ord";
-        List<Step> identified = new ArrayList<>(steps.size());
-        try (PreparedStatement query = connection.prepareStatement(sql)) {
-            query.setFetchSize(ConnectionFactory.ALL_ROWS);
-            SqlFragments.bindRows(query, 1, steps, step -> step.row().key(), size);
-            try (ResultSet ranks = query.executeQuery()) {
-                for (Step step : steps) {
-                    ranks.next();
-                    identified.add(new Step(step.row(), ranks.getLong(1), step.write()));
-                }
-            }
-        }
-        return identified;
+        List<Long> ranks = Sql.query(
+                connection,
+                sql,
+                row -> row.getLong(1),
+                SqlFragments.arguments(connection, steps, step -> step.row().key()));
+        return IntStream.range(0, steps.size())
+                .mapToObj(i ->
+                        new Step(steps.get(i).row(), ranks.get(i), steps.get(i).write()))
+                .toList();
     }
 
     /** Writes of one form begin with a statement that has each text once. If it changes a row twice, the server refuses it. */

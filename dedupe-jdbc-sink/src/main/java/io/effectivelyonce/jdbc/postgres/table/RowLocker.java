@@ -1,15 +1,14 @@
 package io.effectivelyonce.jdbc.postgres.table;
 
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.postgres.statement.SqlFragments;
 import io.effectivelyonce.jdbc.table.EncodedChange;
 import io.effectivelyonce.jdbc.table.RowState;
 import io.effectivelyonce.postgres.SqlIdentifier;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -28,19 +27,11 @@ final class RowLocker {
 
     /** Locks rows of one table and returns their states in the order of the changes. All keys have the same columns. */
     List<RowState> lock(List<EncodedChange> rows) throws SQLException {
-        List<RowState> states = new ArrayList<>(rows.size());
-        try (PreparedStatement statement = connection.prepareStatement(sql(rows.get(0)))) {
-            statement.setFetchSize(0);
-            SqlFragments.bindRows(
-                    statement, 1, rows, EncodedChange::key, rows.get(0).key().size());
-            try (ResultSet resultSet = statement.executeQuery()) {
-                while (resultSet.next()) {
-                    states.add(new RowState(
-                            resultSet.getLong(1), resultSet.getBoolean(2), version(resultSet), OptionalLong.empty()));
-                }
-            }
-        }
-        return states;
+        return Sql.query(
+                connection,
+                sql(rows.get(0)),
+                row -> new RowState(row.getLong(1), row.getBoolean(2), version(row), OptionalLong.empty()),
+                SqlFragments.arguments(connection, rows, EncodedChange::key));
     }
 
     private static OptionalLong version(ResultSet resultSet) throws SQLException {

@@ -1,6 +1,6 @@
 package io.effectivelyonce.jdbc.postgres.table;
 
-import io.effectivelyonce.database.ConnectionFactory;
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
 import io.effectivelyonce.jdbc.postgres.encoding.ValueEncoder;
@@ -10,8 +10,6 @@ import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.table.TableDefinition;
 import io.effectivelyonce.postgres.SqlIdentifier;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,30 +78,14 @@ final class RowLookup {
                                 .filter(column -> column.value().hasValue())
                                 .isPresent()))
                 .toList();
-        List<RowChange> found = new ArrayList<>();
         if (complete.isEmpty()) {
-            return found;
+            return complete;
         }
-        int size = columns.size() + 1;
-        try (PreparedStatement query = connection.prepareStatement("SELECT s.ord FROM "
-                + SqlFragments.numberedRows(size, "s") + ", (SELECT ?::text) AS own (name) WHERE " + condition)) {
-            query.setFetchSize(ConnectionFactory.ALL_ROWS);
-            SqlFragments.bindRows(
-                    query,
-                    1,
-                    complete.stream()
-                            .map(change -> values(table, change, columns))
-                            .toList(),
-                    row -> row,
-                    size);
-            query.setString(size + 1, table.sql());
-            try (ResultSet rows = query.executeQuery()) {
-                while (rows.next()) {
-                    found.add(complete.get(rows.getInt(1) - 1));
-                }
-            }
-        }
-        return found;
+        String query = "SELECT s.ord FROM " + SqlFragments.numberedRows(columns.size() + 1, "s")
+                + ", (SELECT ?::text) AS own (name) WHERE " + condition;
+        Object[] arguments =
+                SqlFragments.arguments(connection, complete, change -> values(table, change, columns), table.sql());
+        return Sql.query(connection, query, row -> complete.get(row.getInt(1) - 1), arguments);
     }
 
     private static List<String> values(TableDefinition table, RowChange change, List<String> columns) {

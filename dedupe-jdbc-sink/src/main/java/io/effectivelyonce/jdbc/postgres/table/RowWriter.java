@@ -1,6 +1,7 @@
 package io.effectivelyonce.jdbc.postgres.table;
 
 import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.postgres.statement.SqlFragments;
 import io.effectivelyonce.jdbc.postgres.statement.TextCopy;
 import io.effectivelyonce.jdbc.statement.DistinctKeyBatches;
@@ -179,10 +180,8 @@ final class RowWriter {
             copy.get().run(writes);
             return;
         }
-        try (PreparedStatement statement = connection.prepareStatement(text)) {
-            bind(statement, writes);
-            checkAffected(locked, first, writes.size(), statement.executeUpdate());
-        }
+        int affected = Sql.execute(connection, text, SqlFragments.arguments(connection, writes, RowWrite::textValues));
+        checkAffected(locked, first, writes.size(), affected);
     }
 
     /** The same order in every task, so that two of them can't deadlock on shared rows. */
@@ -209,22 +208,13 @@ final class RowWriter {
         RowWrite first = writes.get(0);
         try (PreparedStatement statement = connection.prepareStatement(sql.of(first))) {
             for (RowWrite write : writes) {
-                bind(statement, List.of(write));
+                Sql.bind(statement, SqlFragments.arguments(connection, List.of(write), RowWrite::textValues));
                 statement.addBatch();
             }
             for (int affected : statement.executeBatch()) {
                 checkAffected(locked, first, 1, affected);
             }
         }
-    }
-
-    private static void bind(PreparedStatement statement, List<RowWrite> writes) throws SQLException {
-        SqlFragments.bindRows(
-                statement,
-                1,
-                writes,
-                RowWrite::textValues,
-                writes.get(0).columns().size());
     }
 
     private void checkAffected(boolean locked, RowWrite form, int expected, int affected) throws DatabaseException {
