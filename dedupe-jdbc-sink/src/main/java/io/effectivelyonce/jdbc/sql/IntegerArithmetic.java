@@ -1,12 +1,9 @@
 package io.effectivelyonce.jdbc.sql;
 
-import io.effectivelyonce.jdbc.sql.ParsedSql.Piece;
-import io.effectivelyonce.jdbc.sql.ParsedSql.Placeholder;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Finds the parameters that are used in arithmetic with an integer literal, as in {@code :price * 2}. The server gives such a
@@ -22,7 +19,7 @@ public final class IntegerArithmetic {
 
     /** Their indexes in the list of parameters, from 0. */
     public static Set<Integer> in(ParsedSql sql) {
-        String text = sql.pieces().stream().map(IntegerArithmetic::marked).collect(Collectors.joining());
+        String text = sql.withParametersAs(String.valueOf(MARK));
         Set<Integer> indexes = new TreeSet<>();
         Matcher operand = OPERAND.matcher(text);
         while (operand.find()) {
@@ -32,9 +29,5 @@ public final class IntegerArithmetic {
                     .count());
         }
         return indexes;
-    }
-
-    private static String marked(Piece piece) {
-        return piece instanceof Placeholder ? String.valueOf(MARK) : piece.source();
     }
 }

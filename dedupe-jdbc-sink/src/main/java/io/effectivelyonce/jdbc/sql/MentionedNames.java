@@ -18,14 +18,12 @@ public final class MentionedNames {
 
     public MentionedNames(ParsedSql sql) {
         this.sql = sql;
-        for (ParsedSql.Piece piece : sql.pieces()) {
-            Matcher name = NAME.matcher(piece instanceof ParsedSql.Text ? piece.source() : "");
-            while (name.find()) {
-                names.add(
-                        name.group(1) == null
-                                ? name.group(2).toLowerCase(Locale.ROOT)
-                                : name.group(1).replace("\"\"", "\""));
-            }
+        Matcher name = NAME.matcher(sql.withParametersAs(" "));
+        while (name.find()) {
+            names.add(
+                    name.group(1) == null
+                            ? name.group(2).toLowerCase(Locale.ROOT)
+                            : name.group(1).replace("\"\"", "\""));
         }
     }
 

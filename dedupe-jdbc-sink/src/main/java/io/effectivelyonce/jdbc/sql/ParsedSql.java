@@ -4,65 +4,26 @@ import io.effectivelyonce.database.IdentifierSyntax;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * A configured statement, split into plain text and named parameters. Parameters are always bound: the text sent to the server
+ * A configured statement, split into tokens. Parameters are always bound: the text sent to the server
  * never depends on a record.
  */
 public final class ParsedSql {
 
-    /** A part of the statement. */
-    sealed interface Piece {
-        /** As it was configured. */
-        String source();
-
-        /** As the driver needs it. */
-        String driverText();
-    }
-
-    /** Text between parameters. */
-    record Text(String source) implements Piece {
-        @Override
-        public String driverText() {
-            return source;
-        }
-    }
-
-    /** The question mark of an operator such as {@code ?|}, which the driver would take for a parameter. */
-    record QuestionMark() implements Piece {
-        @Override
-        public String source() {
-            return "?";
-        }
-
-        @Override
-        public String driverText() {
-            return "??";
-        }
-    }
-
-    /** A named parameter. */
-    record Placeholder(String source, NamedParameter parameter) implements Piece {
-        @Override
-        public String driverText() {
-            return "?";
-        }
-    }
-
-    private final List<Piece> pieces;
     private final List<NamedParameter> parameters;
     private final String verb;
+    private final String end;
     private final List<Token> tokens;
 
-    private ParsedSql(List<Piece> pieces, String verb, List<Token> tokens) {
+    /** @param end the spaces, comments and semicolon after the last token */
+    ParsedSql(List<Token> tokens, List<NamedParameter> parameters, String verb, String end) {
         this.tokens = List.copyOf(tokens);
+        this.parameters = List.copyOf(parameters);
         this.verb = verb;
-        this.pieces = List.copyOf(pieces);
-        this.parameters = pieces.stream()
-                .filter(Placeholder.class::isInstance)
-                .map(piece -> ((Placeholder) piece).parameter())
-                .toList();
+        this.end = end;
     }
 
     /**
@@ -75,7 +36,7 @@ public final class ParsedSql {
             case POSTGRES -> new PostgresLexer(sql);
             case MYSQL -> new MySqlLexer(sql);
         };
-        return new ParsedSql(lexer.pieces(), lexer.verb(), lexer.tokens());
+        return lexer.parse();
     }
 
     /** The parameters in order of appearance; a name that occurs twice is listed twice. */
@@ -107,11 +68,6 @@ public final class ParsedSql {
         return found;
     }
 
-    /** The statement in its parts. */
-    List<Piece> pieces() {
-        return pieces;
-    }
-
     public List<Token> tokens() {
         return tokens;
     }
@@ -124,27 +80,35 @@ public final class ParsedSql {
     /** The statement in the driver's syntax. */
     public String driverText() {
         StringBuilder text = new StringBuilder();
-        boolean afterPlaceholder = false;
-        for (Piece piece : pieces) {
+        boolean afterParameter = false;
+        for (Token token : tokens) {
             // without a space the driver would mistake the parameter for the operator after it
-            text.append(afterPlaceholder && piece instanceof QuestionMark ? " " : "")
-                    .append(piece.driverText());
-            afterPlaceholder = piece instanceof Placeholder;
+            String questionMark = afterParameter && token.gap().isEmpty() ? " ??" : "??";
+            text.append(token.gap()).append(token.isParameter() ? "?" : token.is("?") ? questionMark : token.source());
+            afterParameter = token.isParameter();
         }
-        return text.toString();
+        return text.append(end).toString();
+    }
+
+    /** The statement with another text in place of each parameter. */
+    String withParametersAs(String other) {
+        return text(token -> token.isParameter() ? other : token.source());
+    }
+
+    private String text(Function<Token, String> source) {
+        return tokens.stream().map(token -> token.gap() + source.apply(token)).collect(Collectors.joining("", "", end));
     }
 
     /** The same up to its last token. The driver would take a comment after the semicolon for a second statement. */
     public String bareDriverText() {
-        Token last = tokens.get(tokens.size() - 1);
-        int rest = toString().length() - last.position() - last.source().length();
+
         String text = driverText();
-        return text.substring(0, text.length() - rest);
+        return text.substring(0, text.length() - end.length());
     }
 
     /** The statement as it was configured. */
     @Override
     public String toString() {
-        return pieces.stream().map(Piece::source).collect(Collectors.joining());
+        return text(Token::source);
     }
 }

@@ -83,7 +83,7 @@ final class PostgresLexer extends SqlLexer {
             throw new SqlSyntaxException(
                     at, "name the parameter, as in :quantity; a question mark alone is taken for an operator");
         }
-        piece(at + 1, new ParsedSql.QuestionMark());
+        at++;
     }
 
     private void dollar() {

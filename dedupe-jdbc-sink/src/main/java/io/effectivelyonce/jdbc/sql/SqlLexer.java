@@ -9,12 +9,10 @@ abstract class SqlLexer {
 
     final String sql;
     private final List<String> verbs;
-    private final List<ParsedSql.Piece> pieces = new ArrayList<>();
+    private final List<NamedParameter> parameters = new ArrayList<>();
     private final List<Token> tokens = new ArrayList<>();
     private int tokenEnd;
-    private int parameters;
     int at;
-    private int textFrom;
 
     private String verb = "";
     private boolean ended;
@@ -33,25 +31,14 @@ abstract class SqlLexer {
     /** Reads what belongs to the word before it. */
     void afterWord(String word) {}
 
-    List<ParsedSql.Piece> pieces() {
+    ParsedSql parse() {
         while (at < sql.length()) {
             step();
         }
-        text(at);
         if (verb.isEmpty()) {
             throw new SqlSyntaxException(0, "there is no statement");
         }
-        return pieces;
-    }
-
-    /** The statement's first word, in capitals; known after {@link #pieces()}. */
-    String verb() {
-        return verb;
-    }
-
-    /** The tokens without a final semicolon; known after {@link #pieces()}. */
-    List<Token> tokens() {
-        return tokens;
+        return new ParsedSql(tokens, parameters, verb, sql.substring(tokenEnd));
     }
 
     private void step() {
@@ -74,7 +61,7 @@ abstract class SqlLexer {
 
     private void token(char c) {
         int start = at;
-        int parameter = parameters;
+        int parameter = parameters.size();
         if (nameStart(c)) {
             word();
         } else if (verb.isEmpty()) {
@@ -86,7 +73,7 @@ abstract class SqlLexer {
                 sql.substring(tokenEnd, start),
                 sql.substring(start, at),
                 start,
-                parameters > parameter ? parameter : -1));
+                parameters.size() > parameter ? parameter : -1));
         tokenEnd = at;
     }
 
@@ -162,9 +149,8 @@ abstract class SqlLexer {
                 && (nameStart(sql.charAt(end + 1)) || sql.charAt(end + 1) == '`')) {
             end = name(end + 1);
         }
-        String source = sql.substring(start, end);
-        parameters++;
-        piece(end, new ParsedSql.Placeholder(source, NamedParameter.parseAt(start, source.substring(1))));
+        parameters.add(NamedParameter.parseAt(start, sql.substring(start + 1, end)));
+        at = end;
     }
 
     private int name(int from) {
@@ -183,21 +169,6 @@ abstract class SqlLexer {
             throw new SqlSyntaxException(from, "the backtick is not closed");
         }
         return end + 1;
-    }
-
-    void piece(int end, ParsedSql.Piece piece) {
-        text(at);
-        pieces.add(piece);
-        at = end;
-        textFrom = end;
-    }
-
-    private void text(int end) {
-        int until = Math.min(end, sql.length());
-        if (until > textFrom) {
-            pieces.add(new ParsedSql.Text(sql.substring(textFrom, until)));
-        }
-        textFrom = until;
     }
 
     private static boolean nameStart(char c) {
