@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc.table;
 
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.jdbc.row.RowChange;
+import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.inspect.Effect;
 import java.sql.SQLException;
 import java.util.List;
@@ -32,7 +33,7 @@ public interface RowStore {
     boolean isNewer(TableDefinition table, RowChange change) throws SQLException;
 
     /** The outcome of a change whose values can't be encoded; empty if it is rejected. */
-    default Optional<RowOutcome> outcomeWithoutValues(TableDefinition table, RowChange change) throws SQLException {
+    default Optional<Outcome> outcomeWithoutValues(TableDefinition table, RowChange change) throws SQLException {
         return Optional.empty();
     }
 

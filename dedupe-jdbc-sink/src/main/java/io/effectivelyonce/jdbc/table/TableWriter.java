@@ -1,15 +1,16 @@
 package io.effectivelyonce.jdbc.table;
 
-import java.sql.Connection;
-import io.effectivelyonce.database.OwnTable;
 import io.effectivelyonce.database.BoundValue;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.DatabaseKind;
+import io.effectivelyonce.database.OwnTable;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.config.TableConfig.InsertMode;
 import io.effectivelyonce.jdbc.row.RowChange;
+import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.RecordException;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -54,11 +55,12 @@ public final class TableWriter {
     }
 
     /** Checks the guard table, if one is needed: see {@link OwnTable#prepare}. Must be called before the first transaction. */
-public void prepareGuardTable(Connection connection, boolean existed, OwnTable.Traces traces) throws DatabaseException {
- if (deletedRows.isPresent()) {
-  deletedRows.get().prepare(connection, existed, traces);
- }
-}
+    public void prepareGuardTable(Connection connection, boolean existed, OwnTable.Traces traces)
+            throws DatabaseException {
+        if (deletedRows.isPresent()) {
+            deletedRows.get().prepare(connection, existed, traces);
+        }
+    }
 
     /** Whether the tables have everything that the changes need, according to the cached definitions. */
     public boolean isPrepared(List<RowChange> changes) {
@@ -121,7 +123,7 @@ public void prepareGuardTable(Connection connection, boolean existed, OwnTable.T
      * @throws DatabaseException if the server refuses them, or another session changed the same rows
      * @throws RecordException if a record is invalid
      */
-    public List<RowOutcome> write(List<RowChange> changes) throws DatabaseException {
+    public List<Outcome> write(List<RowChange> changes) throws DatabaseException {
         try {
             return encodeAndWrite(changes);
         } catch (SQLException e) {
@@ -130,7 +132,7 @@ public void prepareGuardTable(Connection connection, boolean existed, OwnTable.T
         }
     }
 
-    private List<RowOutcome> encodeAndWrite(List<RowChange> changes) throws SQLException, DatabaseException {
+    private List<Outcome> encodeAndWrite(List<RowChange> changes) throws SQLException, DatabaseException {
         List<EncodedChange> rows = new ArrayList<>(changes.size());
         for (RowChange change : changes) {
             TableDefinition table = definitions.of(change.table());
@@ -144,7 +146,7 @@ public void prepareGuardTable(Connection connection, boolean existed, OwnTable.T
             }
         }
         try {
-            List<RowOutcome> outcomes = writeRows(rows);
+            List<Outcome> outcomes = writeRows(rows);
             if (store.dependsOnDefinition(rows.size())) {
                 versions.check(changes);
             }
@@ -156,12 +158,12 @@ public void prepareGuardTable(Connection connection, boolean existed, OwnTable.T
         }
     }
 
-    private List<RowOutcome> writeRows(List<EncodedChange> rows) throws SQLException, DatabaseException {
+    private List<Outcome> writeRows(List<EncodedChange> rows) throws SQLException, DatabaseException {
         if (config.keyed()) {
             refuseMixedKeys(rows);
         }
         if (store.writeBacklog(rows)) {
-            return Collections.nCopies(rows.size(), RowOutcome.WRITTEN);
+            return Collections.nCopies(rows.size(), Outcome.APPLIED);
         }
         return mustLock(config, rows) ? lockAndWrite(rows) : writeWithoutLocks(rows);
     }
@@ -190,10 +192,10 @@ public void prepareGuardTable(Connection connection, boolean existed, OwnTable.T
                                                 || !row.definition().upserts()));
     }
 
-    private List<RowOutcome> writeWithoutLocks(List<EncodedChange> rows) throws SQLException, DatabaseException {
+    private List<Outcome> writeWithoutLocks(List<EncodedChange> rows) throws SQLException, DatabaseException {
         List<WritePlanner.Step> steps = new ArrayList<>(rows.size());
         WritePlanner plan = new WritePlanner(config, steps);
-        List<RowOutcome> outcomes = rows.stream().map(plan::addWithoutState).toList();
+        List<Outcome> outcomes = rows.stream().map(plan::addWithoutState).toList();
         store.write(steps, false);
         return outcomes;
     }
@@ -201,7 +203,7 @@ public void prepareGuardTable(Connection connection, boolean existed, OwnTable.T
     /** Rows of one table whose keys have the same columns. */
     private record Group(String table, List<String> key) {}
 
-    private List<RowOutcome> lockAndWrite(List<EncodedChange> rows) throws SQLException, DatabaseException {
+    private List<Outcome> lockAndWrite(List<EncodedChange> rows) throws SQLException, DatabaseException {
         Map<Group, List<EncodedChange>> groups = rows.stream()
                 .collect(Collectors.groupingBy(
                         row -> new Group(row.definition().sql(), row.keyNames()),
@@ -211,7 +213,7 @@ public void prepareGuardTable(Connection connection, boolean existed, OwnTable.T
         lockDeletedRows(groups);
         List<WritePlanner.Step> steps = new ArrayList<>(rows.size());
         Map<Group, WritePlanner> plans = new LinkedHashMap<>();
-        List<RowOutcome> outcomes = plan(rows, states(groups, rows.size()), steps, plans);
+        List<Outcome> outcomes = plan(rows, states(groups, rows.size()), steps, plans);
         requireExclusiveLock(plans);
         store.write(steps, true);
         if (deletedRows.isPresent()) {
@@ -249,12 +251,12 @@ public void prepareGuardTable(Connection connection, boolean existed, OwnTable.T
         return states;
     }
 
-    private List<RowOutcome> plan(
+    private List<Outcome> plan(
             List<EncodedChange> rows,
             List<RowState> states,
             List<WritePlanner.Step> steps,
             Map<Group, WritePlanner> plans) {
-        List<RowOutcome> outcomes = new ArrayList<>(rows.size());
+        List<Outcome> outcomes = new ArrayList<>(rows.size());
         for (EncodedChange row : rows) {
             WritePlanner plan = plans.computeIfAbsent(
                     new Group(row.definition().sql(), row.keyNames()), group -> new WritePlanner(config, steps));

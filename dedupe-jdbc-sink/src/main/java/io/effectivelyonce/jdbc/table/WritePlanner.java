@@ -5,6 +5,7 @@ import io.effectivelyonce.jdbc.config.TableConfig.InsertMode;
 import io.effectivelyonce.jdbc.config.TableModeOptions;
 import io.effectivelyonce.jdbc.row.ColumnValue;
 import io.effectivelyonce.jdbc.table.RowWrite.Kind;
+import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.RecordException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -49,13 +50,13 @@ public final class WritePlanner {
     }
 
     /** Adds a change whose row was not locked. */
-    public RowOutcome addWithoutState(EncodedChange row) {
+    public Outcome addWithoutState(EncodedChange row) {
         if (row.deletion()) {
             step(row, row.key(), Kind.DELETE, List.of(), List.of());
         } else {
             write(row, row.key(), config.mode() == InsertMode.INSERT ? Kind.INSERT : Kind.UPSERT);
         }
-        return RowOutcome.WRITTEN;
+        return Outcome.APPLIED;
     }
 
     /**
@@ -64,9 +65,9 @@ public final class WritePlanner {
      * @param initial the state of its row before the first change
      * @throws RecordException if there is no row to update
      */
-    RowOutcome add(EncodedChange row, RowState initial) {
+    Outcome add(EncodedChange row, RowState initial) {
         RowState state = states.getOrDefault(initial.key(), initial);
-        Optional<RowOutcome> late = late(row, state);
+        Optional<Outcome> late = late(row, state);
         if (late.isPresent()) {
             return late.get();
         }
@@ -89,25 +90,25 @@ public final class WritePlanner {
             }
             states.put(initial.key(), state.written(row.version()));
         }
-        return RowOutcome.WRITTEN;
+        return Outcome.APPLIED;
     }
 
     /**
      * A deleted row is only inserted again with all its values, unless it had another key before. So an update that lacks some of them is
      * older than the deletion, even if its version is higher: the source has sent it again.
      */
-    public static Optional<RowOutcome> late(EncodedChange row, RowState state) {
+    public static Optional<Outcome> late(EncodedChange row, RowState state) {
         if (!row.kept().isEmpty()
                 && !row.moved()
                 && !state.exists()
                 && state.deleted().isPresent()) {
-            return Optional.of(RowOutcome.LATE);
+            return Optional.of(Outcome.STALE);
         }
         OptionalLong floor = state.floor();
         if (row.version().isEmpty() || floor.isEmpty() || row.version().getAsLong() > floor.getAsLong()) {
             return Optional.empty();
         }
-        return Optional.of(row.version().getAsLong() == floor.getAsLong() ? RowOutcome.TIED : RowOutcome.LATE);
+        return Optional.of(row.version().getAsLong() == floor.getAsLong() ? Outcome.DUPLICATE : Outcome.STALE);
     }
 
     private static Kind upsert(EncodedChange row, RowState state) {

@@ -9,7 +9,6 @@ import io.effectivelyonce.jdbc.dialect.WriteSession;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
 import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.statement.StatementRun;
-import io.effectivelyonce.jdbc.table.RowOutcome;
 import io.effectivelyonce.jdbc.writer.TransactionResult.Committed;
 import io.effectivelyonce.jdbc.writer.TransactionResult.Failure;
 import io.effectivelyonce.jdbc.writer.TransactionResult.RecordFailed;
@@ -116,15 +115,16 @@ final class TransactionWriter {
             throw DatabaseException.conflict("the tables had to be read");
         }
         session.statements().run(runs, order, records.size() == 1);
-        List<RowOutcome> outcomes =
+        List<Outcome> outcomes =
                 changes.isEmpty() ? List.of() : session.tables().orElseThrow().write(changes);
-        Iterator<RowOutcome> next = outcomes.iterator();
+        Iterator<Outcome> next = outcomes.iterator();
         for (PendingRecord<JdbcEvent> record : fresh) {
-            Outcome outcome = record.event().row().isPresent() ? next.next().outcome() : Outcome.APPLIED;
+            Outcome outcome = record.event().row().isPresent() ? next.next() : Outcome.APPLIED;
             results.add(new WriteResult.Done<>(record, outcome));
         }
         // without claims, another event with the same version can't be distinguished from a redelivery
-        return new Committed(results, newEvents.claimsEvents() ? Collections.frequency(outcomes, RowOutcome.TIED) : 0);
+        return new Committed(
+                results, newEvents.claimsEvents() ? Collections.frequency(outcomes, Outcome.DUPLICATE) : 0);
     }
 
     /** The offsets table must show it if a failover loses this transaction. */

@@ -16,10 +16,10 @@ import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.simulation.Setup.Mode;
 import io.effectivelyonce.jdbc.statement.StatementRun;
-import io.effectivelyonce.jdbc.table.RowOutcome;
 import io.effectivelyonce.jdbc.table.TableWriter;
 import io.effectivelyonce.jdbc.writer.JdbcEvent;
 import io.effectivelyonce.jdbc.writer.JdbcRecordConverter;
+import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PartitionProgress;
 import io.effectivelyonce.sink.RecordConverter;
@@ -283,14 +283,14 @@ public abstract class SessionContract {
         assertThat(n(1)).isZero();
     }
 
-    private List<RowOutcome> write(WriteSession session, Event... events) throws DatabaseException {
+    private List<Outcome> write(WriteSession session, Event... events) throws DatabaseException {
         List<RowChange> changes = convert(Mode.VERSIONS, events).stream()
                 .map(event -> event.row().orElseThrow())
                 .toList();
         TableWriter table = session.tables().orElseThrow();
         table.prepare(changes);
         session.start().begin(noOffsets(), events.length == 1);
-        List<RowOutcome> outcomes = table.write(changes);
+        List<Outcome> outcomes = table.write(changes);
         session.commit();
         return outcomes;
     }
@@ -298,16 +298,16 @@ public abstract class SessionContract {
     @Test
     void onlyANewerVersionIsWrittenAndThatOfADeletedRowIsKept() throws DatabaseException {
         WriteSession session = session(Mode.VERSIONS, false);
-        assertThat(write(session, Event.valid(2, 11), Event.valid(2, 12))).containsOnly(RowOutcome.WRITTEN);
+        assertThat(write(session, Event.valid(2, 11), Event.valid(2, 12))).containsOnly(Outcome.APPLIED);
 
         assertThat(write(
                         session,
                         Event.valid(1, 11),
                         Event.valid(2, 11),
                         new Event(5, 0, 12, Event.Kind.DELETION, 0, 0)))
-                .containsExactly(RowOutcome.LATE, RowOutcome.TIED, RowOutcome.WRITTEN);
+                .containsExactly(Outcome.STALE, Outcome.DUPLICATE, Outcome.APPLIED);
         assertThat(write(session(Mode.VERSIONS, false), Event.valid(4, 12), Event.valid(3, 11)))
-                .containsExactly(RowOutcome.LATE, RowOutcome.WRITTEN);
+                .containsExactly(Outcome.STALE, Outcome.APPLIED);
 
         assertThat(List.of(n(11), n(12))).containsExactly(3, 0);
     }

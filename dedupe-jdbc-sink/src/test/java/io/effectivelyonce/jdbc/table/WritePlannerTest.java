@@ -11,6 +11,7 @@ import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
 import io.effectivelyonce.jdbc.sharing.TransactionPerEvent;
 import io.effectivelyonce.jdbc.table.RowWrite.Kind;
 import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
+import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.selector.Selector;
 import java.util.ArrayList;
@@ -83,9 +84,9 @@ class WritePlannerTest {
     @Test
     void eachChangeSeesTheResultOfThePreviousOne() {
         WritePlanner planner = planner(InsertMode.UPSERT);
-        assertThat(planner.add(change(2, "two"), MISSING)).isEqualTo(RowOutcome.WRITTEN);
-        assertThat(planner.add(change(1, "one"), MISSING)).isEqualTo(RowOutcome.LATE);
-        assertThat(planner.add(change(2, "again"), MISSING)).isEqualTo(RowOutcome.TIED);
+        assertThat(planner.add(change(2, "two"), MISSING)).isEqualTo(Outcome.APPLIED);
+        assertThat(planner.add(change(1, "one"), MISSING)).isEqualTo(Outcome.STALE);
+        assertThat(planner.add(change(2, "again"), MISSING)).isEqualTo(Outcome.DUPLICATE);
         assertThat(kinds()).containsExactly(Kind.UPSERT);
         assertThat(planner.inserted()).hasSize(1);
     }
@@ -96,8 +97,8 @@ class WritePlannerTest {
         planner.add(change(2, "two"), MISSING);
         planner.add(change(3, null), MISSING);
         assertThat(planner.deleted()).extracting(EncodedChange::version).containsExactly(OptionalLong.of(3));
-        assertThat(planner.add(change(2, "two"), MISSING)).isEqualTo(RowOutcome.LATE);
-        assertThat(planner.add(change(4, "four"), MISSING)).isEqualTo(RowOutcome.WRITTEN);
+        assertThat(planner.add(change(2, "two"), MISSING)).isEqualTo(Outcome.STALE);
+        assertThat(planner.add(change(4, "four"), MISSING)).isEqualTo(Outcome.APPLIED);
         assertThat(kinds()).containsExactly(Kind.UPSERT, Kind.DELETE, Kind.UPSERT);
         assertThat(planner.inserted()).extracting(EncodedChange::version).containsExactly(OptionalLong.of(2));
     }

@@ -9,12 +9,12 @@ import io.effectivelyonce.jdbc.row.ColumnValue;
 import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.table.DeletedRowsTable;
 import io.effectivelyonce.jdbc.table.EncodedChange;
-import io.effectivelyonce.jdbc.table.RowOutcome;
 import io.effectivelyonce.jdbc.table.RowState;
 import io.effectivelyonce.jdbc.table.RowStore;
 import io.effectivelyonce.jdbc.table.RowWrite;
 import io.effectivelyonce.jdbc.table.TableDefinition;
 import io.effectivelyonce.jdbc.table.WritePlanner;
+import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.inspect.Effect;
 import java.sql.SQLException;
@@ -189,7 +189,7 @@ final class MySqlRows implements RowStore {
 
     /** Encoding checks lengths and ranges, which don't matter for a change that is too old to be written. */
     @Override
-    public Optional<RowOutcome> outcomeWithoutValues(TableDefinition table, RowChange change) throws SQLException {
+    public Optional<Outcome> outcomeWithoutValues(TableDefinition table, RowChange change) throws SQLException {
         if (versionColumn.isEmpty()) {
             return Optional.empty();
         }
