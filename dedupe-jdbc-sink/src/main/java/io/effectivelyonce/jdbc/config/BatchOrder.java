@@ -1,15 +1,10 @@
 package io.effectivelyonce.jdbc.config;
 
-import java.util.Locale;
 
 /** The order in which the statements of a transaction are executed. */
 public enum BatchOrder {
     /** Event by event. Only adjacent executions of the same statement are sorted, if a sort key is configured. */
     EVENT,
     /** Statement by statement, each sorted by its key if it has one. */
-    STATEMENT;
-
-    static BatchOrder of(String word) {
-        return valueOf(word.toUpperCase(Locale.ROOT));
-    }
+    STATEMENT
 }

@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.config;
 
+import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.core.RetryConfig;
 import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.DatabaseOptions;
@@ -103,8 +104,8 @@ public record JdbcSinkConfig(
                 reaction(options.getString(DedupeOptions.ON_MISSING_ID)).orElseThrow(),
                 reaction(options.getString(StatementOptions.ON_UNMATCHED)),
                 options.getInt(BatchOptions.BATCH_SIZE),
-                BatchOrder.of(options.getString(BatchOptions.BATCH_ORDER)),
-                TransactionPerEvent.of(options.getString(TransactionPerEvent.OPTION)),
+                ChoiceValidator.parse(BatchOrder.class, options, BatchOptions.BATCH_ORDER),
+                ChoiceValidator.parse(TransactionPerEvent.class, options, TransactionPerEvent.OPTION),
                 options.getInt(BatchOptions.WRITERS),
                 Duration.ofMillis(options.getLong(BatchOptions.LINGER)),
                 RetryConfig.of(options),
@@ -142,7 +143,7 @@ public record JdbcSinkConfig(
     }
 
     private static Optional<RetentionConfig> retention(AbstractConfig options) {
-        RetentionConfig.Layout layout = RetentionConfig.Layout.of(options.getString(RetentionOptions.LAYOUT));
+        RetentionConfig.Layout layout = ChoiceValidator.parse(RetentionConfig.Layout.class, options, RetentionOptions.LAYOUT);
         long keep = options.getLong(RetentionOptions.KEEP);
         return layout == RetentionConfig.Layout.PLAIN && keep < 0
                 ? Optional.empty()

@@ -1,7 +1,6 @@
 package io.effectivelyonce.jdbc.config;
 
 import java.time.Duration;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -17,11 +16,7 @@ public record RetentionConfig(Layout layout, Optional<Duration> keep) {
         /** One table; old claims are deleted in batches. */
         PLAIN,
         /** A partition for each UTC day of the events' own time; old claims are dropped with their partition. */
-        DAILY;
-
-        static Layout of(String word) {
-            return valueOf(word.toUpperCase(Locale.ROOT));
-        }
+        DAILY
     }
 
     /** Whether the claims are in a partition for each day. */

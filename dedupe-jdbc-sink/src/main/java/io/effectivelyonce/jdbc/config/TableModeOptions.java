@@ -230,8 +230,8 @@ public final class TableModeOptions {
     /** Parses the options of table mode. */
     static TableConfig read(Map<String, String> config, AbstractConfig options) {
         return new TableConfig(
-                TableConfig.InsertMode.valueOf(upper(options, INSERT_MODE)),
-                TableConfig.KeyMode.valueOf(upper(options, PK_MODE)),
+                ChoiceValidator.parse(TableConfig.InsertMode.class, options, INSERT_MODE),
+                ChoiceValidator.parse(TableConfig.KeyMode.class, options, PK_MODE),
                 List.copyOf(options.getList(PK_FIELDS)),
                 tables(config),
                 Set.copyOf(options.getList(FIELDS_WHITELIST)),
@@ -244,7 +244,7 @@ public final class TableModeOptions {
                 ValueOptions.encoder(options),
                 KnownTopics.in(config),
                 upper(options, REPLICATION_ROLE).equals("REPLICA"),
-                TransactionPerEvent.of(options.getString(TransactionPerEvent.OPTION)));
+                ChoiceValidator.parse(TransactionPerEvent.class, options, TransactionPerEvent.OPTION));
     }
 
     /** Maps topics to tables. */
@@ -261,9 +261,6 @@ public final class TableModeOptions {
         return Database.of(config.getOrDefault(DatabaseOptions.URL, "").trim()).identifiers();
     }
 
-    private static String upper(AbstractConfig options, String key) {
-        return options.getString(key).toUpperCase(Locale.ROOT);
-    }
 
     private static Optional<TableConfig.Deletes> deletes(AbstractConfig options) {
         return options.getBoolean(DELETE_ENABLED)

@@ -3,7 +3,6 @@ package io.effectivelyonce.jdbc.sharing;
 import io.effectivelyonce.jdbc.sharing.SharedState.Need;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /** When an event gets a transaction of its own. */
@@ -15,10 +14,6 @@ public enum TransactionPerEvent {
     public static final String OPTION = "transaction.per.event";
 
     static final SharedState CONFIGURED = new SharedState(Need.OWN_TRANSACTION, "the configuration says so");
-
-    public static TransactionPerEvent of(String word) {
-        return valueOf(word.toUpperCase(Locale.ROOT));
-    }
 
     /** The finding that decides how configured statements run. */
     public Optional<SharedState> forStatements(List<SharedState> found) {

@@ -1,6 +1,7 @@
 package io.effectivelyonce.elasticsearch.config;
 
 import io.effectivelyonce.core.RetryConfig;
+import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.elasticsearch.client.ConnectionConfig;
 import io.effectivelyonce.elasticsearch.index.IndexOptions;
 import io.effectivelyonce.elasticsearch.index.IndexRequirements;
@@ -181,16 +182,15 @@ public final class ElasticsearchSinkConfig {
     public VersionType versionType() {
         return target().writesOnce()
                 ? VersionType.INTERNAL
-                : VersionType.of(values.getString(DocumentOptions.VERSION_TYPE));
+                : ChoiceValidator.parse(VersionType.class, values, DocumentOptions.VERSION_TYPE);
     }
 
     public Reaction onMissingVersion() {
-        return Reaction.valueOf(
-                values.getString(DocumentOptions.ON_MISSING_VERSION).toUpperCase(Locale.ROOT));
+        return ChoiceValidator.parse(Reaction.class, values, DocumentOptions.ON_MISSING_VERSION);
     }
 
     public NullValues onNull() {
-        return NullValues.valueOf(values.getString(DocumentOptions.ON_NULL).toUpperCase(Locale.ROOT));
+        return ChoiceValidator.parse(NullValues.class, values, DocumentOptions.ON_NULL);
     }
 
     /** The selector that shows whether a record with a value is a delete; empty if none is. */

@@ -1,6 +1,5 @@
 package io.effectivelyonce.elasticsearch.config;
 
-import java.util.Locale;
 
 /** How the server compares the version of a write with that of the document. */
 public enum VersionType {
@@ -9,14 +8,5 @@ public enum VersionType {
     /** A higher or equal version is written. */
     EXTERNAL_GTE,
     /** Only a missing document is written, and the server gives it the version 1. */
-    INTERNAL;
-
-    static VersionType of(String word) {
-        return valueOf(word.toUpperCase(Locale.ROOT));
-    }
-
-    /** The name in the bulk API. */
-    public String word() {
-        return name().toLowerCase(Locale.ROOT);
-    }
+    INTERNAL
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.SerializableString;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import com.fasterxml.jackson.core.io.SerializedString;
+import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.elasticsearch.config.VersionType;
 import io.effectivelyonce.sink.json.JsonLineBuffer;
 import io.effectivelyonce.sink.json.ValueFormat;
@@ -33,7 +34,7 @@ final class BulkOperationSerializer {
      */
     BulkOperationSerializer(
             VersionType versionType, Optional<String> pipeline, ValueFormat format, Optional<String> softDeleteField) {
-        this.versionType = new SerializedString(",\"version_type\":\"" + versionType.word() + "\"");
+        this.versionType = new SerializedString(",\"version_type\":\"" + ChoiceValidator.word(versionType) + "\"");
         this.creates = versionType == VersionType.INTERNAL;
         this.index = new ActionPrefix(creates ? "create" : "index");
         this.pipeline = pipeline;

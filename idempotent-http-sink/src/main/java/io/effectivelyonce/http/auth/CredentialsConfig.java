@@ -1,11 +1,11 @@
 package io.effectivelyonce.http.auth;
 
+import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.httpcommon.StatusCodes;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.config.AbstractConfig;
@@ -32,8 +32,7 @@ public record CredentialsConfig(
         Optional<HmacConfig> hmac) {
 
     public static CredentialsConfig of(AbstractConfig values) {
-        AuthType type =
-                AuthType.valueOf(values.getString(CredentialOptions.TYPE).toUpperCase(Locale.ROOT));
+        AuthType type = ChoiceValidator.parse(AuthType.class, values, CredentialOptions.TYPE);
         Map<String, String> secrets = new HashMap<>();
         for (String option : CredentialOptions.IN_FILE) {
             Object value = values.values().get(option);

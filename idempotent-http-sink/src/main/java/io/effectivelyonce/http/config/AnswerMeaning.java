@@ -1,6 +1,5 @@
 package io.effectivelyonce.http.config;
 
-import java.util.Locale;
 
 /** What a response of the receiver means for the request. */
 public enum AnswerMeaning {
@@ -15,14 +14,5 @@ public enum AnswerMeaning {
     /** The request wasn't processed, and only the records with its key have to wait. */
     DELAY,
     /** It is unknown whether the request was processed. */
-    UNKNOWN;
-
-    static AnswerMeaning of(String word) {
-        return valueOf(word.toUpperCase(Locale.ROOT));
-    }
-
-    /** The name in the configuration. */
-    public String word() {
-        return name().toLowerCase(Locale.ROOT);
-    }
+    UNKNOWN
 }

@@ -5,6 +5,7 @@ import io.effectivelyonce.httpcommon.StatusCodes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import org.apache.kafka.common.config.ConfigDef;
 
@@ -53,13 +54,16 @@ public record AnswerRules(List<Rule> rules, StatusCodes success, StatusCodes ret
                         "a rule is missing its status; write them as in retry:409:in progress");
             }
             if (Arrays.stream(AnswerMeaning.values())
-                    .noneMatch(meaning -> meaning.word().equalsIgnoreCase(parts[0].trim()))) {
+                    .noneMatch(meaning -> meaning.name().equalsIgnoreCase(parts[0].trim()))) {
                 throw new IllegalArgumentException(
                         "a rule must begin with success, retry, reject, wait, delay or unknown, not with '" + parts[0]
                                 + "'");
             }
             StatusCodes statuses = StatusCodes.parse(parts[1]);
-            rules.add(new Rule(AnswerMeaning.of(parts[0].trim()), statuses, parts.length == 3 ? parts[2] : ""));
+            rules.add(new Rule(
+                    AnswerMeaning.valueOf(parts[0].trim().toUpperCase(Locale.ROOT)),
+                    statuses,
+                    parts.length == 3 ? parts[2] : ""));
         }
         return List.copyOf(rules);
     }

@@ -1,5 +1,6 @@
 package io.effectivelyonce.http.config;
 
+import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.core.RetryConfig;
 import io.effectivelyonce.http.auth.CredentialsConfig;
 import io.effectivelyonce.http.config.RequestConfig.BodyFormat;
@@ -123,7 +124,7 @@ public final class HttpSinkConfig {
         if (chosen.isEmpty()) {
             return deliveryTable().isPresent() ? OnUnknown.FAIL : OnUnknown.RESEND;
         }
-        return OnUnknown.of(chosen);
+        return ChoiceValidator.parse(OnUnknown.class, values, DeliveryOptions.ON_UNKNOWN);
     }
 
     /** Whether the URL depends on the record, so that status 404 may be caused by a single record. */
@@ -137,7 +138,7 @@ public final class HttpSinkConfig {
 
     /** How the request for a record is built. */
     public RequestConfig request() {
-        BodyFormat format = BodyFormat.valueOf(upper(RequestOptions.BODY_FORMAT));
+        BodyFormat format = ChoiceValidator.parse(BodyFormat.class, values, RequestOptions.BODY_FORMAT);
         String template = values.getString(RequestOptions.BODY);
         boolean array = format == BodyFormat.JSON && values.getBoolean(RequestOptions.AS_ARRAY);
         return new RequestConfig(
@@ -183,7 +184,7 @@ public final class HttpSinkConfig {
     }
 
     public Reaction onMissingId() {
-        return Reaction.valueOf(upper(IdempotencyOptions.ON_MISSING_ID));
+        return ChoiceValidator.parse(Reaction.class, values, IdempotencyOptions.ON_MISSING_ID);
     }
 
     /** The credentials for the receiver. */
@@ -210,8 +211,9 @@ public final class HttpSinkConfig {
     }
 
     private String upper(String option) {
-        return values.getString(option).toUpperCase(Locale.ROOT);
-    }
+return values.getString(option).toUpperCase(Locale.ROOT);
+}
+
 
     public RetryConfig retry() {
         return RetryConfig.of(values);

@@ -1,6 +1,5 @@
 package io.effectivelyonce.http.config;
 
-import java.util.Locale;
 
 /** What to do with a request without a valid idempotency key if it is unknown whether it was processed. */
 public enum OnUnknown {
@@ -11,9 +10,5 @@ public enum OnUnknown {
     /** Stop the task at the record. */
     FAIL,
     /** Ask the receiver whether it has processed the request. */
-    RECONCILE;
-
-    static OnUnknown of(String word) {
-        return valueOf(word.toUpperCase(Locale.ROOT));
-    }
+    RECONCILE
 }

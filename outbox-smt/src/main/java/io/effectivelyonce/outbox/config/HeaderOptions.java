@@ -57,11 +57,7 @@ final class HeaderOptions {
                         OutboxOptions.CONSTANT_HEADERS,
                         ConfigDef.Type.LIST,
                         null,
-                        new HeaderNameValidator((key, value) -> {
-                            if (value != null) {
-                                ConstantHeaders.parse(key, (List<?>) value);
-                            }
-                        }),
+                        new HeaderNameValidator((key, value) -> ConstantHeaders.parse(key, (List<?>) value)),
                         Importance.LOW,
                         "Headers with the same text on every event, as a list of header:text. The text can't contain a"
                                 + " comma.")
@@ -69,11 +65,8 @@ final class HeaderOptions {
                         OutboxOptions.SOURCE_HEADERS,
                         ConfigDef.Type.LIST,
                         null,
-                        new HeaderNameValidator((key, value) -> {
-                            if (value != null) {
-                                SourceHeaders.parse(key, (List<?>) value, MissingColumnBehavior.ERROR);
-                            }
-                        }),
+                        new HeaderNameValidator(
+                                (key, value) -> SourceHeaders.parse(key, (List<?>) value, MissingColumnBehavior.ERROR)),
                         Importance.LOW,
                         "Headers from the change's source block, as a list of field[:header]: lsn, txId, ts_ms,"
                                 + " schema, table, snapshot and any other field that the connector adds. They are only"
