@@ -1,6 +1,7 @@
 package io.effectivelyonce.outbox.config;
 
 import io.effectivelyonce.core.config.OptionGroup;
+import io.effectivelyonce.core.config.ParsingValidator;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 
@@ -70,7 +71,9 @@ public final class BehaviorOptions {
                         QUARANTINE_TOPIC,
                         ConfigDef.Type.STRING,
                         null,
-                        new QuarantineTopicValidator(),
+                        new CrossOptionValidator(
+                                ParsingValidator.of("a valid topic name", BehaviorOptions::requireTopic),
+                                Conflicts::ofQuarantineTopic),
                         Importance.MEDIUM,
                         "Topic for invalid rows. A record has the key and the payload that the event would have had,"
                                 + " as far as they can be read, and the reason in headers named outbox.fault.*.")
@@ -103,5 +106,11 @@ public final class BehaviorOptions {
                         "What happens to a change of a table that " + OutboxOptions.TABLES
                                 + " doesn't name, including its flattened rows and tombstones."
                                 + " pass: it is sent unchanged. drop: it is left out. fail: the task stops.");
+    }
+
+    private static void requireTopic(String name) {
+        TopicNameValidator.flawOf(name).ifPresent(flaw -> {
+            throw new IllegalArgumentException("is " + flaw);
+        });
     }
 }

@@ -2,6 +2,7 @@ package io.effectivelyonce.outbox.config;
 
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 
@@ -10,9 +11,37 @@ import org.apache.kafka.common.config.ConfigException;
  * reports their exceptions under the recommender's key. So a conflict appears in the response of the REST validation, and not only when the
  * task fails.
  */
-public abstract class CrossOptionValidator implements ConfigDef.Validator, ConfigDef.Recommender {
-    /** Throws a {@link org.apache.kafka.common.config.ConfigException} if the options can't be combined. */
-    public abstract void check(String key, Map<String, ?> parsed);
+public class CrossOptionValidator implements ConfigDef.Validator, ConfigDef.Recommender {
+
+    private final String description;
+    private final ConfigDef.Validator form;
+    private final BiConsumer<String, Map<String, ?>> rule;
+
+    /**
+     * @param form checks a value on its own, if there is one
+     * @param rule gets the key and all parsed options
+     */
+    CrossOptionValidator(String description, ConfigDef.Validator form, BiConsumer<String, Map<String, ?>> rule) {
+        this.description = description;
+        this.form = form;
+        this.rule = rule;
+    }
+
+    CrossOptionValidator(ConfigDef.Validator form, BiConsumer<String, Map<String, ?>> rule) {
+        this(form.toString(), form, rule);
+    }
+
+    @Override
+    public void ensureValid(String key, Object value) {
+        if (value != null) {
+            form.ensureValid(key, value);
+        }
+    }
+
+    /** Throws a {@link ConfigException} if the options can't be combined. */
+    public void check(String key, Map<String, ?> parsed) {
+        rule.accept(key, parsed);
+    }
 
     @Override
     public List<Object> validValues(String key, Map<String, Object> parsed) {
@@ -35,5 +64,10 @@ public abstract class CrossOptionValidator implements ConfigDef.Validator, Confi
     @Override
     public boolean visible(String key, Map<String, Object> parsed) {
         return true;
+    }
+
+    @Override
+    public String toString() {
+        return description;
     }
 }

@@ -26,11 +26,9 @@ public final class HeaderNameValidator extends CrossOptionValidator {
             OutboxOptions.CLOUDEVENTS_SOURCE,
             OutboxOptions.TRACE_CONTEXT);
 
-    private final ConfigDef.Validator form;
-
     /** @param form checks the option's value on its own */
     HeaderNameValidator(ConfigDef.Validator form) {
-        this.form = form;
+        super("names that no other header of the event has", form, HeaderNameValidator::refuseTaken);
     }
 
     /** A validator for an option whose value is a header's name. */
@@ -43,13 +41,7 @@ public final class HeaderNameValidator extends CrossOptionValidator {
         });
     }
 
-    @Override
-    public void ensureValid(String key, Object value) {
-        form.ensureValid(key, value);
-    }
-
-    @Override
-    public void check(String key, Map<String, ?> parsed) {
+    private static void refuseTaken(String key, Map<String, ?> parsed) {
         Set<String> taken = new HashSet<>(Set.of(EventHeaders.ID));
         ALL.stream().filter(other -> !other.equals(key)).forEach(other -> taken.addAll(headers(other, parsed)));
         for (String name : headers(key, parsed)) {
@@ -96,10 +88,5 @@ public final class HeaderNameValidator extends CrossOptionValidator {
                 .filter(placement -> placement.place() == ColumnPlacement.Place.HEADER)
                 .map(ColumnPlacement::alias)
                 .toList();
-    }
-
-    @Override
-    public String toString() {
-        return "names that no other header of the event has";
     }
 }

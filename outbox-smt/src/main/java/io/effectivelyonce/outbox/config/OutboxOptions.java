@@ -5,6 +5,7 @@ import io.effectivelyonce.outbox.json.FieldNameAdjuster;
 import io.effectivelyonce.outbox.json.JsonExpansion;
 import io.effectivelyonce.outbox.json.JsonSchemaBuilder;
 import io.effectivelyonce.outbox.json.JsonShape;
+import io.effectivelyonce.outbox.row.ColumnPlacement;
 import io.effectivelyonce.outbox.row.MissingColumnBehavior;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.config.ConfigDef;
@@ -134,7 +135,7 @@ public final class OutboxOptions {
                         PLACEMENT,
                         ConfigDef.Type.LIST,
                         null,
-                        new PlacementValidator(),
+                        new CrossOptionValidator(ColumnPlacement.VALIDATOR, Conflicts::ofPlacement),
                         Importance.HIGH,
                         "Additional columns, as a list of column:placement[:alias], where placement is header,"
                                 + " envelope (a field next to the payload) or partition.")
@@ -219,7 +220,8 @@ public final class OutboxOptions {
                         ROUTE_REPLACEMENT,
                         ConfigDef.Type.STRING,
                         "outbox.event.${routedByValue}",
-                        new TopicReplacementValidator(),
+                        new CrossOptionValidator(
+                                "groups that " + ROUTE_REGEX + " has", (key, any) -> {}, Conflicts::ofTopicReplacement),
                         Importance.HIGH,
                         "The topic, with the groups of the regular expression as $1 or ${name}.")
                 .flag(
@@ -238,7 +240,7 @@ public final class OutboxOptions {
                         PARTITION_COUNT,
                         ConfigDef.Type.INT,
                         null,
-                        new PartitionCountValidator(),
+                        new CrossOptionValidator(ConfigDef.Range.atLeast(1), Conflicts::ofPartitionCount),
                         Importance.LOW,
                         "The number of partitions of the events' topics, which must be the same for all of them."
                                 + " Changing it moves aggregates to other partitions. If a column contains the"
