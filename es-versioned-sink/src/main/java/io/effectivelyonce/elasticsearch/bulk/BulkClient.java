@@ -154,7 +154,7 @@ final class BulkClient {
         if (status == 200) {
             return accepted(response, operations);
         }
-        String reason = response.node() + ": status " + status + ", " + BulkResponse.errorType(response.body());
+        String reason = response.node() + ": " + response;
         return switch (status) {
             case 408, 504 -> new BulkReply.Unavailable(reason, Load.TIMED_OUT);
             case 429 -> new BulkReply.Unavailable(reason, Load.TOO_BUSY);

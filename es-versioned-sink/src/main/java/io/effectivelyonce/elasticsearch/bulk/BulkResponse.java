@@ -72,24 +72,6 @@ final class BulkResponse {
         }
     }
 
-    /** The type of the error if a whole request was refused; "no error type" if there is none. */
-    static String errorType(InputStream body) {
-        try (JsonParser json = JSON.createParser(body)) {
-            require(json.nextToken() == JsonToken.START_OBJECT);
-            while (json.nextToken() == JsonToken.FIELD_NAME) {
-                String field = json.currentName();
-                json.nextToken();
-                if (field.equals("error") && json.currentToken() == JsonToken.START_OBJECT) {
-                    return error(json)[0];
-                }
-                json.skipChildren();
-            }
-        } catch (IOException e) {
-            return "no error type"; // for instance an error page of a proxy
-        }
-        return "no error type";
-    }
-
     private static int count(JsonParser json) throws IOException {
         int count = 0;
         while (json.nextToken() == JsonToken.START_OBJECT) {

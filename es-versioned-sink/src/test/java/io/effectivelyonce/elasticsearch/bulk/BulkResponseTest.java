@@ -53,16 +53,6 @@ class BulkResponseTest {
     }
 
     @Test
-    void theTypeOfAnErrorIsReadWithoutItsReason() {
-        assertThat(BulkResponse.errorType(stream(
-                        "{\"error\":{\"root_cause\":[],\"type\":\"x_exception\",\"reason\":\"r\"},\"status\":400}")))
-                .isEqualTo("x_exception");
-        assertThat(BulkResponse.errorType(stream("<html>"))).isEqualTo("no error type");
-        assertThat(BulkResponse.errorType(stream(""))).isEqualTo("no error type");
-        assertThat(BulkResponse.errorType(stream("{\"error\":\"no handler\"}"))).isEqualTo("no error type");
-    }
-
-    @Test
     void anErrorMayQuoteADocumentOfAnySize() throws IOException {
         String quote = "x".repeat(21_000_000);
         assertThat(BulkResponse.items(
