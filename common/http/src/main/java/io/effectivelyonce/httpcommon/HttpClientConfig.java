@@ -41,12 +41,12 @@ public final class HttpClientConfig {
      * @param customHeaders headers for every request, by name; headers with credentials take precedence
      * @throws InvalidOptionException if an option can't be used; it names the option
      */
-    public HttpClientConfig(HttpSettings settings, Map<String, String> customHeaders) throws InvalidOptionException {
+    public HttpClientConfig(HttpSettings settings, Map<String, String> customHeaders) {
         this.customHeaders = Map.copyOf(customHeaders);
         use(settings);
     }
 
-    private void use(HttpSettings newSettings) throws InvalidOptionException {
+    private void use(HttpSettings newSettings) {
         WatchedFiles watched = new WatchedFiles(
                 Stream.of(HttpSetting.TRUST_STORE, HttpSetting.KEY_STORE)
                         .filter(newSettings::isSet)
@@ -109,7 +109,7 @@ public final class HttpClientConfig {
             usable = true;
         } catch (InvalidOptionException e) {
             if (usable) {
-                LOG.warn("{} {}. The task continues with the previous settings.", e.option(), e.getMessage());
+                LOG.warn("{}. The task continues with the previous settings.", e.getMessage());
             }
             usable = false;
         }

@@ -39,13 +39,15 @@ public final class HttpSettingsValidator {
         return validator.problems;
     }
 
-    /** The problems of certificates and keys, including those in files. Only for settings without other problems. */
-    public static Map<String, String> fileProblems(HttpSettings settings) {
+    /** The problems of certificates and keys, including those in files, if an address needs them. Only for settings without other problems. */
+    public static Map<String, String> fileProblems(HttpSettings settings, List<String> urls) {
         try {
-            TlsContext.of(settings);
+            if (urls.stream().anyMatch(HttpSettingsValidator::isHttps) && settings.areValidForTls()) {
+                TlsContext.of(settings);
+            }
             return Map.of();
         } catch (InvalidOptionException e) {
-            return Map.of(e.option(), e.getMessage());
+            return e.byOption();
         }
     }
 

@@ -24,7 +24,7 @@ final class KeyStoreLoader {
     }
 
     /** The trusted certificates; empty if those of the JVM are trusted. */
-    Optional<KeyStore> trusted() throws InvalidOptionException {
+    Optional<KeyStore> trusted() {
         String pem = settings.text(HttpSetting.TRUSTED_CERTIFICATES);
         String file = settings.text(HttpSetting.TRUST_STORE);
         if (!pem.isEmpty()) {
@@ -41,7 +41,7 @@ final class KeyStoreLoader {
     }
 
     /** The client's key, if it has one. */
-    Optional<Keys> own() throws InvalidOptionException {
+    Optional<Keys> own() {
         String keyPassword = settings.text(HttpSetting.KEY_PASSWORD);
         String key = settings.text(HttpSetting.PRIVATE_KEY);
         if (!key.isEmpty()) {
@@ -67,8 +67,7 @@ final class KeyStoreLoader {
         return type.equalsIgnoreCase("PEM");
     }
 
-    private KeyStore store(HttpSetting setting, String file, String type, String password)
-            throws InvalidOptionException {
+    private KeyStore store(HttpSetting setting, String file, String type, String password) {
         try (InputStream in = Files.newInputStream(Path.of(file))) {
             KeyStore store = KeyStore.getInstance(type);
             store.load(in, password.isEmpty() ? null : password.toCharArray());
@@ -82,7 +81,7 @@ final class KeyStoreLoader {
         }
     }
 
-    private KeyStore certificates(HttpSetting setting, String pem) throws InvalidOptionException {
+    private KeyStore certificates(HttpSetting setting, String pem) {
         try {
             List<Certificate> certificates = new PemReader(pem).certificates();
             if (certificates.isEmpty()) {
@@ -98,7 +97,7 @@ final class KeyStoreLoader {
         }
     }
 
-    private Keys key(HttpSetting setting, String key, String chain, String password) throws InvalidOptionException {
+    private Keys key(HttpSetting setting, String key, String chain, String password) {
         try {
             PemReader certificates = new PemReader(chain);
             if (certificates.certificates().isEmpty()) {
@@ -126,7 +125,7 @@ final class KeyStoreLoader {
         return store;
     }
 
-    private String text(HttpSetting setting, String file) throws InvalidOptionException {
+    private String text(HttpSetting setting, String file) {
         try {
             return TextFile.read(Files.readAllBytes(Path.of(file)));
         } catch (IOException e) {

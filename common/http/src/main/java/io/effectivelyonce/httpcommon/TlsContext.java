@@ -18,10 +18,10 @@ import javax.net.ssl.X509ExtendedTrustManager;
 record TlsContext(SSLContext context, SSLParameters parameters) {
 
     /** Reads the files that the settings name. */
-    static TlsContext of(HttpSettings settings) throws InvalidOptionException {
+    static TlsContext of(HttpSettings settings) {
         KeyStoreLoader stores = new KeyStoreLoader(settings);
         X509ExtendedTrustManager trust = trust(settings, stores);
-        
+
         Optional<KeyStoreLoader.Keys> own = stores.own();
         try {
             SSLContext context = SSLContext.getInstance("TLS");
@@ -35,8 +35,7 @@ record TlsContext(SSLContext context, SSLParameters parameters) {
         }
     }
 
-    private static X509ExtendedTrustManager trust(HttpSettings settings, KeyStoreLoader stores)
-            throws InvalidOptionException {
+    private static X509ExtendedTrustManager trust(HttpSettings settings, KeyStoreLoader stores) {
         if (settings.isSet(HttpSetting.FINGERPRINT)) {
             return new FingerprintTrustManager(
                     FingerprintTrustManager.parse(settings.text(HttpSetting.FINGERPRINT)),
@@ -77,7 +76,7 @@ record TlsContext(SSLContext context, SSLParameters parameters) {
         return factory.getKeyManagers();
     }
 
-    private static SSLParameters parameters(HttpSettings settings, SSLContext context) throws InvalidOptionException {
+    private static SSLParameters parameters(HttpSettings settings, SSLContext context) {
         SSLParameters parameters = context.getDefaultSSLParameters();
         parameters.setEndpointIdentificationAlgorithm(settings.isSet(HttpSetting.HOST_CHECK) ? "HTTPS" : "");
         choice(
@@ -93,8 +92,7 @@ record TlsContext(SSLContext context, SSLParameters parameters) {
         return parameters;
     }
 
-    private static Optional<String[]> choice(HttpSettings settings, HttpSetting setting, String[] supported)
-            throws InvalidOptionException {
+    private static Optional<String[]> choice(HttpSettings settings, HttpSetting setting, String[] supported) {
         List<String> chosen = settings.list(setting);
         if (!List.of(supported).containsAll(chosen)) {
             throw settings.invalid(

@@ -353,6 +353,6 @@ class TlsContextTest {
         assertThatThrownBy(() -> result(Map.of("trust.store", "/not/there")))
                 .isInstanceOfSatisfying(
                         InvalidOptionException.class,
-                        invalid -> assertThat(invalid.option()).isEqualTo("trust.store"));
+                        invalid -> assertThat(invalid.byOption()).containsOnlyKeys("trust.store"));
     }
 }

@@ -1,6 +1,5 @@
 package io.effectivelyonce.elasticsearch.client;
 
-import io.effectivelyonce.httpcommon.InvalidOptionException;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -30,7 +29,7 @@ final class AwsCredentialsSource {
     private final AwsCredentialsProvider provider;
 
     /** Sends no request yet. */
-    AwsCredentialsSource(AbstractConfig values) throws InvalidOptionException {
+    AwsCredentialsSource(AbstractConfig values) {
         AwsCredentialsProvider chosen =
                 switch (values.getString(AwsOptions.PROVIDER).toLowerCase(Locale.ROOT)) {
                     case AwsOptions.WEB_IDENTITY ->

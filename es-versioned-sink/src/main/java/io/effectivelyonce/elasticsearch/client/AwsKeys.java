@@ -34,7 +34,7 @@ final class AwsKeys implements AwsCredentialsProvider {
     }
 
     /** The key in the options, in the configured file, in the worker's environment, or in its default file. */
-    static AwsCredentialsProvider of(AbstractConfig values) throws InvalidOptionException {
+    static AwsCredentialsProvider of(AbstractConfig values) {
         String id = values.getString(AwsOptions.ACCESS_KEY_ID);
         String secret = values.getPassword(AwsOptions.SECRET_ACCESS_KEY).value();
         if (!id.isEmpty() && !secret.isEmpty()) {
@@ -51,7 +51,7 @@ final class AwsKeys implements AwsCredentialsProvider {
                         + "], on every worker");
     }
 
-    private static AwsCredentialsProvider ofWorker() throws InvalidOptionException {
+    private static AwsCredentialsProvider ofWorker() {
         try {
             return StaticCredentialsProvider.create(
                     EnvironmentVariableCredentialsProvider.create().resolveCredentials());
@@ -65,7 +65,7 @@ final class AwsKeys implements AwsCredentialsProvider {
         }
     }
 
-    private AwsKeys required(String option, String problem) throws InvalidOptionException {
+    private AwsKeys required(String option, String problem) {
         last = read().orElseThrow(() -> new InvalidOptionException(option, problem));
         return this;
     }

@@ -172,7 +172,7 @@ public final class AwsOptions {
         try {
             AwsKeys.of(parse(props));
         } catch (InvalidOptionException e) {
-            problems.put(e.option(), e.getMessage());
+            problems.putAll(e.byOption());
         } catch (ConfigException e) {
             return; // reported by the definition of the option
         }

@@ -2,7 +2,6 @@ package io.effectivelyonce.elasticsearch.client;
 
 import io.effectivelyonce.httpcommon.CustomHeaders;
 import io.effectivelyonce.httpcommon.HttpClientConfig;
-import io.effectivelyonce.httpcommon.InvalidOptionException;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.util.List;
@@ -29,16 +28,12 @@ public final class ConnectionConfig {
      */
     public static ConnectionConfig of(AbstractConfig values) {
         Map<String, String> props = values.originalsStrings();
-        try {
-            return new ConnectionConfig(
-                    new HttpClientConfig(
-                            SecurityOptions.settings(props), CustomHeaders.in(props, SecurityOptions.HEADER_PREFIX)),
-                    values.getString(AwsOptions.REGION).isEmpty()
-                            ? Optional.empty()
-                            : Optional.of(new RequestSigner(props)));
-        } catch (InvalidOptionException e) {
-            throw new ConfigException(e.option() + ": " + e.getMessage());
-        }
+        return new ConnectionConfig(
+                new HttpClientConfig(
+                        SecurityOptions.settings(props), CustomHeaders.in(props, SecurityOptions.HEADER_PREFIX)),
+                values.getString(AwsOptions.REGION).isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(new RequestSigner(props)));
     }
 
     /**

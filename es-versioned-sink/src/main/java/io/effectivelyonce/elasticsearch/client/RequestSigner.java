@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.apache.kafka.common.config.AbstractConfig;
-import org.apache.kafka.common.config.ConfigException;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.http.SdkHttpMethod;
 import software.amazon.awssdk.http.SdkHttpRequest;
@@ -25,7 +24,7 @@ final class RequestSigner {
     private volatile AwsCredentialsSource credentials;
 
     /** @throws InvalidOptionException if there is no key to sign with */
-    RequestSigner(Map<String, String> props) throws InvalidOptionException {
+    RequestSigner(Map<String, String> props) {
         values = AwsOptions.parse(props);
         credentials = new AwsCredentialsSource(values);
     }
@@ -75,13 +74,9 @@ final class RequestSigner {
         if (next.values().equals(values.values())) {
             return credentials;
         }
-        try {
-            AwsCredentialsSource source = new AwsCredentialsSource(next);
-            values = next;
-            return source;
-        } catch (InvalidOptionException e) {
-            throw new ConfigException(e.option() + ": " + e.getMessage());
-        }
+        AwsCredentialsSource source = new AwsCredentialsSource(next);
+        values = next;
+        return source;
     }
 
     void close() {

@@ -7,7 +7,6 @@ import io.effectivelyonce.httpcommon.HttpSettingsValidator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.apache.kafka.common.config.ConfigDef;
 
 /** Checks combinations of options for credentials, headers, TLS and proxies. */
 public final class SecurityValidator {
@@ -32,8 +31,8 @@ public final class SecurityValidator {
                     "is SSL, and an address in " + urlOption
                             + " doesn't begin with https:; requests wouldn't be encrypted");
         }
-        if (problems.isEmpty() && urls.stream().anyMatch(HttpSettingsValidator::isHttps) && isEachOptionValid(props)) {
-            problems.putAll(HttpSettingsValidator.fileProblems(settings));
+        if (problems.isEmpty()) {
+            problems.putAll(HttpSettingsValidator.fileProblems(settings, urls));
         }
         return problems;
     }
@@ -42,12 +41,5 @@ public final class SecurityValidator {
         return settings.isSet(HttpSetting.USERNAME)
                 || settings.isSet(HttpSetting.API_KEY)
                 || settings.isSet(HttpSetting.BEARER_TOKEN);
-    }
-
-    private static boolean isEachOptionValid(Map<String, String> props) {
-        ConfigDef definitions = new ConfigDef();
-        SecurityOptions.addTo(definitions);
-        return definitions.validate(props).stream()
-                .allMatch(value -> value.errorMessages().isEmpty());
     }
 }

@@ -32,12 +32,4 @@ final class ClientOptions {
     static HttpSettings settings(Map<String, String> props) {
         return new HttpSettings(NAMES, props);
     }
-
-    /** Whether each option is valid on its own. */
-    static boolean areValid(Map<String, String> props) {
-        ConfigDef definitions = new ConfigDef();
-        define(definitions);
-        return definitions.validate(props).stream()
-                .allMatch(value -> value.errorMessages().isEmpty());
-    }
 }

@@ -186,10 +186,8 @@ public final class ConfigValidator {
         HttpSettings settings = ClientOptions.settings(props);
         List<String> urls = List.of(text(RequestOptions.URL), text(CredentialOptions.TOKEN_URL));
         HttpSettingsValidator.problems(settings, RequestOptions.URL, urls).forEach(problems::putIfAbsent);
-        if (problems.isEmpty()
-                && urls.stream().anyMatch(HttpSettingsValidator::isHttps)
-                && ClientOptions.areValid(props)) {
-            problems.putAll(HttpSettingsValidator.fileProblems(settings));
+        if (problems.isEmpty()) {
+            problems.putAll(HttpSettingsValidator.fileProblems(settings, urls));
         }
     }
 

@@ -1,14 +1,13 @@
 package io.effectivelyonce.http.config;
 
-import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.core.RetryConfig;
+import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.http.auth.CredentialsConfig;
 import io.effectivelyonce.http.config.RequestConfig.BodyFormat;
 import io.effectivelyonce.http.config.RequestConfig.NullValues;
 import io.effectivelyonce.http.template.UrlTemplate;
 import io.effectivelyonce.httpcommon.HttpClientConfig;
 import io.effectivelyonce.httpcommon.HttpSettings;
-import io.effectivelyonce.httpcommon.InvalidOptionException;
 import io.effectivelyonce.httpcommon.StatusCodes;
 import io.effectivelyonce.sink.Limits;
 import io.effectivelyonce.sink.RecordException.Reaction;
@@ -198,11 +197,7 @@ public final class HttpSinkConfig {
      * @throws ConfigException naming the option that can't be used
      */
     public HttpClientConfig client() {
-        try {
-            return new HttpClientConfig(clientSettings(), Map.of());
-        } catch (InvalidOptionException e) {
-            throw new ConfigException(e.option() + ": " + e.getMessage());
-        }
+        return new HttpClientConfig(clientSettings(), Map.of());
     }
 
     /** The same options as configured, before the files are read. */
@@ -211,9 +206,8 @@ public final class HttpSinkConfig {
     }
 
     private String upper(String option) {
-return values.getString(option).toUpperCase(Locale.ROOT);
-}
-
+        return values.getString(option).toUpperCase(Locale.ROOT);
+    }
 
     public RetryConfig retry() {
         return RetryConfig.of(values);
