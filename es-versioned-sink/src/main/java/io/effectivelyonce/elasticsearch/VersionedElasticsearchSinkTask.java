@@ -35,7 +35,7 @@ public final class VersionedElasticsearchSinkTask extends AbstractSinkTask<BulkO
                 new IndexRegistry(transport, config.indexRules(), connection.credentialsKey(), config.compactMaps());
         RecordConverter<BulkOperation> converter = new DocumentConverter(config, indices);
         ElasticsearchSinkWriter writer =
-                ElasticsearchSinkWriter.start(transport, indices, config, tolerance, new BulkMetrics(metrics));
+                new ElasticsearchSinkWriter(transport, indices, config, tolerance, new BulkMetrics(metrics));
         return new Parts<>(converter, writer, config.limits());
     }
 

@@ -45,7 +45,7 @@ public final class IdempotentHttpSinkTask extends AbstractSinkTask<DeliveryReque
         ReceiverConfig receiver = config.receiver();
         tokens = new HttpSender(client, TOKEN_TIMEOUT, TOKEN_TIMEOUT);
         credentials = ConfiguredCredentials.of(config.credentials(), tokens);
-        HttpSinkWriter writer = HttpSinkWriter.start(
+        HttpSinkWriter writer = new HttpSinkWriter(
                 config,
                 new HttpSender(client, receiver.connectTimeout(), receiver.requestTimeout()),
                 credentials,

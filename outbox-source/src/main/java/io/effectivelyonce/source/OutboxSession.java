@@ -1,5 +1,6 @@
 package io.effectivelyonce.source;
 
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.source.config.SourceConfig;
 import io.effectivelyonce.source.table.Advice;
 import io.effectivelyonce.source.table.Dialect;
@@ -155,10 +156,6 @@ final class OutboxSession implements AutoCloseable {
 
     @Override
     public void close() {
-        try {
-            connection.close();
-        } catch (SQLException e) {
-            // the server undoes an open transaction when it notices
-        }
+        Sql.closeQuietly(connection);
     }
 }

@@ -1,6 +1,7 @@
 package io.effectivelyonce.jdbc.config;
 
 import io.effectivelyonce.core.config.Misspellings;
+import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.jdbc.event.EventTimeExtractor;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,7 +25,7 @@ public final class ConfigValidator {
         if (config.containsKey(StatementOptions.STATEMENTS)) {
             validator.unknownKeysOfStatements();
         }
-        validator.problems.putAll(DriverPropertyValidator.problems(config));
+        validator.problems.putAll(DatabaseOptions.problems(config, JdbcSinkOptions.driverProperties(config)));
         validator.problems.putAll(TableModeValidator.problems(config));
         validator.ids();
         validator.retention();

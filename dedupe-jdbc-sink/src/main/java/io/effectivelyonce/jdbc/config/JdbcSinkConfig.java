@@ -1,7 +1,7 @@
 package io.effectivelyonce.jdbc.config;
 
-import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.core.RetryConfig;
+import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.database.TableName;
@@ -84,7 +84,7 @@ public record JdbcSinkConfig(
         return new JdbcSinkConfig(
                 DatabaseOptions.connection(
                         options,
-                        DriverPropertyValidator.driverProperties(config),
+                        JdbcSinkOptions.driverProperties(config),
                         applicationName(consumer, config.getOrDefault("name", consumer))),
                 options.getString(ConnectionOptions.TIME_ZONE),
                 claims(options, consumer, type),
@@ -143,7 +143,8 @@ public record JdbcSinkConfig(
     }
 
     private static Optional<RetentionConfig> retention(AbstractConfig options) {
-        RetentionConfig.Layout layout = ChoiceValidator.parse(RetentionConfig.Layout.class, options, RetentionOptions.LAYOUT);
+        RetentionConfig.Layout layout =
+                ChoiceValidator.parse(RetentionConfig.Layout.class, options, RetentionOptions.LAYOUT);
         long keep = options.getLong(RetentionOptions.KEEP);
         return layout == RetentionConfig.Layout.PLAIN && keep < 0
                 ? Optional.empty()

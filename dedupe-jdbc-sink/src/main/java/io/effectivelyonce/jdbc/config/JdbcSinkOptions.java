@@ -71,4 +71,10 @@ public final class JdbcSinkOptions extends SinkOptions {
     protected Set<String> reservedWords() {
         return Set.of("dedupe", "event", "behavior", "offsets", "guard", "batch", "retry", "linger");
     }
+
+    /** The properties that are passed to the driver in addition to URL, user and password. */
+    static Map<String, String> driverProperties(Map<String, String> config) {
+        return DatabaseOptions.driverProperties(
+                config, key -> INSTANCE.keys().contains(key) || OtherSinkKeys.TABLE.knows(key));
+    }
 }

@@ -38,7 +38,8 @@ public final class ElasticsearchSinkWriter extends QueuedSinkWriter<BulkOperatio
     private final InFlightRequests inFlight = new InFlightRequests();
     private final List<TaskThread> threads;
 
-    private ElasticsearchSinkWriter(
+    /** Starts the workers. The server isn't contacted before there is a record. */
+    public ElasticsearchSinkWriter(
             HttpTransport transport,
             IndexRegistry indices,
             ElasticsearchSinkConfig config,
@@ -84,18 +85,7 @@ public final class ElasticsearchSinkWriter extends QueuedSinkWriter<BulkOperatio
                                 limit)::run,
                         this::fail))
                 .toList();
-    }
-
-    /** Starts the workers. The server isn't contacted before there is a record. */
-    public static ElasticsearchSinkWriter start(
-            HttpTransport transport,
-            IndexRegistry indices,
-            ElasticsearchSinkConfig config,
-            ErrorTolerance tolerance,
-            BulkMetrics metrics) {
-        ElasticsearchSinkWriter writer = new ElasticsearchSinkWriter(transport, indices, config, tolerance, metrics);
-        writer.threads.forEach(TaskThread::start);
-        return writer;
+        threads.forEach(TaskThread::start);
     }
 
     /** Stops all workers, and with them the task. */

@@ -14,6 +14,7 @@ import io.effectivelyonce.sink.selector.IdText;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import io.effectivelyonce.sink.selector.Selector;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.ToLongFunction;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.slf4j.Logger;
@@ -36,7 +37,8 @@ public final class DocumentConverter implements RecordConverter<BulkOperation> {
     private final DocumentIdExtractor id;
     private final ToLongFunction<SinkRecord> version;
     private final NullValues onNull;
-    private final DeleteCondition deleteWhen;
+    private final Optional<Selector> deleteWhenFrom;
+    private final Set<String> deleteWhenIn;
     private final Optional<Selector> routingFrom;
     private final BulkOperationSerializer writer;
     private final boolean comparesOffsets;
@@ -52,9 +54,8 @@ public final class DocumentConverter implements RecordConverter<BulkOperation> {
                 ? record -> VERSION_OF_CREATED
                 : new VersionExtractor(config.versionFrom(), config.onMissingVersion())::of;
         this.onNull = config.onNull();
-        this.deleteWhen = config.deleteWhenFrom()
-                .map(from -> new DeleteCondition(from, config.deleteWhenIn()))
-                .orElse(DeleteCondition.never());
+        this.deleteWhenFrom = config.deleteWhenFrom();
+        this.deleteWhenIn = config.deleteWhenIn();
         this.routingFrom = config.routingFrom();
 
         this.writer = new BulkOperationSerializer(
@@ -69,7 +70,10 @@ public final class DocumentConverter implements RecordConverter<BulkOperation> {
     @Override
     public Conversion<BulkOperation> convert(SinkRecord record) {
         marks.ifPresent(offsets -> offsets.read(record));
-        boolean delete = deleteWhen.holds(record);
+        boolean delete = deleteWhenFrom
+                .map(from -> from.select(record).value())
+                .filter(type -> deleteWhenIn.contains(type.toString()))
+                .isPresent();
         if (record.value() == null && !delete) {
             if (onNull != NullValues.DELETE) {
                 return nullValue();

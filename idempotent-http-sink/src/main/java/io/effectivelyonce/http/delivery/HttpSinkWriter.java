@@ -34,7 +34,13 @@ public final class HttpSinkWriter extends QueuedSinkWriter<DeliveryRequest> {
     private final RequestLog log;
     private final ReceiverClient client;
 
-    private HttpSinkWriter(
+    /**
+     * Starts the threads, without contacting the receiver or the database.
+     *
+     * @param http sends to the receiver; closed with the writer
+     * @param database the connection to the delivery table, if there is one
+     */
+    public HttpSinkWriter(
             HttpSinkConfig config,
             HttpSender http,
             RequestCredentials credentials,
@@ -53,22 +59,6 @@ public final class HttpSinkWriter extends QueuedSinkWriter<DeliveryRequest> {
         this.deliveries = new Deliveries(
                 config, log, new RequestSender(config, client, metrics), outcomes, metrics, System::nanoTime);
         thread.start(name + "-delivery", deliveries, outcomes);
-    }
-
-    /**
-     * Starts the threads, without contacting the receiver or the database.
-     *
-     * @param http sends to the receiver; closed with the writer
-     * @param database the connection to the delivery table, if there is one
-     */
-    public static HttpSinkWriter start(
-            HttpSinkConfig config,
-            HttpSender http,
-            RequestCredentials credentials,
-            Optional<RefreshableConnectionConfig> database,
-            ErrorTolerance tolerance,
-            DeliveryMetrics metrics) {
-        return new HttpSinkWriter(config, http, credentials, database, tolerance, metrics);
     }
 
     @Override
