@@ -58,11 +58,6 @@ public final class OutboxInspector implements AutoCloseable {
         return new OutboxInspector(SourceConfig.of(props));
     }
 
-    /** Whether published rows stay in the table, at least for a while. */
-    public boolean keepsRows() {
-        return !config.deletesAtOnce();
-    }
-
     public Optional<RouterOptions> router() {
         return config.router();
     }

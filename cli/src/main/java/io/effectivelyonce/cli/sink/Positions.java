@@ -45,10 +45,6 @@ public record Positions(Map<TopicPartition, Long> committed, String reset, boole
         return running ? Position.STARTING : Position.NO_OFFSET;
     }
 
-    public boolean isCommitted(TopicPartition partition) {
-        return committed.containsKey(partition);
-    }
-
     /** Whether a task that starts now takes its offset from {@code auto.offset.reset}, given all that the partition has. */
     public boolean resets(OffsetRange all) {
         Long commit = committed.get(all.partition());

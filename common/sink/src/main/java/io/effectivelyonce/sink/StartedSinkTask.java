@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -278,8 +279,12 @@ public final class StartedSinkTask<E> {
      * restart would reach the same record and drop them again.
      */
     private void drainEarlierWork() {
-        long until = writer.scheduler().nanoTime() + limits.close().toNanos();
-        while (tracker.hasMorePendingThan(stoppedAt) && writer.failure().isEmpty()) {
+        processResultsWhile(() -> tracker.hasMorePendingThan(stoppedAt), limits.close());
+    }
+
+    private void processResultsWhile(BooleanSupplier needed, Duration atMost) {
+        long until = writer.scheduler().nanoTime() + atMost.toNanos();
+        while (needed.getAsBoolean() && writer.failure().isEmpty()) {
             long left = until - writer.scheduler().nanoTime();
             if (left <= 0 || !awaitResults(Duration.ofNanos(left))) {
                 return;
@@ -296,16 +301,7 @@ public final class StartedSinkTask<E> {
      * Waits briefly while the task is full, and then pauses or resumes its partitions, including new ones, which Connect assigns unpaused.
      */
     private void waitForRoom() {
-        long until = writer.scheduler().nanoTime() + limits.put().toNanos();
-        while (Backpressure.isFull(tracker, limits, writer)
-                && failure.isEmpty()
-                && writer.failure().isEmpty()) {
-            long left = until - writer.scheduler().nanoTime();
-            if (left <= 0 || !awaitResults(Duration.ofNanos(left))) {
-                break;
-            }
-            processResults();
-        }
+        processResultsWhile(() -> Backpressure.isFull(tracker, limits, writer) && failure.isEmpty(), limits.put());
         backpressure.apply(tracker, limits, writer);
     }
 

@@ -21,10 +21,6 @@ public record ReadRows(List<String> columns, List<Id> ids) {
      */
     public record Id(List<String> key, String digest, String version) {}
 
-    public boolean isEmpty() {
-        return ids.isEmpty();
-    }
-
     public boolean hasDigests() {
         return !columns.isEmpty();
     }

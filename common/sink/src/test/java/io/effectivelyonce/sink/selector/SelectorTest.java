@@ -79,9 +79,7 @@ class SelectorTest {
             })
     void anErrorContainsThePosition(String text, int position, String problem) {
         assertThatThrownBy(() -> Selector.parse(text))
-                .isInstanceOfSatisfying(
-                        SelectorSyntaxException.class,
-                        e -> assertThat(e.position()).isEqualTo(position))
+                .isInstanceOf(SelectorSyntaxException.class)
                 .hasMessageContaining("'" + text + "'")
                 .hasMessageContaining("position " + (position + 1))
                 .hasMessageContaining(problem);
