@@ -1,6 +1,5 @@
 package io.effectivelyonce.http;
 
-import io.effectivelyonce.http.table.DeliveryTable;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseError;
 import io.effectivelyonce.database.DatabaseException;
@@ -9,6 +8,7 @@ import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.database.SqlStateHints;
 import io.effectivelyonce.http.config.DeliveryOptions;
 import io.effectivelyonce.http.config.DeliveryTableConfig;
+import io.effectivelyonce.http.table.DeliveryTable;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;

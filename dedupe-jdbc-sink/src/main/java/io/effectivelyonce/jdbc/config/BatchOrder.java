@@ -1,6 +1,5 @@
 package io.effectivelyonce.jdbc.config;
 
-
 /** The order in which the statements of a transaction are executed. */
 public enum BatchOrder {
     /** Event by event. Only adjacent executions of the same statement are sorted, if a sort key is configured. */

@@ -10,7 +10,6 @@ import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.sharing.TransactionPerEvent;
 import io.effectivelyonce.sink.selector.Selector;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -123,19 +122,13 @@ public final class TableModeOptions {
                 Importance.MEDIUM,
                 "always: names of tables and columns keep their case. never: they are converted to lower case, as PostgreSQL does"
                         + " with unquoted names.");
-        group.add(
+        group.flag(
                 AUTO_CREATE,
-                ConfigDef.Type.BOOLEAN,
-                false,
-                null,
                 Importance.MEDIUM,
                 "Whether a missing table is created from the schema of the first record: key columns not null, all others"
                         + " nullable. This runs in a separate transaction, and is safe with many tasks.");
-        group.add(
+        group.flag(
                 AUTO_EVOLVE,
-                ConfigDef.Type.BOOLEAN,
-                false,
-                null,
                 Importance.MEDIUM,
                 "Whether missing columns are added: for fields, the version and soft deletes. A column that follows another table"
                         + " is widened if it would change or refuse a value. Columns are never dropped.");
@@ -157,11 +150,8 @@ public final class TableModeOptions {
                 Importance.MEDIUM,
                 "What happens to an update that finds no row. reject: the record is invalid. fail: the task stops at it."
                         + " ignore: it is skipped and counted as applied, as other sinks do.");
-        group.add(
+        group.flag(
                 DELETE_ENABLED,
-                ConfigDef.Type.BOOLEAN,
-                false,
-                null,
                 Importance.MEDIUM,
                 "Whether a tombstone deletes its row. Needs a key that a tombstone has: pk.mode record_key or record_header.");
         group.add(
@@ -186,11 +176,9 @@ public final class TableModeOptions {
                 Importance.MEDIUM,
                 "hard: the row is deleted; with version.from, its version is kept in the guard table, so that no older event"
                         + " restores it. soft: the row is kept, and a column marks it as deleted.");
-        group.add(
+        group.name(
                 DELETE_COLUMN,
-                ConfigDef.Type.STRING,
                 "deleted",
-                new ConfigDef.NonEmptyString(),
                 Importance.LOW,
                 "Boolean column that soft deletes set to true, and every other change to false.");
         group.add(
@@ -243,7 +231,7 @@ public final class TableModeOptions {
                 options.getString(ValueOptions.UNAVAILABLE),
                 ValueOptions.encoder(options),
                 KnownTopics.in(config),
-                upper(options, REPLICATION_ROLE).equals("REPLICA"),
+                options.getString(REPLICATION_ROLE).equalsIgnoreCase("replica"),
                 ChoiceValidator.parse(TransactionPerEvent.class, options, TransactionPerEvent.OPTION));
     }
 
@@ -260,7 +248,6 @@ public final class TableModeOptions {
     private static IdentifierSyntax syntax(Map<String, String> config) {
         return Database.of(config.getOrDefault(DatabaseOptions.URL, "").trim()).identifiers();
     }
-
 
     private static Optional<TableConfig.Deletes> deletes(AbstractConfig options) {
         return options.getBoolean(DELETE_ENABLED)

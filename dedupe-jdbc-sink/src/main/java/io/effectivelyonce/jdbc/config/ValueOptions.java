@@ -27,11 +27,8 @@ public final class ValueOptions {
                 "Placeholder that Debezium sends instead of a large value that an update has not changed. Set it to the value that"
                         + " this option has in the source connector. In table mode the column keeps its value. A statement rejects"
                         + " the record, unless its SQL names the placeholder. Empty: there is no placeholder.");
-        group.add(
+        group.flag(
                 DECODE,
-                ConfigDef.Type.BOOLEAN,
-                false,
-                null,
                 Importance.LOW,
                 "Whether Debezium's types inside a struct, map or array are decoded when that is written as JSON. true: as in the"
                         + " other sinks, where a date is \"2024-10-04\". false: as they are in the record, where that date is 20000.");

@@ -46,13 +46,7 @@ public final class AwsOptions {
                         "The region of an Amazon OpenSearch Service domain that requires signed requests (IAM), such as"
                                 + " eu-central-1. If it is set, requests are signed (Signature Version 4), and the credentials of other"
                                 + " options can't be used.")
-                .add(
-                        SERVICE,
-                        ConfigDef.Type.STRING,
-                        "es",
-                        new ConfigDef.NonEmptyString(),
-                        Importance.LOW,
-                        "The name of the service in the signature.")
+                .name(SERVICE, "es", Importance.LOW, "The name of the service in the signature.")
                 .add(
                         PROVIDER,
                         ConfigDef.Type.STRING,
@@ -97,11 +91,9 @@ public final class AwsOptions {
                         null,
                         Importance.LOW,
                         "A role to assume with the credentials of aws.credentials.provider. Empty: they sign the requests themselves.")
-                .add(
+                .name(
                         SESSION_NAME,
-                        ConfigDef.Type.STRING,
                         "effectively-once",
-                        new ConfigDef.NonEmptyString(),
                         Importance.LOW,
                         "The name of the session in aws.sts.role.arn, which CloudTrail shows.")
                 .add(

@@ -48,11 +48,8 @@ public final class ConnectionOptions {
                         "How long to wait for the response to a request, in milliseconds. A request without a response is sent again,"
                                 + " which is safe but means more work for the server: Confluent's 3000 makes a slow cluster slower, because a"
                                 + " bulk request may have to wait for replicas and throttled merges.")
-                .add(
+                .flag(
                         COMPRESSION,
-                        ConfigDef.Type.BOOLEAN,
-                        false,
-                        null,
                         Importance.LOW,
                         "Whether to compress requests with gzip. The server has to allow it (http.compression, on by default)."
                                 + " Saves network traffic and costs CPU on both sides.")

@@ -80,11 +80,8 @@ public final class DocumentOptions {
                                 + " same way, sorted by name. Each part must be text, a number that isn't floating point, a boolean or a time"
                                 + " (as the number that the source sends), and the id must have 1 to 512 bytes in UTF-8; otherwise the record is"
                                 + " invalid. Decimals are written without trailing zeros.")
-                .add(
+                .flag(
                         KEY_IGNORE,
-                        ConfigDef.Type.BOOLEAN,
-                        false,
-                        null,
                         Importance.LOW,
                         "Confluent's option for ids of the form topic+partition+offset, which make each record a separate"
                                 + " document. version.from is then offset by default.")
@@ -172,11 +169,9 @@ public final class DocumentOptions {
                                 + " (index.gc_deletes). soft: a delete replaces the document with one that has only soft.delete.field, with"
                                 + " the version of the delete. That version is kept forever, so an older event can't restore the document;"
                                 + " searches have to exclude such documents.")
-                .add(
+                .name(
                         SOFT_DELETE_FIELD,
-                        ConfigDef.Type.STRING,
                         "deleted",
-                        new ConfigDef.NonEmptyString(),
                         Importance.LOW,
                         "The only field of a document that delete.mode=soft has deleted; its value is true. If the mapping is"
                                 + " strict, it must contain this field as a boolean.");

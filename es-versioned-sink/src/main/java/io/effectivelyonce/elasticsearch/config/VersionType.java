@@ -1,6 +1,5 @@
 package io.effectivelyonce.elasticsearch.config;
 
-
 /** How the server compares the version of a write with that of the document. */
 public enum VersionType {
     /** Only a higher version is written. */

@@ -71,11 +71,8 @@ public final class IndexOptions {
                                 + " earlier. Takes some memory for each document deleted within that time. If the connector deletes from an"
                                 + " existing index that keeps them for a shorter time, it logs a warning. -1 leaves the server's default (60"
                                 + " s).")
-                .add(
+                .flag(
                         SCHEMA_IGNORE,
-                        ConfigDef.Type.BOOLEAN,
-                        false,
-                        null,
                         Importance.LOW,
                         "Whether to ignore the schema of the records for the mapping. false: fields that an index lacks are added"
                                 + " with the types of the record's schema, unless the mapping has rules for new fields. With index.mapping only"

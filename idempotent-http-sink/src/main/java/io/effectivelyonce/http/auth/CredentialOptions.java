@@ -128,11 +128,8 @@ public final class CredentialOptions {
                         Importance.LOW,
                         "How the client's id and secret are sent to the token server. header: with basic authentication. url: in the"
                                 + " body, as client_id and client_secret.")
-                .add(
+                .flag(
                         RAW,
-                        ConfigDef.Type.BOOLEAN,
-                        false,
-                        null,
                         Importance.LOW,
                         "Whether basic authentication uses the id and secret unchanged. The standard requires them to be form-encoded,"
                                 + " which only changes characters other than letters, digits and *-._; some token servers don't expect that.")
@@ -150,18 +147,10 @@ public final class CredentialOptions {
                         null,
                         Importance.LOW,
                         "Additional headers of the token request, such as X-Tenant:shop|Accept:application/json.")
-                .add(
-                        TOKEN_HEADER_SEPARATOR,
-                        ConfigDef.Type.STRING,
-                        "|",
-                        new ConfigDef.NonEmptyString(),
-                        Importance.LOW,
-                        "The separator between those headers.")
-                .add(
+                .name(TOKEN_HEADER_SEPARATOR, "|", Importance.LOW, "The separator between those headers.")
+                .name(
                         TOKEN_PROPERTY,
-                        ConfigDef.Type.STRING,
                         "access_token",
-                        new ConfigDef.NonEmptyString(),
                         Importance.LOW,
                         "The field of the token server's response that contains the token.")
                 .add(

@@ -1,6 +1,5 @@
 package io.effectivelyonce.http.config;
 
-
 /** What a response of the receiver means for the request. */
 public enum AnswerMeaning {
     /** The request was accepted, now or earlier. */

@@ -1,6 +1,5 @@
 package io.effectivelyonce.http.config;
 
-
 /** What to do with a request without a valid idempotency key if it is unknown whether it was processed. */
 public enum OnUnknown {
     /** Send it again; it may take effect twice. */

@@ -51,13 +51,7 @@ public final class RequestOptions {
                         "Headers of the requests, as in Accept:application/json|X-Tenant:${value.tenant}|traceparent:${header.traceparent?}."
                                 + " A record's own headers are sent only if they are listed like this; one with a question mark may be missing."
                                 + " Values must be printable ASCII; otherwise the record is rejected.")
-                .add(
-                        HEADER_SEPARATOR,
-                        ConfigDef.Type.STRING,
-                        "|",
-                        new ConfigDef.NonEmptyString(),
-                        Importance.LOW,
-                        "The separator between the headers.")
+                .name(HEADER_SEPARATOR, "|", Importance.LOW, "The separator between the headers.")
                 .add(
                         BODY_FORMAT,
                         ConfigDef.Type.STRING,
@@ -79,11 +73,8 @@ public final class RequestOptions {
                                 + " ${value.cc?} is left out if there is no value. ${value.name ?? customer} has a default, and ${event.id}"
                                 + " is the event id. For a form: to=${value.to}&amount=${value.amount}, sent in this order."
                                 + " Empty: the record's value is the body.")
-                .add(
+                .flag(
                         AS_ARRAY,
-                        ConfigDef.Type.BOOLEAN,
-                        false,
-                        null,
                         Importance.LOW,
                         "Whether a JSON body is wrapped in an array. Confluent's connector does that by default.")
                 .add(

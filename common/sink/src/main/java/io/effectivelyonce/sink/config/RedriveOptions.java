@@ -2,7 +2,6 @@ package io.effectivelyonce.sink.config;
 
 import io.effectivelyonce.core.config.OptionGroup;
 import java.util.Map;
-import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 
 /** The option with which a sink reads its own dead letter queue. */
@@ -12,11 +11,8 @@ public final class RedriveOptions {
     private RedriveOptions() {}
 
     public static void define(OptionGroup group) {
-        group.add(
+        group.flag(
                 REDRIVE,
-                ConfigDef.Type.BOOLEAN,
-                false,
-                null,
                 Importance.LOW,
                 "Whether the topics are dead letter queues. Their records are then written with their original topic,"
                         + " partition and offset, from the headers __connect.errors.topic, .partition and .offset."
