@@ -1,5 +1,11 @@
 package io.effectivelyonce.cli;
 
+import java.time.Duration;
+import java.util.HashSet;
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import static org.awaitility.Awaitility.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.localstack.MySqlExtension;
@@ -45,14 +51,35 @@ class VerifyTablesIT {
         String inPostgres = login(postgres.server().user(), postgres.server().password());
         String inMariaDb = login(mariadb.server().user(), mariadb.server().password());
 
-        compare("postgresql.PostgresConnector", postgres.url(), inPostgres, "public", mariadb.url(), inMariaDb);
-        compare("mysql.MySqlConnector", mariadb.url(), inMariaDb, database(mariadb.url()), postgres.url(), inPostgres);
+        configure("postgresql.PostgresConnector", postgres.url(), inPostgres, "public", mariadb.url(), inMariaDb);
+        awaitEqual(start());
+        configure("mysql.MySqlConnector", mariadb.url(), inMariaDb, database(mariadb.url()), postgres.url(), inPostgres);
+        awaitEqual(start());
     }
 
-    private void compare(
+    @Test
+    void aLimitedRateShowsProgressAndHoldsNoTransaction() throws Exception {
+        postgres.run("create table orders (id int primary key); insert into orders select generate_series(1, " + ROWS + ")");
+        String login = login(postgres.server().user(), postgres.server().password());
+        configure("postgresql.PostgresConnector", postgres.url(), login, "public", postgres.url(), login);
+
+        Process process = start("--rate", Integer.toString(ROWS / 6));
+        Set<String> states = new HashSet<>();
+        try {
+            await().atMost(Duration.ofMinutes(1)).until(() -> {
+                states.addAll(postgres.rows("select state from pg_stat_activity where query like 'SELECT t.%'"));
+                return Files.readString(folder.resolve("output")).contains("Comparing public.orders: ");
+            });
+        } finally {
+            process.destroyForcibly().waitFor();
+        }
+        assertThat(states).contains("idle").isSubsetOf("idle", "active");
+    }
+
+    private void configure(
             String debezium, String sourceUrl, String sourceLogin, String schema, String copyUrl, String copyLogin)
             throws Exception {
-        Path source = Files.writeString(folder.resolve("source.properties"), """
+        Files.writeString(folder.resolve("source.properties"), """
                 name=source
                 connector.class=io.debezium.connector.%s
                 topic.prefix=shop
@@ -64,7 +91,7 @@ class VerifyTablesIT {
                         address(sourceUrl).getPort(),
                         database(sourceUrl),
                         sourceLogin.replace("PREFIX", "database")));
-        Path sink = Files.writeString(folder.resolve("sink.properties"), """
+        Files.writeString(folder.resolve("sink.properties"), """
                 name=sink
                 connector.class=DedupeJdbcSink
                 topics=shop.%s.orders
@@ -78,21 +105,24 @@ class VerifyTablesIT {
                 connection.url=%s
                 %s""".formatted(
                         schema, copyUrl, copyLogin.replace("PREFIX", "connection")));
+    }
+
+    private Process start(String... options) throws IOException {
         ProcessBuilder command = new ProcessBuilder(
-                        SecuredStack.ROOT
-                                .resolve("cli/target/unpacked/unpacked/bin/effectively-once")
-                                .toString(),
-                        "verify",
-                        sink.toString(),
-                        source.toString(),
-                        "--rows")
-                .redirectErrorStream(true);
+                        SecuredStack.ROOT.resolve("cli/target/unpacked/unpacked/bin/effectively-once").toString(),
+                        "verify", "sink.properties", "source.properties", "--rows")
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("output").toFile());
+        command.command().addAll(List.of(options));
         command.environment().put("JAVA_OPTS", "-Xmx64m");
+        return command.start();
+    }
 
-        Process process = command.start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-
-        assertThat(process.waitFor()).as(output).isZero();
+    private void awaitEqual(Process process) throws Exception {
+        int exitCode = process.waitFor();
+        String output = Files.readString(folder.resolve("output"));
+        assertThat(exitCode).as(output).isZero();
         assertThat(output)
                 .containsPattern("orders +" + ROWS + " +" + ROWS + " +0")
                 .doesNotContain("Not compared");

@@ -20,7 +20,7 @@ final class Outcomes implements AutoCloseable {
     Outcomes(Report report, int total) {
         this.report = report;
         this.total = total;
-        report.beginProgress();
+        report.beginProgress("Writing");
     }
 
     void add(Assessment record, DetachedTask.Result result) {

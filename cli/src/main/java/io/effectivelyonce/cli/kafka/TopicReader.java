@@ -108,7 +108,7 @@ public final class TopicReader implements AutoCloseable {
         consumer.assign(open.stream().map(OffsetRange::partition).toList());
         consumer.resume(consumer.assignment());
         open.forEach(range -> consumer.seek(range.partition(), range.from()));
-        report.beginProgress();
+        report.beginProgress("Reading");
         long total = left(open);
         long lastProgress = System.nanoTime();
         while (!open.isEmpty()) {

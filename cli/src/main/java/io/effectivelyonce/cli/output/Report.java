@@ -1,5 +1,6 @@
 package io.effectivelyonce.cli.output;
 
+import java.util.concurrent.ConcurrentHashMap;
 import io.effectivelyonce.sink.json.JsonObjects;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -26,7 +27,7 @@ public final class Report implements AutoCloseable {
     private final boolean json;
     private final Map<String, Object> members = new LinkedHashMap<>();
     private final List<String> notes = new ArrayList<>();
-    private long lastProgress = System.nanoTime();
+    private final Map<String, Long> lastProgress = new ConcurrentHashMap<>();
     private boolean printed;
 
     public Report(PrintWriter out, PrintWriter err, boolean json) {
@@ -86,15 +87,16 @@ public final class Report implements AutoCloseable {
         printWrapped(sentence, "", !sentence.contains("effectively-once ") && !sentence.contains(", add: "));
     }
 
-    /** To be called when work begins that reports its progress. */
-    public void beginProgress() {
-        lastProgress = System.nanoTime();
+    /** Each activity has its own clock, so that long work shows although it consists of short reads. */
+    public void beginProgress(String activity) {
+        lastProgress.put(activity, System.nanoTime());
     }
 
     /** May be called often; work that ends quickly shows nothing. */
     public void progress(String activity, long done, long total) {
-        if (done < total && System.nanoTime() - lastProgress > PROGRESS_EVERY.toNanos()) {
-            lastProgress = System.nanoTime();
+        long now = System.nanoTime();
+        if (done < total && now - lastProgress.computeIfAbsent(activity, first -> now) > PROGRESS_EVERY.toNanos()) {
+            beginProgress(activity);
             err.println(Texts.escaped(activity) + ": " + done + " of " + total);
         }
     }
