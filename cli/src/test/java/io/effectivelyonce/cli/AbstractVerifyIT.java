@@ -71,11 +71,17 @@ abstract class AbstractVerifyIT extends AbstractOffsetsIT {
         return source;
     }
 
+    /** Changes the sink's index behind its back. */
+    void inIndex(String method, String path, String json) throws Exception {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(config.get("connection.url") + "/" + name + path))
+                .header("Content-Type", "application/json")
+                .method(method, HttpRequest.BodyPublishers.ofString(json))
+                .build();
+        HttpResponse<String> response = HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString());
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+    }
+
     void deleteDocument(String id) throws Exception {
-        URI document = URI.create(stack.servers.elasticsearch().url() + "/" + name + "/_doc/" + id + "?refresh=true");
-        assertThat(HttpClient.newHttpClient()
-                        .send(HttpRequest.newBuilder(document).DELETE().build(), HttpResponse.BodyHandlers.discarding())
-                        .statusCode())
-                .isEqualTo(200);
+        inIndex("DELETE", "/_doc/" + id + "?refresh=true", "");
     }
 }

@@ -38,6 +38,13 @@ class VerifyIT extends AbstractVerifyIT {
         follow(found);
         verify("NAME", 0, "applied=3 duplicate=1 filtered=1 dismissed=1 waiting=1");
         assertThat(amounts()).containsExactly("1", "2", "100");
+
+        sql("delete from NAME_claims where event_id = 'NAME-k2'");
+        verify("NAME", 1, "applied=2 duplicate=1 filtered=1 dismissed=1 waiting=1 missing=1")
+                .prints("shows a record's effect all the same", "dead-letters dismiss " + name + " --record");
+        run("dead-letters dismiss NAME --record NAME:0:1 --execute").exits(0);
+        verify("NAME", 0, "applied=2 duplicate=1 filtered=1 dismissed=2 waiting=1");
+        assertThat(amounts()).containsExactly("1", "2", "100");
     }
 
     @Test
@@ -73,7 +80,12 @@ class VerifyIT extends AbstractVerifyIT {
         verify("NAME", 0, "applied=2 superseded=1");
 
         deleteDocument("b");
-        verify("NAME", 1, "applied=1 superseded=1 missing=1").prints("index.gc_deletes");
+        Run found = verify("NAME", 1, "applied=1 superseded=1 missing=1").prints("index.gc_deletes", "lower it");
+
+        inIndex("PUT", "/_settings", "{\"index.gc_deletes\":\"0s\"}");
+        follow(found);
+        verify("NAME", 0, "applied=2 superseded=1");
+        assertThat(get(name + "/_source/b")).isEqualTo("{\"v\":1}");
     }
 
     @Test
@@ -95,7 +107,7 @@ class VerifyIT extends AbstractVerifyIT {
     }
 
     @Test
-    void aMarkedRowThatNeverReachedKafkaIsMissing() throws Exception {
+    void aMarkedRowThatNeverReachedKafkaIsMissingUnlessAnEarlierRelayMayHaveMarkedIt() throws Exception {
         outbox();
         Map<String, String> source = router(new HashMap<>(Map.of(
                 "connector.class",
@@ -115,21 +127,28 @@ class VerifyIT extends AbstractVerifyIT {
                 "poll.interval.ms",
                 "50")));
         sql("insert into NAME (aggregateid) select 'a' from generate_series(1, 1500)");
-        sql(
-                "insert into NAME (aggregateid, published_at, created_at) values ('forgotten', now(), now() - interval '2 days')");
+        sql("insert into NAME (aggregateid, published_at, created_at) values ('relayed', now() - interval '2 hours', now() - interval '2 hours')");
         sql(
                 "insert into NAME (aggregateid, published_at, created_at) values ('old', now() - interval '2 days', now() - interval '2 days')");
         connect().put(source(), source);
         await().atMost(LIMIT).until(this::unmarked, List::isEmpty);
         connect().stop(source());
         sql("insert into NAME (aggregateid) values ('new')");
+        verify(source(), 1, "applied=1500 waiting=1 cannot-know=1").prints(idOf("relayed"), "an earlier relay", "--since");
+        verify(source() + " --since 1h", 0, "applied=1500 waiting=1");
 
-        verify(source(), 1, "applied=1500 waiting=1 missing=1").prints(idOf("forgotten"), "clear the row's mark");
+        sql("insert into NAME (aggregateid, published_at, created_at) values ('forgotten', now(), now() - interval '2 days')");
+        verify(source() + " --since 1h", 1, "applied=1500 waiting=1 missing=1").prints(idOf("forgotten"), "clear the row's mark");
 
         sql("update NAME set published_at = null where aggregateid = 'forgotten'");
         connect().resume(source());
         await().atMost(LIMIT).until(this::unmarked, List::isEmpty);
-        verify(source(), 0, "applied=1502");
+        verify(source() + " --since 1h", 0, "applied=1502");
+
+        connect().stop(source());
+        sql("alter table NAME drop constraint NAME_pkey, add number serial primary key, alter id drop not null");
+        sql("insert into NAME (id, published_at) values (null, now()), (null, now())");
+        verify(source() + " --since 1h", 1, "applied=1502 cannot-know=2").prints("no event id");
     }
 
     @Test

@@ -1,5 +1,13 @@
 package io.effectivelyonce.cli;
 
+import io.effectivelyonce.localstack.elasticsearch.ElasticsearchVersion;
+import io.effectivelyonce.localstack.LocalStack;
+import io.effectivelyonce.localstack.mysql.MySqlVersion;
+import java.nio.file.Path;
+import io.effectivelyonce.localstack.Prerequisites;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import io.effectivelyonce.localstack.database.Database;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -18,6 +26,9 @@ class VerifyRowsIT extends AbstractVerifyIT {
             "key.converter", "org.apache.kafka.connect.json.JsonConverter",
             "value.converter", "org.apache.kafka.connect.json.JsonConverter",
             "value.converter.replace.null.with.default", "false");
+
+    @TempDir
+    private Path folder;
 
     @BeforeEach
     void followATable() throws SQLException {
@@ -42,62 +53,103 @@ class VerifyRowsIT extends AbstractVerifyIT {
     }
 
     @Test
-    void aTableIsEqualWhileItIsWrittenAndATruncateAndAChangedValueAreFound() throws Exception {
+    void aTableIsEqualWhileItIsWrittenAndAChangedValueAndATruncateAreFoundAndRepaired() throws Exception {
         useDatabase("connection.");
-        set(
-                "connector.class=DedupeJdbcSink",
-                "table.name.format=NAME_copy",
-                "insert.mode=upsert",
-                "pk.mode=record_key");
-        set("delete.enabled=true", "auto.create=true", "version.column=kafka_offset", "dedupe.mode=none");
-        deploy();
-        await().atMost(LIMIT).untilAsserted(() -> verify("NAME --rows", 0, "equal=1200"));
-
-        AtomicBoolean writing = new AtomicBoolean(true);
-        FutureTask<Integer> application = new FutureTask<>(() -> write(writing));
-        new Thread(application).start();
-        try {
-            run("verify NAME --rows").exits(0);
-        } finally {
-            writing.set(false);
-        }
-        assertThat(application.get()).isPositive();
-
-        sql("update NAME_copy set total = 99.99 where id = 700; delete from NAME_copy where id = 701");
-        verify("NAME --rows", 1, "equal=1198 missing=1 different=1")
-                .prints("it differs in total", "/offsets")
-                .hides("99.99");
-        run("verify NAME --rows --values").exits(1).prints("a|1, 700", "copy.total = 99.99", "source.total = 10.50");
-        connect().stop(source());
-        verify("NAME --rows", 1, "equal=1198 cannot-know=2").prints(source() + " hasn't caught up");
-        takeASnapshot();
-        await().atMost(LIMIT).untilAsserted(() -> verify("NAME --rows", 0, "equal=1200"));
-
-        sql("truncate NAME");
-        verify("NAME --rows", 1, "extra=1200");
+        followIntoATable();
+        differencesAreFoundAndRepaired(stack.database);
 
         set("when.in=a");
         run("verify " + configFile() + " --rows").exits(1).prints("can't be compared", "when.in");
     }
 
     @Test
-    void aDeletedDocumentAndWhatALostSlotHasMissedAreFoundInAnIndex() throws Exception {
-        set("connector.class=VersionedElasticsearchSinkConnector", "index.name.format=${topic.table}");
-        set("connection.url=" + stack.servers.elasticsearch().url(), "behavior.on.null.values=delete");
+    void theSameHoldsForATableInMariaDb() throws Exception {
+        Prerequisites.require(MySqlVersion.MARIADB.isAvailable(), MySqlVersion.MARIADB.missing());
+        try (LocalStack own = LocalStack.in(folder).mysql(MySqlVersion.MARIADB).start()) {
+            Database copy = own.mysql().database("copy");
+            set("connection.url=" + copy.jdbcUrl(), "connection.user=" + own.mysql().user(), "connection.password=" + own.mysql().password());
+            set("fields.whitelist=tenant,id,total,ratio,paid,day,placed,seen,doc,raw,token,note");
+            followIntoATable();
+            differencesAreFoundAndRepaired(copy);
+            connect().delete(name);
+        }
+    }
+
+    @Test
+    void anIndexIsEqualWhileItIsWrittenAndADeletedDocumentAndALostSlotAreFoundAndRepaired() throws Exception {
+        differencesAreFoundAndRepairedInAnIndex(stack.servers.elasticsearch().url());
+    }
+
+    @Test
+    @Tag("slow")
+    void theSameHoldsForOpenSearch() throws Exception {
+        try (LocalStack own = LocalStack.in(folder).elasticsearch(node -> node.line(ElasticsearchVersion.OPENSEARCH_2)).start()) {
+            differencesAreFoundAndRepairedInAnIndex(own.elasticsearch().url());
+            connect().delete(name);
+        }
+    }
+
+    private void followIntoATable() {
+        set("connector.class=DedupeJdbcSink", "table.name.format=NAME_copy", "insert.mode=upsert", "pk.mode=record_key");
+        set("delete.enabled=true", "auto.create=true", "version.column=kafka_offset", "dedupe.mode=none");
         deploy();
-        await().atMost(LIMIT)
-                .untilAsserted(() -> verify("NAME --rows", 0, "equal=1200").prints("Not compared: tags"));
+    }
+
+    private void differencesAreFoundAndRepaired(Database copy) throws Exception {
+        String table = name + "_copy";
+        awaitEqual(1200);
+        whileWriting(() -> run("verify NAME --rows").exits(0));
+
+        copy.run("update " + table + " set total = 99.99 where id = 700", "delete from " + table + " where id = 701");
+        Run found = verify("NAME --rows", 1, "equal=1198 missing=1 different=1").prints("it differs in total").hides("99.99");
+        run("verify NAME --rows --values").exits(1).prints("a|1, 700", "copy.total = 99.99", "source.total = 10.50");
+        connect().stop(source());
+        verify("NAME --rows", 1, "equal=1198 cannot-know=2").prints(source() + " hasn't caught up");
+        takeTheSnapshotAdvisedBy(found);
+        awaitEqual(1200);
+
+        sql("truncate NAME; insert into NAME (tenant, id) values ('b', 1)");
+        await().atMost(LIMIT).until(() -> copy.rows("select id from " + table).size() == 1201);
+        found = verify("NAME --rows", 1, "equal=1 extra=1200").prints("delete all of the copy's rows");
+        copy.run("delete from " + table);
+        takeTheSnapshotAdvisedBy(found);
+        awaitEqual(1);
+    }
+
+    private void differencesAreFoundAndRepairedInAnIndex(String url) throws Exception {
+        set("connector.class=VersionedElasticsearchSinkConnector", "index.name.format=${topic.table}");
+        set("connection.url=" + url, "behavior.on.null.values=delete");
+        deploy();
+        awaitEqual(1200);
+        whileWriting(() -> run("verify NAME --rows").exits(0).prints("Not compared: tags"));
+        awaitEqual(1200);
 
         connect().stop(source());
         await().atMost(LIMIT).ignoreExceptions().untilAsserted(() -> sql("select pg_drop_replication_slot('NAME')"));
-        sql(
-                "insert into NAME (tenant, id) values ('b', 1); update NAME set note = 'x' where id = 2; delete from NAME where id = 3");
+        sql("insert into NAME (tenant, id) values ('b', 1); update NAME set note = 'x' where id = 2; delete from NAME where id = 3");
         deleteDocument("4%7Ca%5C%7C1");
-        verify("NAME --rows", 1, "equal=1197 missing=2 extra=1 different=1").prints("it differs in note");
+        Run found = verify("NAME --rows --values", 1, "equal=1197 missing=2 extra=1 different=1")
+                .prints("it differs in note", "delete it from " + name, "a|0, 3");
 
-        takeASnapshot();
+        takeTheSnapshotAdvisedBy(found);
         deleteDocument("3%7Ca%5C%7C0");
-        await().atMost(LIMIT).untilAsserted(() -> verify("NAME --rows", 0, "equal=1200"));
+        awaitEqual(1200);
+    }
+
+    private void awaitEqual(int rows) {
+        await().atMost(LIMIT).untilAsserted(() -> verify("NAME --rows", 0, "equal=" + rows));
+    }
+
+    private void whileWriting(Runnable check) throws Exception {
+        AtomicBoolean writing = new AtomicBoolean(true);
+        FutureTask<Integer> application = new FutureTask<>(() -> write(writing));
+        new Thread(application).start();
+        try {
+            check.run();
+        } finally {
+            writing.set(false);
+        }
+        assertThat(application.get()).isPositive();
     }
 
     /** Leaves as many rows as it has found. */
@@ -114,7 +166,9 @@ class VerifyRowsIT extends AbstractVerifyIT {
         return rounds;
     }
 
-    private void takeASnapshot() {
+    private void takeTheSnapshotAdvisedBy(Run found) {
+        found.prints("PUT %1$s/stop, DELETE %1$s/offsets, PUT %1$s/resume".formatted("/connectors/" + source()));
+        connect().stop(source());
         connect().resetOffsets(source());
         connect().resume(source());
     }

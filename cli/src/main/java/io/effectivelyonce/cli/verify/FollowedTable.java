@@ -32,13 +32,11 @@ record FollowedTable(
 
     /** Refuses, with the reason, what makes the copy something else than the table's rows. */
     static FollowedTable of(Sink sink, String topic, List<Connector> connectors, Cluster cluster) {
-        CHANGES_COPY.stream()
-                .filter(option ->
-                        !OptionText.text(sink.connector().config(), option).isEmpty())
-                .findFirst()
-                .ifPresent(option -> {
-                    throw refusal(sink.name() + " has the option " + option);
-                });
+        for (String option : CHANGES_COPY) {
+            if (!OptionText.text(sink.connector().config(), option).isEmpty()) {
+                throw refusal(sink.name() + " has the option " + option);
+            }
+        }
         if (sink.option("delete.mode").equalsIgnoreCase("soft")) {
             throw refusal(sink.name() + " has delete.mode=soft");
         }
@@ -59,12 +57,11 @@ record FollowedTable(
                     + "; name its source, or that one's file, after the sink");
         }
         Connector debezium = writers.get(0);
-        debezium.config().keySet().stream()
-                .filter(CHANGES_ROWS.asMatchPredicate())
-                .findFirst()
-                .ifPresent(option -> {
-                    throw refusal(debezium + " has the option " + option);
-                });
+        for (String option : debezium.config().keySet()) {
+            if (CHANGES_ROWS.matcher(option).matches()) {
+                throw refusal(debezium + " has the option " + option);
+            }
+        }
         if (!Stream.of(debezium, sink.connector())
                 .anyMatch(each -> transforms(each).contains(UNWRAP))) {
             throw refusal("no " + UNWRAP + " takes the rows out of the change events");

@@ -1,5 +1,6 @@
 package io.effectivelyonce.cli.verify;
 
+import java.util.Collections;
 import io.effectivelyonce.cli.connect.ConfigFiles;
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.DebeziumLogin;
@@ -45,6 +46,9 @@ final class OutboxCheck {
     private final OnDemandConnection database;
     private final Account account;
     private final Map<String, OutboxEvents.OutboxEvent> chunk = new LinkedHashMap<>();
+    /** A mark doesn't say who set it, so the source is known to have run only since the oldest row that is in Kafka. */
+    private Instant oldestFound = Instant.MAX;
+
     private long read;
     private boolean sourceLags;
     private boolean sourceRuns;
@@ -133,9 +137,8 @@ final class OutboxCheck {
         table.pages(primaryKey.isEmpty() ? events.columns().subList(0, 1) : primaryKey, events.columns(), page -> {
             run.rate.take(page.size());
             page.stream()
-                    .filter(row -> !events.isBefore(row, since))
-                    .map(events::of)
-                    .forEach(event -> chunk.put(event.id(), event));
+                    .map(events::of).filter(event -> !event.isBefore(since))
+                    .forEach(event -> seek(table, event));
             read += page.size();
             run.report.progress("Reading " + table, read, Math.max(size, read + 1));
             if (chunk.size() >= CHUNK) {
@@ -143,6 +146,14 @@ final class OutboxCheck {
             }
         });
         settle(table, events);
+    }
+
+    private void seek(SqlTable table, OutboxEvents.OutboxEvent event) {
+        if (event.id().isEmpty()) {
+            cannotKnow(table, event, "it has no event id to look for", "let --since begin after ids were added");
+        } else {
+            chunk.put(event.id(), event);
+        }
     }
 
     /** A polled row can be published long after it was written. */
@@ -168,6 +179,7 @@ final class OutboxCheck {
             sourceRuns = run.mayRun(connector);
         }
         search.searchLast();
+        oldestFound = Collections.min(List.of(oldestFound, search.oldestFound));
         Map<String, Optional<Retention>> forgetful = new HashMap<>();
         chunk.values().forEach(event -> absent(table, event, forgetful));
         chunk.clear();
@@ -198,38 +210,37 @@ final class OutboxCheck {
     }
 
     private void absent(SqlTable table, OutboxEvents.OutboxEvent event, Map<String, Optional<Retention>> forgetful) {
+        String absent = "it is not in " + event.topic();
         if (sourceLags && !sourceRuns) {
             account.add(Outcome.WAITING, 1);
         } else if (sourceLags) {
-            add(
-                    Outcome.CANNOT_KNOW,
-                    table,
-                    event,
-                    ", and the source hasn't caught up",
-                    "effectively-once status " + connector);
-        } else if (forgetful
-                .computeIfAbsent(event.topic(), this::removing)
-                .filter(retention ->
-                        retention.compacts() || !retention.reaches(event.time().orElse(Instant.EPOCH)))
+            cannotKnow(table, event, absent + ", and the source hasn't caught up", "effectively-once status " + connector);
+        } else if (forgetful.computeIfAbsent(event.topic(), this::removing)
+                .filter(retention -> retention.compacts() || !retention.reaches(event.time().orElse(Instant.EPOCH)))
                 .isPresent()) {
-            add(
-                    Outcome.CANNOT_KNOW,
-                    table,
-                    event,
-                    ", which may have removed it",
-                    event.time().isPresent()
-                            ? "begin later with --since"
-                            : "give the outbox a column created_at, or delete rows before Kafka removes their records");
+            String remedy = event.time().isPresent()
+                    ? "begin later with --since"
+                    : "give the outbox a column created_at, or delete rows before Kafka removes their records";
+            cannotKnow(table, event, absent + ", which may have removed it", remedy);
+        } else if (!polls(connector)) {
+            String remedy = "delete the row and insert it again, with the same id";
+            add(Outcome.MISSING, table, event, absent + ", though the source has passed it", remedy);
+        } else if (event.latest().orElse(Instant.MIN).isBefore(oldestFound)) {
+            String remedy = "let --since begin after the switch; if there was no such relay, clear the row's mark";
+            cannotKnow(table, event, absent + ", nor is an older row, so an earlier relay may have marked it", remedy);
         } else {
-            add(
-                    Outcome.MISSING,
-                    table,
-                    event,
-                    polls(connector) ? ", though it is marked as published" : ", though the source has passed it",
-                    polls(connector)
-                            ? "unless an earlier relay has sent it or given it up, clear the row's mark and reset any status; the source then publishes it"
-                            : "delete the row and insert it again, with the same id");
+            String remedy = "unless it was given up on purpose, clear the row's mark and reset any status";
+            add(Outcome.MISSING, table, event, absent + ", though it is marked as published", remedy);
         }
+    }
+
+    private void cannotKnow(SqlTable table, OutboxEvents.OutboxEvent event, String why, String remedy) {
+        add(Outcome.CANNOT_KNOW, table, event, why, remedy);
+    }
+
+    private void add(Outcome outcome, SqlTable table, OutboxEvents.OutboxEvent event, String why, String remedy) {
+        Optional<String> id = Optional.of(event.id()).filter(text -> !text.isEmpty());
+        account.add(outcome, 1, () -> new Account.Example(table.toString(), id, why, remedy, Map.of()));
     }
 
     /** The retention of a topic that may have removed records. One that can't be read counts as the worst. */
@@ -243,17 +254,5 @@ final class OutboxCheck {
         return Optional.of(Retention.of(topic, run.cluster.admin(reading))
                         .orElse(new Retention(Optional.empty(), true, true)))
                 .filter(retention -> trimmed || retention.compacts());
-    }
-
-    private void add(Outcome outcome, SqlTable table, OutboxEvents.OutboxEvent event, String why, String remedy) {
-        account.add(
-                outcome,
-                1,
-                () -> new Account.Example(
-                        table.toString(),
-                        Optional.of(event.id()),
-                        "it is not in " + event.topic() + why,
-                        remedy,
-                        Map.of()));
     }
 }

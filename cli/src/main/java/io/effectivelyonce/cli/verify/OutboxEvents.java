@@ -14,8 +14,13 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /** What an outbox router makes of a row, as far as finding it again needs: its id, its topic and about when it was written. */
 final class OutboxEvents {
-    /** @param time empty if neither a column nor the id tells */
-    record OutboxEvent(String id, String topic, Optional<Instant> time) {}
+    /** When it was written, and the latest of that, its due time and its mark. Each is empty if neither a column nor the id tells. */
+    record OutboxEvent(String id, String topic, Optional<Instant> time, Optional<Instant> latest) {
+        /** A row that doesn't tell when it was written is in every range. */
+        boolean isBefore(Instant since) {
+            return time.isPresent() && latest.orElseThrow().isBefore(since);
+        }
+    }
 
     private static final Pattern UUID_V7 = Pattern.compile("(\\p{XDigit}{8})-(\\p{XDigit}{4})-7.{21}");
     private static final Pattern CREATION = Pattern.compile("(?i)(creat|occur|insert).*|timestamp");
@@ -59,26 +64,15 @@ final class OutboxEvents {
     }
 
     OutboxEvent of(SqlTable.TableRow row) {
-        String text = id(String.valueOf(row.values().get(id.name())));
+        String text = Optional.ofNullable(row.values().get(id.name())).map(this::id).orElse("");
         Matcher routed = routeRegex.matcher(
                 route.map(column -> row.values().get(column.name())).orElse(""));
         String topic = routed.matches()
                 ? routed.replaceFirst(options.getOrDefault("route.topic.replacement", "outbox.event.${routedByValue}"))
                 : route.map(column -> row.values().get(column.name())).orElse("");
-        return new OutboxEvent(text, topic.intern(), written(row));
-    }
-
-    /** Whether a row was written, due and published before this time. One that doesn't tell when it was written never is. */
-    boolean isBefore(SqlTable.TableRow row, Instant since) {
-        return written(row).filter(since::isAfter).isPresent()
-                && laterTimes.stream()
-                        .flatMap(column -> instant(row, column).stream())
-                        .allMatch(since::isAfter);
-    }
-
-    private Optional<Instant> written(SqlTable.TableRow row) {
-        return time.flatMap(column -> instant(row, column))
-                .or(() -> timeIn(id(String.valueOf(row.values().get(id.name())))));
+        Optional<Instant> written = time.flatMap(column -> instant(row, column)).or(() -> timeIn(text));
+        Stream<Instant> later = laterTimes.stream().flatMap(column -> instant(row, column).stream());
+        return new OutboxEvent(text, topic.intern(), written, Stream.concat(written.stream(), later).max(Instant::compareTo));
     }
 
     private static Optional<Instant> instant(SqlTable.TableRow row, SqlTable.Column column) {

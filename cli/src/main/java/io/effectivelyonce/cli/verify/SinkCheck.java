@@ -47,7 +47,10 @@ final class SinkCheck {
                     + Instant.ofEpochMilli(firstMissing).truncatedTo(ChronoUnit.SECONDS));
         }
         if (missing > 0 && sink.inspector().cluster().isPresent()) {
-            account.note("For the time of its index.gc_deletes, an index refuses the version of a deleted document");
+            account.note("An index refuses a deleted document for the time of its index.gc_deletes: wait that long, or lower it meanwhile");
+        } else if (missing > 0) {
+            account.note("Look at the target first. If it shows a record's effect all the same, reapply would repeat it;"
+ + " close it instead: effectively-once dead-letters dismiss " + sink.name() + " --record RECORD");
         }
         if (account.count(Outcome.CANNOT_KNOW) > 0
                 && sink.option("version.from").equals("offset")) {

@@ -23,8 +23,11 @@ final class TopicSearch {
     /** A row is published after it was written, by another clock. */
     private static final Duration EARLIER = Duration.ofMinutes(10);
 
-    final Map<String, OutboxEvents.OutboxEvent> sought;
     final Set<String> topics;
+    /** The time of the oldest row that was found. */
+    Instant oldestFound = Instant.MAX;
+
+    private final Map<String, OutboxEvents.OutboxEvent> sought;
 
     private final Verification run;
     private final Optional<String> quarantine;
@@ -104,6 +107,7 @@ final class TopicSearch {
 
     private void count(ConsumerRecord<byte[], byte[]> record, Outcome outcome) {
         OutboxEvents.idOf(record).map(sought::remove).ifPresent(event -> {
+            oldestFound = event.latest().filter(oldestFound::isAfter).orElse(oldestFound);
             if (outcome == Outcome.APPLIED && quarantine.equals(Optional.of(record.topic()))) {
                 account.add(
                         Outcome.REJECTED,

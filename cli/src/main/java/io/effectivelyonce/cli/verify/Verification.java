@@ -54,7 +54,8 @@ public final class Verification {
                     + String.join(", ", others));
         }
         if (all.stream().allMatch(account -> account.total() == 0 && account.isComplete())) {
-            return verdict(false, "Nothing was checked: the range is empty. Begin earlier with --since.");
+            report.note("Nothing was checked: the range is empty. Begin earlier with --since.");
+            return false;
         }
         return verdict(all, "Everything is accounted for.", "Not everything is accounted for.");
     }
@@ -110,11 +111,7 @@ public final class Verification {
 
     private boolean verdict(List<Account> accounts, String good, String bad) {
         boolean complete = accounts.stream().allMatch(Account::isComplete);
-        return verdict(complete, complete ? good : bad);
-    }
-
-    private boolean verdict(boolean complete, String sentence) {
-        report.note(sentence);
+        report.note(complete ? good : bad);
         return complete;
     }
 }
