@@ -1,5 +1,7 @@
 package io.effectivelyonce.benchmarks.command;
 
+import java.util.Collections;
+import java.util.regex.Pattern;
 import io.effectivelyonce.benchmarks.BenchmarkOptions;
 import io.effectivelyonce.benchmarks.Report;
 import java.util.ArrayList;
@@ -10,15 +12,25 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Measures the command from the start of its process to the end. */
+/** Measures the command from the start of its process to the end, in a heap of 256 MB, and fails if it misses a limit. */
 @Command(
         name = "bench command",
         description = "Measures status with five connectors, and trace and verify in a million records.")
 public final class CommandBench implements Callable<Integer> {
+    private static final Map<String, Integer> MOST_SECONDS = Map.of(
+            "status", 3, "trace-key", 15, "trace-id", 15, "trace-id-in-value", 15, "verify", 60, "verify-rows", 120);
+    /** The heap is seen only at full collections, and so differs by this much between equal runs. */
+    private static final int NOISE_MB = 12;
+
+    private static final int SILENT_SECONDS = 20;
+    private static final String TENTH = "-tenth";
+
     @Mixin
     private BenchmarkOptions options;
 
     private final Map<String, List<Double>> seconds = new LinkedHashMap<>();
+    private final Map<String, List<Double>> liveHeap = new LinkedHashMap<>();
+    private final List<String> misses = new ArrayList<>();
 
     private CommandBench() {}
 
@@ -28,45 +40,70 @@ public final class CommandBench implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
+        int size = options.quick() ? 100_000 : 1_000_000;
         try (SamplePipeline pipeline = new SamplePipeline(options.root(), options.folder())) {
             pipeline.start();
-            for (int round = 0; round < options.number(7); round++) {
-                measure(pipeline, "status", "idle", "status");
+            for (int round = 0; round < options.number(5); round++) {
+                measure("status", "idle", () -> pipeline.ask("status"));
             }
-            String id = pipeline.addOrders(options.quick() ? 100_000 : 1_000_000);
-            for (int round = 0; round < options.number(3); round++) {
-                measure(pipeline, "trace-key", id, "trace", "--key", SamplePipeline.TRACED_KEY);
-                measure(pipeline, "trace-id", id, "trace", "--id", id);
-                measure(pipeline, "trace-id-in-value", id, "trace", pipeline.sinkWithIdsInValues(), "--id", id);
-                measure(pipeline, "verify", "Everything is accounted for", "verify", "sink-business");
-            }
-            if (options.takesPart("verify-rows")) {
-                String sink = pipeline.copyOrders(options.quick() ? 100_000 : 1_000_000);
-                for (int round = 0; round < options.number(3); round++) {
-                    measure(
-                            pipeline,
-                            "verify-rows",
-                            "equals its source",
-                            "verify",
-                            sink,
-                            pipeline.sourceOfTables(),
-                            "--rows");
-                }
+            verify(pipeline, size / 10, TENTH);
+            verify(pipeline, size, "");
+            String id = SamplePipeline.TRACED_ID;
+            for (int round = 0; round < options.number(1); round++) {
+                measure("trace-key", id, () -> pipeline.ask("trace", "--key", SamplePipeline.TRACED_KEY));
+                measure("trace-id", id, () -> pipeline.ask("trace", "--id", id));
+                measure("trace-id-in-value", id, () -> pipeline.ask("trace", pipeline.sinkWithIdsInValues(), "--id", id));
             }
         }
-        return options.tell(new Report("command", options.quick() ? "quick" : "full", "seconds", seconds));
+        Report report = new Report("command", options.quick() ? "quick" : "full", "seconds", seconds);
+        report.table("liveHeapMegabytes", liveHeap);
+        findMisses(report);
+        int exitCode = options.tell(report);
+        misses.forEach(miss -> System.err.println("Missed: " + miss));
+        return misses.isEmpty() ? exitCode : 1;
     }
 
-    private void measure(SamplePipeline pipeline, String name, String expected, String... arguments) throws Exception {
-        if (options.takesPart(name)) {
-            long began = System.nanoTime();
-            SamplePipeline.Answer answer = pipeline.ask(arguments);
-            double took = (System.nanoTime() - began) / 1e9;
-            if (answer.exitCode() != 0 || !answer.text().contains(expected)) {
-                throw new IllegalStateException(name + " has given a wrong answer: " + answer);
+    private void verify(SamplePipeline pipeline, int size, String suffix) throws Exception {
+        pipeline.applyOrdersUpTo(size);
+        pipeline.copyOrdersUpTo(size);
+        // the topic also has the order with which the pipeline started
+        String applied = "sink-business +%1$d +%1$d ".formatted(size + 1);
+        String equal = "orders +%1$d +%1$d ".formatted(size);
+        for (int round = 0; round < options.number(1); round++) {
+            measure("verify" + suffix, applied, () -> pipeline.askAndWatchHeap("verify", "sink-business"));
+            measure("verify-rows" + suffix, equal, () -> pipeline.askAndWatchHeap("verify", pipeline.sample("sink-tables.json").toString(), pipeline.sample("source-tables.json").toString(), "--rows"));
+        }
+    }
+
+    private void measure(String name, String expected, Callable<SamplePipeline.Answer> command) throws Exception {
+        if (!options.takesPart(name.replace(TENTH, ""))) {
+            return;
+        }
+        long began = System.nanoTime();
+        SamplePipeline.Answer answer = command.call();
+        double took = (System.nanoTime() - began) / 1e9;
+        if (answer.exitCode() != 0 || !Pattern.compile(expected).matcher(answer.text()).find()) {
+            throw new IllegalStateException(name + " has given a wrong answer: " + answer);
+        }
+        if (took > SILENT_SECONDS && !options.quick() && !Pattern.compile(": \\d+ of \\d+").matcher(answer.text()).find()) {
+            misses.add(name + " has shown no progress");
+        }
+        System.out.printf("%s: %.2f s%n", name, took);
+        seconds.computeIfAbsent(name, absent -> new ArrayList<>()).add(took);
+        answer.liveMegabytes().ifPresent(live -> liveHeap.computeIfAbsent(name, absent -> new ArrayList<>()).add(live));
+    }
+
+    private void findMisses(Report report) {
+        MOST_SECONDS.forEach((name, most) -> {
+            if (report.measured(name).orElse(0) > most) {
+                misses.add(name + " has taken more than " + most + " s");
             }
-            System.out.printf("%s: %.2f s%n", name, took);
-            seconds.computeIfAbsent(name, absent -> new ArrayList<>()).add(took);
+        });
+        for (String name : List.of("verify", "verify-rows")) {
+            // a quick run's tenth doesn't fill the buffers
+            if (options.takesPart(name) && !options.quick() && Collections.max(liveHeap.get(name)) > Collections.max(liveHeap.get(name + TENTH)) + NOISE_MB) {
+                misses.add(name + " needs more memory for ten times as many");
+            }
         }
     }
 }

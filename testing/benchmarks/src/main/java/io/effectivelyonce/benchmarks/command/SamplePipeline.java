@@ -1,5 +1,12 @@
 package io.effectivelyonce.benchmarks.command;
 
+import org.apache.kafka.clients.admin.Admin;
+import java.util.HashMap;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import java.util.OptionalDouble;
+import java.util.regex.Pattern;
+import org.apache.kafka.common.TopicPartition;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpServer;
@@ -27,7 +34,10 @@ import org.apache.kafka.common.serialization.StringSerializer;
 /** The two sources and three sinks of connect-configs on real servers, and the unpacked command that asks about them. */
 final class SamplePipeline implements AutoCloseable {
     static final String TRACED_KEY = "order-17";
+    static final String TRACED_ID = new UUID(17, 1).toString();
+    private static final Pattern FULL_COLLECTION = Pattern.compile("Pause Full.*->(\\d+)M");
     private static final String ORDERS = "outbox.event.order";
+    private static final int PARTITIONS = 4;
     private static final Duration START = Duration.ofMinutes(2);
     private static final List<String> CONNECTORS =
             List.of("source-outbox", "source-email-outbox", "sink-business", "sink-products", "sink-emails");
@@ -35,7 +45,7 @@ final class SamplePipeline implements AutoCloseable {
             "{\"eventId\":\"%s\",\"orderId\":\"%s\",\"customer\":\"ada\",\"totalCents\":1250,"
                     + "\"lines\":[{\"sku\":\"tea\",\"quantity\":2,\"priceCents\":625}]}";
 
-    record Answer(int exitCode, String text) {}
+    record Answer(int exitCode, String text, OptionalDouble liveMegabytes) {}
 
     private final Path root;
     private final Path folder;
@@ -43,6 +53,8 @@ final class SamplePipeline implements AutoCloseable {
     private final Map<String, String> mailApi =
             Map.of("MAIL_API_URL", "http://127.0.0.1:" + mail.getAddress().getPort(), "MAIL_API_KEY", "unchecked");
     private final LocalStack stack;
+    private int applied;
+    private int copied;
 
     SamplePipeline(Path root, Path folder) throws IOException {
         this.root = root;
@@ -75,7 +87,7 @@ final class SamplePipeline implements AutoCloseable {
                 .database("shop")
                 .run(event("order", PAID.formatted("", "first")), event("product", "{\"name\":\"tea\"}"));
         List.of(ORDERS, "outbox.event.product", "outbox.event.email")
-                .forEach(topic -> stack.kafka().createTopic(topic, 4));
+                .forEach(topic -> stack.kafka().createTopic(topic, PARTITIONS));
         for (String connector : CONNECTORS) {
             stack.connect().rest().put(Files.readString(sample(connector + ".json")));
         }
@@ -95,16 +107,16 @@ final class SamplePipeline implements AutoCloseable {
                 + "', 'first', 'OrderPaid', 1, '" + payload + "')";
     }
 
-    /** Returns the id of the event with the traced key. The sink is stopped, because it would take the processors for minutes. */
-    String addOrders(int count) throws InterruptedException, ExecutionException {
+    /** Adds events with their claims and offsets. The sink is stopped, because it would take the processors for minutes. */
+    void applyOrdersUpTo(int count) throws InterruptedException, ExecutionException, SQLException {
         stack.connect().rest().stop("sink-business");
-        String traced = "";
+        
         try (KafkaProducer<String, String> producer = new KafkaProducer<>(
                 Map.of("bootstrap.servers", stack.kafka().bootstrapServers(), "batch.size", 1 << 17, "linger.ms", 100),
                 new StringSerializer(),
                 new StringSerializer())) {
             Future<?> last = CompletableFuture.completedFuture(null);
-            for (int number = 0; number < count; number++) {
+            for (int number = applied; number < count; number++) {
                 String key = "order-" + number;
                 String id = new UUID(number, 1).toString();
                 ProducerRecord<String, String> record = new ProducerRecord<>(ORDERS, key, PAID.formatted(id, key));
@@ -113,11 +125,27 @@ final class SamplePipeline implements AutoCloseable {
                         .add("eventType", "OrderPaid".getBytes(UTF_8))
                         .add("version", "1".getBytes(UTF_8));
                 last = producer.send(record);
-                traced = key.equals(TRACED_KEY) ? id : traced;
+                
             }
             last.get();
         }
-        return traced;
+        stack.postgres().database("business").run(
+                "insert into processed_events (consumer, event_id) select 'business', (lpad(to_hex(n), 16, '0') || lpad('1', 16, '0'))::uuid from generate_series(%d, %d) n".formatted(applied, count - 1),
+                "analyze processed_events");
+        applied = count;
+        commitTheEnd();
+    }
+
+    private void commitTheEnd() throws InterruptedException, ExecutionException {
+        try (Admin admin = stack.kafka().admin()) {
+            Map<TopicPartition, OffsetAndMetadata> ends = new HashMap<>();
+            for (int number = 0; number < PARTITIONS; number++) {
+                TopicPartition partition = new TopicPartition(ORDERS, number);
+                long end = admin.listOffsets(Map.of(partition, OffsetSpec.latest())).partitionResult(partition).get().offset();
+                ends.put(partition, new OffsetAndMetadata(end));
+            }
+            admin.alterConsumerGroupOffsets("connect-sink-business", ends).all().get();
+        }
     }
 
     /** The file of a sink for which a search by id has to convert each value. */
@@ -128,25 +156,32 @@ final class SamplePipeline implements AutoCloseable {
                 .toString();
     }
 
-    /** Fills the shop's orders and their copy alike, and returns the file of the sink that would have. */
-    String copyOrders(int count) throws SQLException {
-        String fill = "insert into orders select 'order-' || n, 'ada', 'paid', 1250, 1 from generate_series(1, " + count
-                + ") n";
-        stack.postgres().database("shop").run(fill);
-        stack.postgres()
-                .database("business")
-                .run(
-                        "create table orders (id text primary key, customer text, status text, total_cents bigint,"
+    /** Fills the shop's orders and their copy alike. */
+    void copyOrdersUpTo(int count) throws SQLException {
+        String fill = "insert into orders select 'order-' || n, 'ada', 'paid', 1250, 1 from generate_series(%d, %d) n".formatted(copied + 1, count);
+        stack.postgres().database("shop").run(fill, "analyze orders");
+        stack.postgres().database("business").run(
+                        "create table if not exists orders (id text primary key, customer text, status text, total_cents bigint,"
                                 + " version bigint, kafka_offset bigint)",
-                        fill);
-        return sample("sink-tables.json").toString();
+                        fill, "analyze orders");
+        copied = count;
     }
 
-    String sourceOfTables() {
-        return sample("source-tables.json").toString();
+    /**
+     * With the most that a full collection has left. The heap begins small and grows in small steps, so that there is one whenever more is
+     * kept. That costs a little time.
+     */
+    Answer askAndWatchHeap(String... arguments) throws IOException, InterruptedException {
+        Path log = Files.createTempFile(folder, "gc", ".log");
+        Answer answer = run("-Xms28m -Xmn24m -XX:MinHeapFreeRatio=20 -Xlog:gc:file=" + log, arguments);
+        return new Answer(answer.exitCode(), answer.text(), FULL_COLLECTION.matcher(Files.readString(log)).results().mapToDouble(each -> Double.parseDouble(each.group(1))).max());
     }
 
     Answer ask(String... arguments) throws IOException, InterruptedException {
+        return run("", arguments);
+    }
+
+    private Answer run(String javaOptions, String... arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(arguments));
         command.add(
                 0,
@@ -156,7 +191,7 @@ final class SamplePipeline implements AutoCloseable {
         builder.environment().putAll(mailApi);
         builder.environment()
                 .putAll(Map.of(
-                        "JAVA_OPTS", "-Xmx256m",
+                        "JAVA_OPTS", "-Xmx256m " + javaOptions,
                         "EFFECTIVELY_ONCE_CONNECT", stack.connect().url(),
                         "EFFECTIVELY_ONCE_WORKER_CONFIG",
                                 folder.resolve("connect-1/worker.properties").toString(),
@@ -167,10 +202,10 @@ final class SamplePipeline implements AutoCloseable {
                         "ELASTICSEARCH_URL", stack.elasticsearch().url()));
         Process process = builder.start();
         String text = new String(process.getInputStream().readAllBytes(), UTF_8);
-        return new Answer(process.waitFor(), text);
+        return new Answer(process.waitFor(), text, OptionalDouble.empty());
     }
 
-    private Path sample(String file) {
+    Path sample(String file) {
         return root.resolve("connect-configs").resolve(file);
     }
 
