@@ -7,7 +7,7 @@ import io.effectivelyonce.endtoend.environment.OutboxSource;
 import io.effectivelyonce.endtoend.environment.OutcomeCounters;
 import io.effectivelyonce.endtoend.environment.Pipeline;
 import io.effectivelyonce.endtoend.environment.Topic;
-import io.effectivelyonce.endtoend.environment.VerifyRun;
+import io.effectivelyonce.endtoend.environment.CommandRun;
 import io.effectivelyonce.endtoend.fault.Fault;
 import io.effectivelyonce.endtoend.fault.KillWorker;
 import io.effectivelyonce.endtoend.fault.Republish;
@@ -82,7 +82,7 @@ final class DemoScenario {
                 outcomes.sample();
                 AuditReport report = run.audit();
                 progress.tell("Asking effectively-once verify");
-                List<VerifyRun> verified = verify();
+                List<CommandRun> verified = verify();
                 Summary summary = new Summary(
                         orders,
                         run.load().committed(),
@@ -102,13 +102,13 @@ final class DemoScenario {
     }
 
     /** The controls are left out: they record nothing, so nothing can be known about them. */
-    private List<VerifyRun> verify() throws IOException {
-        List<VerifyRun> runs = new ArrayList<>();
+    private List<CommandRun> verify() {
+        List<CommandRun> runs = new ArrayList<>();
         for (String arguments : List.of(
                 "sink-tables --rows",
                 "sink-indices --rows",
                 "source-outbox source-email-outbox sink-business sink-products sink-emails")) {
-            runs.add(VerifyRun.on(pipeline.stack().connect(), arguments));
+            runs.add(CommandRun.on(pipeline.stack().connect(), "verify " + arguments));
         }
         return runs;
     }

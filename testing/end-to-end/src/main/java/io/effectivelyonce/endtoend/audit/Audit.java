@@ -30,6 +30,7 @@ public final class Audit {
     private final TopicWatch watch;
     private final SearchApi search;
     private final Set<String> poison;
+    private final Set<String> redriven;
     private final List<AuditResult> interim;
     private final Map<AuditSection, List<AuditResult>> sections = new EnumMap<>(AuditSection.class);
 
@@ -37,13 +38,15 @@ public final class Audit {
      * Creates an audit of the whole environment.
      *
      * @param poison the keys of the invalid records
+     * @param redriven the keys of valid events that were rejected on purpose, and must have their effects by now
      * @param interim the results of earlier audits, during the run
      */
-    public Audit(Environment environment, Set<String> poison, List<AuditResult> interim) {
+    public Audit(Environment environment, Set<String> poison, Set<String> redriven, List<AuditResult> interim) {
         this.environment = environment;
         this.watch = environment.watch();
         this.search = environment.pipeline().search();
         this.poison = poison;
+        this.redriven = redriven;
         this.interim = interim;
     }
 
@@ -113,14 +116,17 @@ public final class Audit {
         List<DeadLetterAudit.Letter> letters = new ArrayList<>();
         for (Sink sink : environment.sinks()) {
             if (sink != environment.sink(Connector.SINK_NAIVE)) {
-                watch.records(sink.deadLetters())
-                        .forEach(record -> letters.add(new DeadLetterAudit.Letter(
+                deadLetters(sink).forEach(record -> letters.add(new DeadLetterAudit.Letter(
                                 String.valueOf(record.key()),
                                 sink.deadLetters() + ", partition " + record.partition() + ", offset "
                                         + record.offset())));
             }
         }
         return letters;
+    }
+
+    private List<ConsumerRecord<String, String>> deadLetters(Sink sink) {
+        return watch.records(sink.deadLetters()).stream().filter(letter -> !redriven.contains(letter.key())).toList();
     }
 
     private void auditRecords(Sink sink, Predicate<ConsumerRecord<String, String>> applied) {
@@ -136,7 +142,7 @@ public final class Audit {
         // no sink may have stopped at a record, because all of them run at the end
         add(
                 AuditSection.RECORDS,
-                new RecordAudit(applied, watch.records(sink.deadLetters()), Set.of())
+                new RecordAudit(applied, deadLetters(sink), Set.of())
                         .audit(sink.name(), records, committed));
     }
 }

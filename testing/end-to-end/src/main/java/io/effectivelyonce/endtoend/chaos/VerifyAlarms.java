@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.effectivelyonce.endtoend.environment.Connector;
 import io.effectivelyonce.endtoend.environment.Environment;
 import io.effectivelyonce.endtoend.environment.Sink;
-import io.effectivelyonce.endtoend.environment.VerifyRun;
+import io.effectivelyonce.endtoend.environment.CommandRun;
 import io.effectivelyonce.endtoend.fault.Fault;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -31,8 +31,8 @@ final class VerifyAlarms {
         mayStillRewind |= fault.losesCommits();
     }
 
-    /** While faults go on it may fail to know. Afterwards it must have looked at every connector's records. */
-    void ask(boolean atRest) throws IOException {
+    /** While faults go on it may fail to know. Afterwards it must know what became of every record. */
+    void ask(boolean atRest) {
         if (mayStillRewind && !atRest) {
             mayStillRewind = false;
             return;
@@ -43,7 +43,7 @@ final class VerifyAlarms {
                 .toList();
         String names = Connector.SOURCE_OUTBOX + " " + Connector.SOURCE_EMAIL_OUTBOX + " "
                 + sinks.stream().map(Sink::name).collect(Collectors.joining(" "));
-        VerifyRun run = VerifyRun.on(environment.workers().get(0), "--json " + names);
+        CommandRun run = environment.command("verify --json " + names);
         List<JsonNode> accounts = run.accounts();
         long checked = 0;
         for (JsonNode account : accounts) {
@@ -53,7 +53,7 @@ final class VerifyAlarms {
                     .mapToLong(this::lettersOfFormerNames)
                     .sum();
             boolean unfinished = account.path("waiting").asLong() > 0
-                    || account.path("note").asText().contains("cannot know");
+                    || account.path("cannot-know").asLong() > 0 || account.path("note").asText().contains("cannot know");
             if (account.path("missing").asLong() > excused || (atRest && unfinished)) {
                 alarms.add(name + ": " + run);
             }

@@ -28,6 +28,8 @@ public final class Environment implements AutoCloseable {
     /** Connect workers in a fault run, numbered from 0. */
     public static final int WORKERS = 2;
 
+    private static final int COMMAND_FAILED = 3;
+    private static final int COMMAND_TRIES = 3;
     private static final Limit QUIESCENCE = Limit.ofSeconds(300).lookingEvery(Duration.ofMillis(200));
 
     private final Pipeline pipeline;
@@ -153,6 +155,15 @@ public final class Environment implements AutoCloseable {
     /** Restarts failed connectors. */
     public Operator operator() {
         return operator;
+    }
+
+    /** Runs the packaged command. If a server fails it, as one may that is recovering from a fault, it is run again, as the manual says. */
+    public CommandRun command(String arguments) {
+        CommandRun run = CommandRun.on(workers.get(0), arguments);
+        for (int tries = 1; run.exitCode() == COMMAND_FAILED && tries < COMMAND_TRIES; tries++) {
+            run = CommandRun.on(workers.get(0), arguments);
+        }
+        return run;
     }
 
     /** A server, for faults that stop or kill it. */

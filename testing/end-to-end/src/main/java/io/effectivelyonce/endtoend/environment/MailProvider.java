@@ -1,5 +1,6 @@
 package io.effectivelyonce.endtoend.environment;
 
+import io.effectivelyonce.endtoend.proxy.SlowQueue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
@@ -46,6 +47,7 @@ public final class MailProvider implements AutoCloseable {
     private final Map<String, KeyedRequest> requestsByKey = new HashMap<>();
     private final List<Mail> accepted = new ArrayList<>();
     private final Semaphore troubled = new Semaphore(0);
+    private final SlowQueue queue = new SlowQueue();
     private volatile Optional<MailTrouble> trouble = Optional.empty();
     private long requests;
 
@@ -123,6 +125,11 @@ public final class MailProvider implements AutoCloseable {
         trouble = Optional.empty();
     }
 
+    /** The queue that each e-mail passes before it is accepted. */
+    public SlowQueue queue() {
+        return queue;
+    }
+
     private void handle(HttpExchange exchange) throws IOException {
         if (exchange.getRequestMethod().equals("GET")) {
             // for reading the e-mails with curl; needs no token
@@ -147,6 +154,7 @@ public final class MailProvider implements AutoCloseable {
             answer(exchange, early.get());
             return;
         }
+        queue.serve(1);
         LockSupport.parkNanos(WORK.toNanos());
         boolean loses = accept(key, body);
         if (loses || met.equals(Optional.of(MailTrouble.ANSWERS_LOST))) {

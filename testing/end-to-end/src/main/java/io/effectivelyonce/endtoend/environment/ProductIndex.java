@@ -17,7 +17,7 @@ public final class ProductIndex {
                     + "\"mappings\":{\"properties\":{\"sku\":{\"type\":\"keyword\"},\"name\":{\"type\":\"text\"},"
                     + "\"priceCents\":{\"type\":\"long\"}}}}";
 
-    private final ObjectMapper json = new ObjectMapper();
+    
     private final SearchApi search;
     private int number = 1;
 
@@ -27,15 +27,11 @@ public final class ProductIndex {
 
     void create() throws IOException {
         search.request("PUT", "/" + index(), SETTINGS);
-        search.request("POST", "/_aliases", "{\"actions\":[" + action("add", index()) + "]}");
+        search.request("POST", "/_aliases", "{\"actions\":[{\"add\":{\"index\":\"" + index() + "\",\"alias\":\"" + ALIAS + "\"}}]}");
     }
 
     private String index() {
         return ALIAS + "-" + number;
-    }
-
-    private static String action(String what, String index) {
-        return "{\"" + what + "\":{\"index\":\"" + index + "\",\"alias\":\"" + ALIAS + "\"}}";
     }
 
     /** Sets whether the server syncs the translog to disk before it answers a request, which is the default, or later. */
@@ -48,41 +44,9 @@ public final class ProductIndex {
         }
     }
 
-    /** Copies every document with its version into a new index, and points the alias to it. There must be no writes meanwhile. */
-    public void move() {
-        try {
-            String old = index();
-            number++;
-            search.request("PUT", "/" + index(), SETTINGS);
-            search.request("POST", "/" + old + "/_refresh");
-            copy(search.request("GET", "/" + old + "/_search?size=10000&version=true")
-                    .path("hits")
-                    .path("hits"));
-            search.request(
-                    "POST",
-                    "/_aliases",
-                    "{\"actions\":[" + action("remove", old) + "," + action("add", index()) + "]}");
-            search.request("DELETE", "/" + old);
-        } catch (IOException e) {
-            throw new UncheckedIOException("The index could not be moved", e);
-        }
-    }
-
-    private void copy(JsonNode documents) throws IOException {
-        StringBuilder bulk = new StringBuilder();
-        for (JsonNode document : documents) {
-            ObjectNode action = json.createObjectNode();
-            action.putObject("index")
-                    .put("_id", document.path("_id").asText())
-                    .put("version", document.path("_version").asLong())
-                    .put("version_type", "external");
-            bulk.append(action).append('\n').append(document.path("_source")).append('\n');
-        }
-        if (bulk.length() > 0) {
-            JsonNode response = search.request("POST", "/" + index() + "/_bulk?refresh=true", bulk.toString());
-            if (response.path("errors").asBoolean()) {
-                throw new IOException("Not every document could be copied: " + response);
-            }
-        }
+    /** A name for the index that the documents move to. */
+    public String nextName() {
+        number++;
+        return index();
     }
 }

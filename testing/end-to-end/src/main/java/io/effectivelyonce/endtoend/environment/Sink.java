@@ -59,6 +59,13 @@ public final class Sink {
         register();
     }
 
+    /** Changes one option, and returns what changes it back. */
+    public Runnable setForNow(String key, String value) {
+        String before = config.get(key);
+        set(key, value);
+        return () -> set(key, before);
+    }
+
     /** The size of the largest dead letter that it can send. */
     public int largestDeadLetter() {
         return Integer.parseInt(config.getOrDefault(LARGEST_REQUEST, "1048576"));
@@ -121,22 +128,6 @@ public final class Sink {
     /** Deletes the committed offsets. The connector must be stopped. */
     public void resetOffsets() {
         rest.get().resetOffsets(name);
-    }
-
-    /** Changes the committed offset of each partition, and returns whether there were any. The connector must be stopped. */
-    public boolean moveOffsets(LongUnaryOperator move) {
-        JsonNode committed = rest.get().offsets(name);
-        boolean any = false;
-        for (JsonNode each : committed.path("offsets")) {
-            ObjectNode offset = (ObjectNode) each.path("offset");
-            offset.put(
-                    "kafka_offset", move.applyAsLong(offset.path("kafka_offset").asLong()));
-            any = true;
-        }
-        if (any) {
-            rest.get().alterOffsets(name, committed.toString());
-        }
-        return any;
     }
 
     /** Sets the offset of one partition to 0. The connector must be stopped. */

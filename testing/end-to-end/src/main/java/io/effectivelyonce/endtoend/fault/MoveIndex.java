@@ -1,8 +1,10 @@
 package io.effectivelyonce.endtoend.fault;
 
+import io.effectivelyonce.endtoend.environment.ProductIndex;
+import io.effectivelyonce.endtoend.environment.Sink;
 import io.effectivelyonce.endtoend.environment.Connector;
 
-/** All documents are copied with their versions into a new index, and the alias then points to it. The sink is stopped meanwhile. */
+/** The operator moves the documents into a new index with the command, which then has the alias. */
 record MoveIndex() implements Fault {
     @Override
     public String kind() {
@@ -16,9 +18,11 @@ record MoveIndex() implements Fault {
 
     @Override
     public boolean strike(ShopRun run) {
-        run.environment().sink(Connector.SINK_PRODUCTS).stop();
-        run.faultPoints().index().move();
-        run.environment().sink(Connector.SINK_PRODUCTS).resume();
+        Sink sink = run.environment().sink(Connector.SINK_PRODUCTS);
+        run.environment().awaitPassed(sink);
+        run.environment().command("move-index " + sink.name() + " --from " + ProductIndex.ALIAS + " --to " + run.faultPoints().index().nextName() + " --remove-old --execute").succeeded();
+        // it names the alias again
+        sink.register();
         return true;
     }
 }

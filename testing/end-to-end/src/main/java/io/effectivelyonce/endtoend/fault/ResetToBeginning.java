@@ -2,7 +2,7 @@ package io.effectivelyonce.endtoend.fault;
 
 import io.effectivelyonce.endtoend.environment.Connector;
 
-/** The offsets of a sink are reset to the beginning of its topic. */
+/** The offsets of a sink are deleted without any check, as when they expire. */
 public record ResetToBeginning(Connector connector) implements Fault {
     @Override
     public String kind() {

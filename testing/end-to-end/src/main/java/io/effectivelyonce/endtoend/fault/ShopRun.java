@@ -1,5 +1,7 @@
 package io.effectivelyonce.endtoend.fault;
 
+import java.util.HashSet;
+import java.util.Set;
 import io.effectivelyonce.endtoend.audit.Audit;
 import io.effectivelyonce.endtoend.audit.AuditReport;
 import io.effectivelyonce.endtoend.audit.AuditResult;
@@ -41,6 +43,7 @@ public final class ShopRun implements AutoCloseable {
     private final LargeOrders largeOrders;
     private final InterimProductAudit products;
     private final VersionWatch versions;
+    private final Set<String> rejectedOrders = new HashSet<>();
 
     private ShopRun(Environment environment, WorkloadGenerator workload, Duration pause, long limit) {
         this.environment = environment;
@@ -98,6 +101,11 @@ public final class ShopRun implements AutoCloseable {
         return poison;
     }
 
+    /** Tells the audit that this valid order is to be a dead letter. It must have its effects all the same. */
+    void expectRejection(String key) {
+        rejectedOrders.add(key);
+    }
+
     /** Compares the events of products with the index during the run. */
     public InterimProductAudit products() {
         return products;
@@ -117,7 +125,7 @@ public final class ShopRun implements AutoCloseable {
     public AuditReport audit() throws SQLException, IOException {
         List<AuditResult> interim = new ArrayList<>(products.results());
         interim.add(versions.result());
-        return new Audit(environment, poison.keys(), interim).report();
+        return new Audit(environment, poison.keys(), rejectedOrders, interim).report();
     }
 
     /** Ends the load and the watch on the versions. The caller closes the environment. */

@@ -33,6 +33,7 @@ public final class HttpProxy implements AutoCloseable {
     private final AtomicBoolean loseOne = new AtomicBoolean();
     private final Signal lost = new Signal();
     private final Signal refused = new Signal();
+    private final SlowQueue queue = new SlowQueue();
     private volatile boolean refusing;
     private volatile boolean losing;
 
@@ -116,6 +117,11 @@ public final class HttpProxy implements AutoCloseable {
         refusing = false;
     }
 
+    /** The queue that writes pass, with each line of their bodies as an item. */
+    public SlowQueue queue() {
+        return queue;
+    }
+
     private void serve(HttpExchange exchange) throws IOException {
         byte[] body = exchange.getRequestBody().readAllBytes();
         boolean write = exchange.getRequestURI().getPath().endsWith(writes);
@@ -126,6 +132,9 @@ public final class HttpProxy implements AutoCloseable {
             exchange.getResponseHeaders().set("Content-Type", "application/json");
             HttpForwarder.answer(exchange, TOO_MANY_REQUESTS, refusal);
             return;
+        }
+        if (write) {
+            queue.serve(new String(body, StandardCharsets.UTF_8).lines().count());
         }
         HttpResponse<byte[]> response;
         try {

@@ -28,13 +28,19 @@ class ChaosIT {
     /** With the polled outbox, so that all five plugins take part. */
     @Test
     void whenAWorkerAndTheBrokerAreKilledNothingIsLostDoubledOrWrong() throws SQLException, IOException {
-        assertHolds(OutboxSource.POLLING, "worker killed", "broker killed", "offsets reset to the beginning");
+        assertHolds(OutboxSource.POLLING, "worker killed", "broker killed", "operator replays");
     }
 
     @Test
     @Tag("slow")
     void whenTheShopsDatabaseFailsOverNewRowsUnderOldKeysArePublished() throws SQLException, IOException {
         assertHolds(OutboxSource.POLLING, "shop database fails over and gives out keys again");
+    }
+
+    @Test
+    @Tag("slow")
+    void anOperatorWhoFollowsTheCommandsLosesAndDoublesNothing() throws SQLException, IOException {
+        assertHolds(OutboxSource.DEBEZIUM, "operator skips an order and reapplies it", "operator re-drives a rejected order", "operator decides unknown requests", "index moved behind its alias", "servers slow", "operator replays", "business database fails over and loses commits");
     }
 
     @Test

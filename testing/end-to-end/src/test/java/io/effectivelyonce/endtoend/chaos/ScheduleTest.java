@@ -53,7 +53,7 @@ class ScheduleTest {
                         "task count changed",
                         "connector deleted and created again",
                         "offsets reset to the beginning",
-                        "offsets reset to a random point",
+                        "operator replays", "operator re-drives a rejected order", "operator skips an order and reapplies it", "operator decides unknown requests", "servers slow",
                         "offset of one partition reset",
                         "events published again",
                         "events published again to another partition",

@@ -76,7 +76,7 @@ class MySqlCopyIT {
         assertThat(rows("select id from shop.items")).containsExactly("2");
         assertThat(rows("select id from business.items order by id")).containsExactly("1", "2");
 
-        VerifyRun verified = VerifyRun.on(stack.connect(), "sink-tables --rows --json");
+        CommandRun verified = CommandRun.on(stack.connect(), "verify sink-tables --rows --json");
         assertThat(verified.accounts())
                 .as(verified.output())
                 .extracting(table -> Stream.of("total", "equal", "extra")
