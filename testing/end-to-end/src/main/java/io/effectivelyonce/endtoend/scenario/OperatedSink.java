@@ -1,5 +1,6 @@
 package io.effectivelyonce.endtoend.scenario;
 
+import io.effectivelyonce.endtoend.environment.CommandRun;
 import io.effectivelyonce.endtoend.Checkout;
 import io.effectivelyonce.endtoend.Limit;
 import io.effectivelyonce.endtoend.ProgramOutput;
@@ -94,7 +95,24 @@ final class OperatedSink {
         rest.requestResume(name);
     }
 
-    /** @param checked whether to keep the runbook's check, which refuses a control */
+    /** Returns whether the command has found that safe, and done it. */
+    boolean replayByCommand() {
+        CommandRun replay = CommandRun.on(worker, "replay " + name + " --from beginning --execute");
+        if (replay.objects()) {
+            return false;
+        }
+        replay.succeeded();
+        return true;
+    }
+
+    /** Exits with 1 if the record is rejected again, so the effects alone tell what it did. */
+    void redriveByCommand() {
+        CommandRun.on(worker, "dead-letters redrive " + name + " --all --execute");
+    }
+
+    
+
+    /** @param checked whether to keep the check of the page by REST, which refuses a control */
     void replay(boolean checked) {
         follow("replay", block -> checked ? block : block.replace("check_replay", ":"));
     }

@@ -19,7 +19,7 @@ final class Scenarios {
     /** Each kind once. */
     static List<Scenario> few(Duration silence) {
         return List.of(
-                new Scenario("re-drive twice, then replay", Sample.MAIL, Scenarios::redriveTwice),
+                new Scenario("re-drive twice, then replay", Sample.MAIL, trial -> redriveTwice(trial, true)),
                 new Scenario("a refusal, silence, a restart", Sample.MAIL, trial -> silence(trial, silence)),
                 new Scenario("a corrected template", Sample.MAIL, Scenarios::correctedTemplate),
                 new Scenario("rename, then replay", Sample.BUSINESS, Scenarios::rename),
@@ -32,7 +32,10 @@ final class Scenarios {
     /** Those, and the same with other sinks. */
     static List<Scenario> all(Duration silence) {
         List<Scenario> all = new ArrayList<>(few(silence));
-        all.add(new Scenario("re-drive twice, then replay", Sample.BUSINESS, Scenarios::redriveTwice));
+        all.add(new Scenario("re-drive twice, then replay", Sample.BUSINESS, trial -> redriveTwice(trial, true)));
+        for (Sample sample : List.of(Sample.MAIL, Sample.BUSINESS)) {
+            all.add(new Scenario("re-drive twice by REST, then replay", sample, trial -> redriveTwice(trial, false)));
+        }
         all.add(new Scenario("rename, then replay", Sample.MAIL, Scenarios::rename));
         all.add(new Scenario("a recreated topic", Sample.BUSINESS, Scenarios::recreatedTopic));
         all.add(new Scenario("switch from a sink without claims, then replay", Sample.BUSINESS, Scenarios::switchOver));
@@ -89,16 +92,24 @@ final class Scenarios {
     }
 
     /** With the hardest settings: the id is the record's place, and the consumer is named after the connector. */
-    private static void redriveTwice(Trial trial) throws SQLException {
+    private static void redriveTwice(Trial trial, boolean byCommand) throws SQLException {
         trial.config.put("event.id.from", "topic,partition,offset");
         trial.config.remove(trial.sample.consumerOption());
         trial.refuse(Trial.order(3));
         deliver(trial);
-        trial.sink.redrive(".dead", !trial.isControl);
+        redrive(trial, ".dead", byCommand);
         trial.acceptAll();
-        trial.sink.redrive(".dead.again", !trial.isControl);
+        redrive(trial, ".dead.again", byCommand);
         replay(trial);
         trial.sink.awaitEnd();
+    }
+
+    private static void redrive(Trial trial, String queue, boolean byCommand) {
+        if (byCommand && !trial.isControl) {
+            trial.sink.redriveByCommand();
+        } else {
+            trial.sink.redrive(queue, !trial.isControl);
+        }
     }
 
     private static void recreatedTopic(Trial trial) {
@@ -167,9 +178,12 @@ final class Scenarios {
         trial.sink.awaitEnd();
     }
 
+    /** Where the command refuses, the replay is done by REST all the same, because the sink itself must hold too. */
     private static void replay(Trial trial) {
         trial.provider.forgetKeys();
-        trial.sink.replay(!trial.isControl);
+        if (trial.isControl || !trial.sink.replayByCommand()) {
+            trial.sink.replay(!trial.isControl);
+        }
     }
 
     private static void passKeyWindow(Trial trial) {
