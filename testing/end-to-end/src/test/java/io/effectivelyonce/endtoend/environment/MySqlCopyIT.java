@@ -1,5 +1,8 @@
 package io.effectivelyonce.endtoend.environment;
 
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import java.util.concurrent.FutureTask;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.endtoend.Checkout;
@@ -49,7 +52,7 @@ class MySqlCopyIT {
     }
 
     @Test
-    void theCopyEqualsItsSourceExceptForRowsThatACascadeHasRemoved() throws IOException, SQLException {
+    void theCopyEqualsItsSourceExceptForRowsThatACascadeHasRemoved() throws Exception {
         Prerequisites.require(VERSION.isAvailable(), VERSION.missing());
         stack = LocalStack.in(Folder.emptied(checkout.target().resolve("tests/mysql-copy")))
                 .mysql(VERSION)
@@ -76,15 +79,50 @@ class MySqlCopyIT {
         assertThat(rows("select id from shop.items")).containsExactly("2");
         assertThat(rows("select id from business.items order by id")).containsExactly("1", "2");
 
-        CommandRun verified = CommandRun.on(stack.connect(), "verify sink-tables --rows --json");
-        assertThat(verified.accounts())
-                .as(verified.output())
-                .extracting(table -> Stream.of("total", "equal", "extra")
-                        .map(name -> table.path(name).asInt())
-                        .toList())
-                .containsExactly(List.of(2, 2, 0), List.of(2, 1, 1));
-
+        assertThatVerifyFindsDifferencesButNoneInWhatIsBeingWritten();
         assertThatAPartialRowImageStopsTheSource();
+    }
+
+    private void assertThatVerifyFindsDifferencesButNoneInWhatIsBeingWritten() throws Exception {
+        assertThat(verify()).containsExactly("", "extra=1");
+        shop.run("delete from business.items where id = 1");
+
+        AtomicBoolean writing = new AtomicBoolean(true);
+        FutureTask<Integer> application = new FutureTask<>(() -> {
+            int rounds = 0;
+            for (; writing.get(); rounds++) {
+                shop.run(ORDER.formatted(7), "update orders set total = " + rounds + " where id = ~0", "do sleep(0.05)", "delete from orders where id = 7");
+            }
+            return rounds;
+        });
+        new Thread(application).start();
+        try {
+            assertThat(verify()).containsExactly("", "");
+        } finally {
+            writing.set(false);
+        }
+        assertThat(application.get()).isPositive();
+        awaitEqual(ORDERS);
+
+        shop.run("update business.orders set note = 'wrong' where id = ~0", "delete from business.items");
+        assertThat(verify()).containsExactly("different=1", "missing=1");
+        stack.connect().rest().stop("source-tables");
+        stack.connect().rest().resetOffsets("source-tables");
+        stack.connect().rest().resume("source-tables");
+        awaitEqual(ORDERS);
+        assertThat(verify()).containsExactly("", "");
+    }
+
+    /** For each table, what is not accounted for. */
+    private List<String> verify() {
+        CommandRun run = CommandRun.on(stack.connect(), "verify sink-tables --rows --json");
+        assertThat(run.accounts()).as(run.output()).allMatch(table -> table.path("total").asInt() > 0);
+        return run.accounts().stream()
+                .map(table -> Stream.of("missing", "extra", "different", "cannot-know")
+                        .filter(outcome -> table.path(outcome).asInt() > 0)
+                        .map(outcome -> outcome + "=" + table.path(outcome))
+                        .collect(Collectors.joining(" ")))
+                .toList();
     }
 
     /** The copy would otherwise get null for each column that the image lacks. */
