@@ -127,18 +127,22 @@ class VerifyIT extends AbstractVerifyIT {
                 "poll.interval.ms",
                 "50")));
         sql("insert into NAME (aggregateid) select 'a' from generate_series(1, 1500)");
-        sql("insert into NAME (aggregateid, published_at, created_at) values ('relayed', now() - interval '2 hours', now() - interval '2 hours')");
+        sql(
+                "insert into NAME (aggregateid, published_at, created_at) values ('relayed', now() - interval '2 hours', now() - interval '2 hours')");
         sql(
                 "insert into NAME (aggregateid, published_at, created_at) values ('old', now() - interval '2 days', now() - interval '2 days')");
         connect().put(source(), source);
         await().atMost(LIMIT).until(this::unmarked, List::isEmpty);
         connect().stop(source());
         sql("insert into NAME (aggregateid) values ('new')");
-        verify(source(), 1, "applied=1500 waiting=1 cannot-know=1").prints(idOf("relayed"), "an earlier relay", "--since");
+        verify(source(), 1, "applied=1500 waiting=1 cannot-know=1")
+                .prints(idOf("relayed"), "an earlier relay", "--since");
         verify(source() + " --since 1h", 0, "applied=1500 waiting=1");
 
-        sql("insert into NAME (aggregateid, published_at, created_at) values ('forgotten', now(), now() - interval '2 days')");
-        verify(source() + " --since 1h", 1, "applied=1500 waiting=1 missing=1").prints(idOf("forgotten"), "clear the row's mark");
+        sql(
+                "insert into NAME (aggregateid, published_at, created_at) values ('forgotten', now(), now() - interval '2 days')");
+        verify(source() + " --since 1h", 1, "applied=1500 waiting=1 missing=1")
+                .prints(idOf("forgotten"), "clear the row's mark");
 
         sql("update NAME set published_at = null where aggregateid = 'forgotten'");
         connect().resume(source());

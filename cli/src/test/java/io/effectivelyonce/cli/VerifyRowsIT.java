@@ -1,24 +1,24 @@
 package io.effectivelyonce.cli;
 
-import io.effectivelyonce.localstack.elasticsearch.ElasticsearchVersion;
-import io.effectivelyonce.localstack.LocalStack;
-import io.effectivelyonce.localstack.mysql.MySqlVersion;
-import java.nio.file.Path;
-import io.effectivelyonce.localstack.Prerequisites;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import io.effectivelyonce.localstack.database.Database;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.effectivelyonce.database.Sql;
+import io.effectivelyonce.localstack.LocalStack;
+import io.effectivelyonce.localstack.Prerequisites;
+import io.effectivelyonce.localstack.database.Database;
+import io.effectivelyonce.localstack.elasticsearch.ElasticsearchVersion;
+import io.effectivelyonce.localstack.mysql.MySqlVersion;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Compares a table and an index with the table that they follow through Debezium. */
 class VerifyRowsIT extends AbstractVerifyIT {
@@ -67,7 +67,10 @@ class VerifyRowsIT extends AbstractVerifyIT {
         Prerequisites.require(MySqlVersion.MARIADB.isAvailable(), MySqlVersion.MARIADB.missing());
         try (LocalStack own = LocalStack.in(folder).mysql(MySqlVersion.MARIADB).start()) {
             Database copy = own.mysql().database("copy");
-            set("connection.url=" + copy.jdbcUrl(), "connection.user=" + own.mysql().user(), "connection.password=" + own.mysql().password());
+            set(
+                    "connection.url=" + copy.jdbcUrl(),
+                    "connection.user=" + own.mysql().user(),
+                    "connection.password=" + own.mysql().password());
             set("fields.whitelist=tenant,id,total,ratio,paid,day,placed,seen,doc,raw,token,note");
             followIntoATable();
             differencesAreFoundAndRepaired(copy);
@@ -83,14 +86,20 @@ class VerifyRowsIT extends AbstractVerifyIT {
     @Test
     @Tag("slow")
     void theSameHoldsForOpenSearch() throws Exception {
-        try (LocalStack own = LocalStack.in(folder).elasticsearch(node -> node.line(ElasticsearchVersion.OPENSEARCH_2)).start()) {
+        try (LocalStack own = LocalStack.in(folder)
+                .elasticsearch(node -> node.line(ElasticsearchVersion.OPENSEARCH_2))
+                .start()) {
             differencesAreFoundAndRepairedInAnIndex(own.elasticsearch().url());
             connect().delete(name);
         }
     }
 
     private void followIntoATable() {
-        set("connector.class=DedupeJdbcSink", "table.name.format=NAME_copy", "insert.mode=upsert", "pk.mode=record_key");
+        set(
+                "connector.class=DedupeJdbcSink",
+                "table.name.format=NAME_copy",
+                "insert.mode=upsert",
+                "pk.mode=record_key");
         set("delete.enabled=true", "auto.create=true", "version.column=kafka_offset", "dedupe.mode=none");
         deploy();
     }
@@ -101,7 +110,9 @@ class VerifyRowsIT extends AbstractVerifyIT {
         whileWriting(() -> run("verify NAME --rows").exits(0));
 
         copy.run("update " + table + " set total = 99.99 where id = 700", "delete from " + table + " where id = 701");
-        Run found = verify("NAME --rows", 1, "equal=1198 missing=1 different=1").prints("it differs in total").hides("99.99");
+        Run found = verify("NAME --rows", 1, "equal=1198 missing=1 different=1")
+                .prints("it differs in total")
+                .hides("99.99");
         run("verify NAME --rows --values").exits(1).prints("a|1, 700", "copy.total = 99.99", "source.total = 10.50");
         connect().stop(source());
         verify("NAME --rows", 1, "equal=1198 cannot-know=2").prints(source() + " hasn't caught up");
@@ -126,7 +137,8 @@ class VerifyRowsIT extends AbstractVerifyIT {
 
         connect().stop(source());
         await().atMost(LIMIT).ignoreExceptions().untilAsserted(() -> sql("select pg_drop_replication_slot('NAME')"));
-        sql("insert into NAME (tenant, id) values ('b', 1); update NAME set note = 'x' where id = 2; delete from NAME where id = 3");
+        sql(
+                "insert into NAME (tenant, id) values ('b', 1); update NAME set note = 'x' where id = 2; delete from NAME where id = 3");
         deleteDocument("4%7Ca%5C%7C1");
         Run found = verify("NAME --rows --values", 1, "equal=1197 missing=2 extra=1 different=1")
                 .prints("it differs in note", "delete it from " + name, "a|0, 3");

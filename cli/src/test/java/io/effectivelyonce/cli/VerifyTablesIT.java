@@ -1,20 +1,19 @@
 package io.effectivelyonce.cli;
 
-import java.time.Duration;
-import java.util.HashSet;
-import java.io.IOException;
-import java.util.List;
-import java.util.Set;
-import static org.awaitility.Awaitility.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.effectivelyonce.localstack.MySqlExtension;
 import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.localstack.mysql.MySqlVersion;
+import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,13 +52,15 @@ class VerifyTablesIT {
 
         configure("postgresql.PostgresConnector", postgres.url(), inPostgres, "public", mariadb.url(), inMariaDb);
         awaitEqual(start());
-        configure("mysql.MySqlConnector", mariadb.url(), inMariaDb, database(mariadb.url()), postgres.url(), inPostgres);
+        configure(
+                "mysql.MySqlConnector", mariadb.url(), inMariaDb, database(mariadb.url()), postgres.url(), inPostgres);
         awaitEqual(start());
     }
 
     @Test
     void aLimitedRateShowsProgressAndHoldsNoTransaction() throws Exception {
-        postgres.run("create table orders (id int primary key); insert into orders select generate_series(1, " + ROWS + ")");
+        postgres.run(
+                "create table orders (id int primary key); insert into orders select generate_series(1, " + ROWS + ")");
         String login = login(postgres.server().user(), postgres.server().password());
         configure("postgresql.PostgresConnector", postgres.url(), login, "public", postgres.url(), login);
 
@@ -109,8 +110,13 @@ class VerifyTablesIT {
 
     private Process start(String... options) throws IOException {
         ProcessBuilder command = new ProcessBuilder(
-                        SecuredStack.ROOT.resolve("cli/target/unpacked/unpacked/bin/effectively-once").toString(),
-                        "verify", "sink.properties", "source.properties", "--rows")
+                        SecuredStack.ROOT
+                                .resolve("cli/target/unpacked/unpacked/bin/effectively-once")
+                                .toString(),
+                        "verify",
+                        "sink.properties",
+                        "source.properties",
+                        "--rows")
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("output").toFile());

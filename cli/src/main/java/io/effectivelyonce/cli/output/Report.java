@@ -1,6 +1,5 @@
 package io.effectivelyonce.cli.output;
 
-import java.util.concurrent.ConcurrentHashMap;
 import io.effectivelyonce.sink.json.JsonObjects;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -10,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;

@@ -1,6 +1,5 @@
 package io.effectivelyonce.cli.verify;
 
-import java.util.Collections;
 import io.effectivelyonce.cli.connect.ConfigFiles;
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.DebeziumLogin;
@@ -20,6 +19,7 @@ import io.effectivelyonce.source.config.SourceConfig;
 import io.effectivelyonce.source.table.RowState;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -137,7 +137,8 @@ final class OutboxCheck {
         table.pages(primaryKey.isEmpty() ? events.columns().subList(0, 1) : primaryKey, events.columns(), page -> {
             run.rate.take(page.size());
             page.stream()
-                    .map(events::of).filter(event -> !event.isBefore(since))
+                    .map(events::of)
+                    .filter(event -> !event.isBefore(since))
                     .forEach(event -> seek(table, event));
             read += page.size();
             run.report.progress("Reading " + table, read, Math.max(size, read + 1));
@@ -214,9 +215,12 @@ final class OutboxCheck {
         if (sourceLags && !sourceRuns) {
             account.add(Outcome.WAITING, 1);
         } else if (sourceLags) {
-            cannotKnow(table, event, absent + ", and the source hasn't caught up", "effectively-once status " + connector);
-        } else if (forgetful.computeIfAbsent(event.topic(), this::removing)
-                .filter(retention -> retention.compacts() || !retention.reaches(event.time().orElse(Instant.EPOCH)))
+            cannotKnow(
+                    table, event, absent + ", and the source hasn't caught up", "effectively-once status " + connector);
+        } else if (forgetful
+                .computeIfAbsent(event.topic(), this::removing)
+                .filter(retention ->
+                        retention.compacts() || !retention.reaches(event.time().orElse(Instant.EPOCH)))
                 .isPresent()) {
             String remedy = event.time().isPresent()
                     ? "begin later with --since"

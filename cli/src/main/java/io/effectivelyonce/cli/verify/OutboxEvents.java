@@ -64,7 +64,8 @@ final class OutboxEvents {
     }
 
     OutboxEvent of(SqlTable.TableRow row) {
-        String text = Optional.ofNullable(row.values().get(id.name())).map(this::id).orElse("");
+        String text =
+                Optional.ofNullable(row.values().get(id.name())).map(this::id).orElse("");
         Matcher routed = routeRegex.matcher(
                 route.map(column -> row.values().get(column.name())).orElse(""));
         String topic = routed.matches()
@@ -72,7 +73,11 @@ final class OutboxEvents {
                 : route.map(column -> row.values().get(column.name())).orElse("");
         Optional<Instant> written = time.flatMap(column -> instant(row, column)).or(() -> timeIn(text));
         Stream<Instant> later = laterTimes.stream().flatMap(column -> instant(row, column).stream());
-        return new OutboxEvent(text, topic.intern(), written, Stream.concat(written.stream(), later).max(Instant::compareTo));
+        return new OutboxEvent(
+                text,
+                topic.intern(),
+                written,
+                Stream.concat(written.stream(), later).max(Instant::compareTo));
     }
 
     private static Optional<Instant> instant(SqlTable.TableRow row, SqlTable.Column column) {

@@ -247,7 +247,8 @@ final class RowCheck {
             default -> "it differs in " + String.join(", ", found.differing());
         };
         String connector = "/connectors/" + followed.debezium();
-        String extra = "delete it from " + copy + "; --values shows its key. For many, delete all of the copy's rows and ";
+        String extra =
+                "delete it from " + copy + "; --values shows its key. For many, delete all of the copy's rows and ";
         String remedy = (found.outcome() == Outcome.EXTRA ? extra : "")
                 + "take a new snapshot: PUT %1$s/stop, DELETE %1$s/offsets, PUT %1$s/resume".formatted(connector);
         return new Account.Example(

@@ -47,10 +47,13 @@ final class SinkCheck {
                     + Instant.ofEpochMilli(firstMissing).truncatedTo(ChronoUnit.SECONDS));
         }
         if (missing > 0 && sink.inspector().cluster().isPresent()) {
-            account.note("An index refuses a deleted document for the time of its index.gc_deletes: wait that long, or lower it meanwhile");
+            account.note(
+                    "An index refuses a deleted document for the time of its index.gc_deletes: wait that long, or lower it meanwhile");
         } else if (missing > 0) {
-            account.note("Look at the target first. If it shows a record's effect all the same, reapply would repeat it;"
- + " close it instead: effectively-once dead-letters dismiss " + sink.name() + " --record RECORD");
+            account.note(
+                    "Look at the target first. If it shows a record's effect all the same, reapply would repeat it;"
+                            + " close it instead: effectively-once dead-letters dismiss " + sink.name()
+                            + " --record RECORD");
         }
         if (account.count(Outcome.CANNOT_KNOW) > 0
                 && sink.option("version.from").equals("offset")) {
@@ -59,12 +62,13 @@ final class SinkCheck {
         }
     }
 
-    private static Account.Example removed(OffsetRange gap) {
+    private Account.Example removed(OffsetRange gap) {
         return new Account.Example(
                 new Place(gap.partition(), gap.from()) + " to " + (gap.until() - 1),
                 Optional.empty(),
                 "Kafka removed these offsets before the sink had finished them",
-                "no command can repair this; publish the events again from their source",
+                "no command can repair this; publish the events again, then run: effectively-once acknowledge "
+                        + sink.name(),
                 Map.of());
     }
 

@@ -1,13 +1,13 @@
 package io.effectivelyonce.endtoend;
 
 import io.effectivelyonce.endtoend.audit.AuditReport;
+import io.effectivelyonce.endtoend.environment.CommandRun;
 import io.effectivelyonce.endtoend.environment.Connector;
 import io.effectivelyonce.endtoend.environment.Environment;
 import io.effectivelyonce.endtoend.environment.OutboxSource;
 import io.effectivelyonce.endtoend.environment.OutcomeCounters;
 import io.effectivelyonce.endtoend.environment.Pipeline;
 import io.effectivelyonce.endtoend.environment.Topic;
-import io.effectivelyonce.endtoend.environment.CommandRun;
 import io.effectivelyonce.endtoend.fault.Fault;
 import io.effectivelyonce.endtoend.fault.KillWorker;
 import io.effectivelyonce.endtoend.fault.Republish;

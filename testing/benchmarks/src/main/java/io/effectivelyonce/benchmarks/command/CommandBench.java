@@ -1,14 +1,14 @@
 package io.effectivelyonce.benchmarks.command;
 
-import java.util.Collections;
-import java.util.regex.Pattern;
 import io.effectivelyonce.benchmarks.BenchmarkOptions;
 import io.effectivelyonce.benchmarks.Report;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -52,7 +52,10 @@ public final class CommandBench implements Callable<Integer> {
             for (int round = 0; round < options.number(1); round++) {
                 measure("trace-key", id, () -> pipeline.ask("trace", "--key", SamplePipeline.TRACED_KEY));
                 measure("trace-id", id, () -> pipeline.ask("trace", "--id", id));
-                measure("trace-id-in-value", id, () -> pipeline.ask("trace", pipeline.sinkWithIdsInValues(), "--id", id));
+                measure(
+                        "trace-id-in-value",
+                        id,
+                        () -> pipeline.ask("trace", pipeline.sinkWithIdsInValues(), "--id", id));
             }
         }
         Report report = new Report("command", options.quick() ? "quick" : "full", "seconds", seconds);
@@ -71,7 +74,14 @@ public final class CommandBench implements Callable<Integer> {
         String equal = "orders +%1$d +%1$d ".formatted(size);
         for (int round = 0; round < options.number(1); round++) {
             measure("verify" + suffix, applied, () -> pipeline.askAndWatchHeap("verify", "sink-business"));
-            measure("verify-rows" + suffix, equal, () -> pipeline.askAndWatchHeap("verify", pipeline.sample("sink-tables.json").toString(), pipeline.sample("source-tables.json").toString(), "--rows"));
+            measure(
+                    "verify-rows" + suffix,
+                    equal,
+                    () -> pipeline.askAndWatchHeap(
+                            "verify",
+                            pipeline.sample("sink-tables.json").toString(),
+                            pipeline.sample("source-tables.json").toString(),
+                            "--rows"));
         }
     }
 
@@ -82,15 +92,20 @@ public final class CommandBench implements Callable<Integer> {
         long began = System.nanoTime();
         SamplePipeline.Answer answer = command.call();
         double took = (System.nanoTime() - began) / 1e9;
-        if (answer.exitCode() != 0 || !Pattern.compile(expected).matcher(answer.text()).find()) {
+        if (answer.exitCode() != 0
+                || !Pattern.compile(expected).matcher(answer.text()).find()) {
             throw new IllegalStateException(name + " has given a wrong answer: " + answer);
         }
-        if (took > SILENT_SECONDS && !options.quick() && !Pattern.compile(": \\d+ of \\d+").matcher(answer.text()).find()) {
+        if (took > SILENT_SECONDS
+                && !options.quick()
+                && !Pattern.compile(": \\d+ of \\d+").matcher(answer.text()).find()) {
             misses.add(name + " has shown no progress");
         }
         System.out.printf("%s: %.2f s%n", name, took);
         seconds.computeIfAbsent(name, absent -> new ArrayList<>()).add(took);
-        answer.liveMegabytes().ifPresent(live -> liveHeap.computeIfAbsent(name, absent -> new ArrayList<>()).add(live));
+        answer.liveMegabytes()
+                .ifPresent(live -> liveHeap.computeIfAbsent(name, absent -> new ArrayList<>())
+                        .add(live));
     }
 
     private void findMisses(Report report) {
@@ -101,7 +116,9 @@ public final class CommandBench implements Callable<Integer> {
         });
         for (String name : List.of("verify", "verify-rows")) {
             // a quick run's tenth doesn't fill the buffers
-            if (options.takesPart(name) && !options.quick() && Collections.max(liveHeap.get(name)) > Collections.max(liveHeap.get(name + TENTH)) + NOISE_MB) {
+            if (options.takesPart(name)
+                    && !options.quick()
+                    && Collections.max(liveHeap.get(name)) > Collections.max(liveHeap.get(name + TENTH)) + NOISE_MB) {
                 misses.add(name + " needs more memory for ten times as many");
             }
         }

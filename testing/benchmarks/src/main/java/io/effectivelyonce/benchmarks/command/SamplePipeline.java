@@ -1,12 +1,5 @@
 package io.effectivelyonce.benchmarks.command;
 
-import org.apache.kafka.clients.admin.Admin;
-import java.util.HashMap;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
-import org.apache.kafka.clients.admin.OffsetSpec;
-import java.util.OptionalDouble;
-import java.util.regex.Pattern;
-import org.apache.kafka.common.TopicPartition;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpServer;
@@ -21,14 +14,21 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.regex.Pattern;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /** The two sources and three sinks of connect-configs on real servers, and the unpacked command that asks about them. */
@@ -110,7 +110,7 @@ final class SamplePipeline implements AutoCloseable {
     /** Adds events with their claims and offsets. The sink is stopped, because it would take the processors for minutes. */
     void applyOrdersUpTo(int count) throws InterruptedException, ExecutionException, SQLException {
         stack.connect().rest().stop("sink-business");
-        
+
         try (KafkaProducer<String, String> producer = new KafkaProducer<>(
                 Map.of("bootstrap.servers", stack.kafka().bootstrapServers(), "batch.size", 1 << 17, "linger.ms", 100),
                 new StringSerializer(),
@@ -125,13 +125,15 @@ final class SamplePipeline implements AutoCloseable {
                         .add("eventType", "OrderPaid".getBytes(UTF_8))
                         .add("version", "1".getBytes(UTF_8));
                 last = producer.send(record);
-                
             }
             last.get();
         }
-        stack.postgres().database("business").run(
-                "insert into processed_events (consumer, event_id) select 'business', (lpad(to_hex(n), 16, '0') || lpad('1', 16, '0'))::uuid from generate_series(%d, %d) n".formatted(applied, count - 1),
-                "analyze processed_events");
+        stack.postgres()
+                .database("business")
+                .run(
+                        "insert into processed_events (consumer, event_id) select 'business', (lpad(to_hex(n), 16, '0') || lpad('1', 16, '0'))::uuid from generate_series(%d, %d) n"
+                                .formatted(applied, count - 1),
+                        "analyze processed_events");
         applied = count;
         commitTheEnd();
     }
@@ -141,7 +143,10 @@ final class SamplePipeline implements AutoCloseable {
             Map<TopicPartition, OffsetAndMetadata> ends = new HashMap<>();
             for (int number = 0; number < PARTITIONS; number++) {
                 TopicPartition partition = new TopicPartition(ORDERS, number);
-                long end = admin.listOffsets(Map.of(partition, OffsetSpec.latest())).partitionResult(partition).get().offset();
+                long end = admin.listOffsets(Map.of(partition, OffsetSpec.latest()))
+                        .partitionResult(partition)
+                        .get()
+                        .offset();
                 ends.put(partition, new OffsetAndMetadata(end));
             }
             admin.alterConsumerGroupOffsets("connect-sink-business", ends).all().get();
@@ -158,12 +163,16 @@ final class SamplePipeline implements AutoCloseable {
 
     /** Fills the shop's orders and their copy alike. */
     void copyOrdersUpTo(int count) throws SQLException {
-        String fill = "insert into orders select 'order-' || n, 'ada', 'paid', 1250, 1 from generate_series(%d, %d) n".formatted(copied + 1, count);
+        String fill = "insert into orders select 'order-' || n, 'ada', 'paid', 1250, 1 from generate_series(%d, %d) n"
+                .formatted(copied + 1, count);
         stack.postgres().database("shop").run(fill, "analyze orders");
-        stack.postgres().database("business").run(
+        stack.postgres()
+                .database("business")
+                .run(
                         "create table if not exists orders (id text primary key, customer text, status text, total_cents bigint,"
                                 + " version bigint, kafka_offset bigint)",
-                        fill, "analyze orders");
+                        fill,
+                        "analyze orders");
         copied = count;
     }
 
@@ -174,7 +183,14 @@ final class SamplePipeline implements AutoCloseable {
     Answer askAndWatchHeap(String... arguments) throws IOException, InterruptedException {
         Path log = Files.createTempFile(folder, "gc", ".log");
         Answer answer = run("-Xms28m -Xmn24m -XX:MinHeapFreeRatio=20 -Xlog:gc:file=" + log, arguments);
-        return new Answer(answer.exitCode(), answer.text(), FULL_COLLECTION.matcher(Files.readString(log)).results().mapToDouble(each -> Double.parseDouble(each.group(1))).max());
+        return new Answer(
+                answer.exitCode(),
+                answer.text(),
+                FULL_COLLECTION
+                        .matcher(Files.readString(log))
+                        .results()
+                        .mapToDouble(each -> Double.parseDouble(each.group(1)))
+                        .max());
     }
 
     Answer ask(String... arguments) throws IOException, InterruptedException {

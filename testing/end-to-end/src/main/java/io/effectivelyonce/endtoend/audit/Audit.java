@@ -116,7 +116,8 @@ public final class Audit {
         List<DeadLetterAudit.Letter> letters = new ArrayList<>();
         for (Sink sink : environment.sinks()) {
             if (sink != environment.sink(Connector.SINK_NAIVE)) {
-                deadLetters(sink).forEach(record -> letters.add(new DeadLetterAudit.Letter(
+                deadLetters(sink)
+                        .forEach(record -> letters.add(new DeadLetterAudit.Letter(
                                 String.valueOf(record.key()),
                                 sink.deadLetters() + ", partition " + record.partition() + ", offset "
                                         + record.offset())));
@@ -126,7 +127,9 @@ public final class Audit {
     }
 
     private List<ConsumerRecord<String, String>> deadLetters(Sink sink) {
-        return watch.records(sink.deadLetters()).stream().filter(letter -> !redriven.contains(letter.key())).toList();
+        return watch.records(sink.deadLetters()).stream()
+                .filter(letter -> !redriven.contains(letter.key()))
+                .toList();
     }
 
     private void auditRecords(Sink sink, Predicate<ConsumerRecord<String, String>> applied) {
@@ -142,7 +145,6 @@ public final class Audit {
         // no sink may have stopped at a record, because all of them run at the end
         add(
                 AuditSection.RECORDS,
-                new RecordAudit(applied, deadLetters(sink), Set.of())
-                        .audit(sink.name(), records, committed));
+                new RecordAudit(applied, deadLetters(sink), Set.of()).audit(sink.name(), records, committed));
     }
 }

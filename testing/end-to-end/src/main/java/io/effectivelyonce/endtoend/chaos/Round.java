@@ -81,7 +81,7 @@ final class Round {
     }
 
     private void strikeAll(ShopRun run, OutboxSource source, VerifyAlarms verify, RunLog log) {
- long end = System.nanoTime() + limit.toNanos();
+        long end = System.nanoTime() + limit.toNanos();
         for (int i = 0; i < steps.size() && System.nanoTime() - end < 0; i++) {
             Schedule.Step step = steps.get(i);
             run.keepFor(step.pause());

@@ -1,12 +1,11 @@
 package io.effectivelyonce.endtoend.chaos;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.effectivelyonce.endtoend.environment.CommandRun;
 import io.effectivelyonce.endtoend.environment.Connector;
 import io.effectivelyonce.endtoend.environment.Environment;
 import io.effectivelyonce.endtoend.environment.Sink;
-import io.effectivelyonce.endtoend.environment.CommandRun;
 import io.effectivelyonce.endtoend.fault.Fault;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +52,8 @@ final class VerifyAlarms {
                     .mapToLong(this::lettersOfFormerNames)
                     .sum();
             boolean unfinished = account.path("waiting").asLong() > 0
-                    || account.path("cannot-know").asLong() > 0 || account.path("note").asText().contains("cannot know");
+                    || account.path("cannot-know").asLong() > 0
+                    || account.path("note").asText().contains("cannot know");
             if (account.path("missing").asLong() > excused || (atRest && unfinished)) {
                 alarms.add(name + ": " + run);
             }

@@ -1,30 +1,41 @@
 package io.effectivelyonce.endtoend.environment;
 
-import java.util.ArrayList;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.effectivelyonce.endtoend.Checkout;
 import io.effectivelyonce.localstack.connect.ConnectWorker;
-import java.nio.file.Files;
 import java.io.IOException;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.StandardOpenOption;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+
 /** What the packaged command has answered. */
 public record CommandRun(String line, int exitCode, String output) {
     /** Runs it as on this worker's machine, within the heap that it promises to need, and adds it to commands.log beside the worker's log. */
     public static CommandRun on(ConnectWorker worker, String arguments) {
         List<String> command = new ArrayList<>(List.of(arguments.split(" ")));
-        command.add(0, Checkout.find().root().resolve("cli/target/unpacked/unpacked/bin/effectively-once").toString());
+        command.add(
+                0,
+                Checkout.find()
+                        .root()
+                        .resolve("cli/target/unpacked/unpacked/bin/effectively-once")
+                        .toString());
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().putAll(worker.commandEnvironment());
         builder.environment().put("JAVA_OPTS", "-Xmx256m -XX:TieredStopAtLevel=1");
         try {
             Process process = builder.start();
             String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            CommandRun run = new CommandRun("effectively-once " + arguments, process.onExit().join().exitValue(), output);
-            Files.writeString(worker.log().resolveSibling("commands.log"), run + "\n\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            CommandRun run = new CommandRun(
+                    "effectively-once " + arguments, process.onExit().join().exitValue(), output);
+            Files.writeString(
+                    worker.log().resolveSibling("commands.log"),
+                    run + "\n\n",
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.APPEND);
             return run;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -47,7 +58,11 @@ public record CommandRun(String line, int exitCode, String output) {
     /** Its answer, if it ran with {@code --json}. Progress comes before the object. */
     public JsonNode json() {
         try {
-            return new ObjectMapper().readTree(output.lines().filter(text -> text.startsWith("{")).findFirst().orElse("{}"));
+            return new ObjectMapper()
+                    .readTree(output.lines()
+                            .filter(text -> text.startsWith("{"))
+                            .findFirst()
+                            .orElse("{}"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

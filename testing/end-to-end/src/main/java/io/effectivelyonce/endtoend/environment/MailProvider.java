@@ -1,10 +1,10 @@
 package io.effectivelyonce.endtoend.environment;
 
-import io.effectivelyonce.endtoend.proxy.SlowQueue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.effectivelyonce.endtoend.proxy.SlowQueue;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

@@ -1,8 +1,5 @@
 package io.effectivelyonce.endtoend.environment;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
@@ -17,7 +14,6 @@ public final class ProductIndex {
                     + "\"mappings\":{\"properties\":{\"sku\":{\"type\":\"keyword\"},\"name\":{\"type\":\"text\"},"
                     + "\"priceCents\":{\"type\":\"long\"}}}}";
 
-    
     private final SearchApi search;
     private int number = 1;
 
@@ -27,7 +23,10 @@ public final class ProductIndex {
 
     void create() throws IOException {
         search.request("PUT", "/" + index(), SETTINGS);
-        search.request("POST", "/_aliases", "{\"actions\":[{\"add\":{\"index\":\"" + index() + "\",\"alias\":\"" + ALIAS + "\"}}]}");
+        search.request(
+                "POST",
+                "/_aliases",
+                "{\"actions\":[{\"add\":{\"index\":\"" + index() + "\",\"alias\":\"" + ALIAS + "\"}}]}");
     }
 
     private String index() {

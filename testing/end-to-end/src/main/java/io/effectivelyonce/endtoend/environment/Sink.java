@@ -1,12 +1,10 @@
 package io.effectivelyonce.endtoend.environment;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.effectivelyonce.localstack.connect.ConnectRest;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 
 /** A sink connector, managed through the REST API of a worker that is running. */

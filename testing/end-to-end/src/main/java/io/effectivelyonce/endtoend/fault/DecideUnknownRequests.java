@@ -1,14 +1,15 @@
 package io.effectivelyonce.endtoend.fault;
 
+import io.effectivelyonce.endtoend.Limit;
 import io.effectivelyonce.endtoend.environment.Connector;
 import io.effectivelyonce.endtoend.environment.Environment;
-import io.effectivelyonce.endtoend.Limit;
-import java.util.List;
 import io.effectivelyonce.endtoend.environment.MailTrouble;
-import java.util.Map;
-import java.sql.SQLException;
 import io.effectivelyonce.endtoend.environment.Sink;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
+
 /** Answers are lost, and the sink without keys may not resend. The operator asks the provider, and records what it says with the command. */
 record DecideUnknownRequests() implements Fault {
     private static final String OPTION = "behavior.on.unknown";
@@ -35,10 +36,15 @@ record DecideUnknownRequests() implements Fault {
         environment.mailWithoutKeys().endTrouble();
         sink.stop();
         Map<String, String> idsByDecision = new TreeMap<>();
-        for (String id : environment.command("unknown list " + sink.name() + " --json").json().findValuesAsText("id")) {
+        for (String id : environment
+                .command("unknown list " + sink.name() + " --json")
+                .json()
+                .findValuesAsText("id")) {
             idsByDecision.merge(wasSent(environment, id) ? "sent" : "not-done", " --id " + id, String::concat);
         }
-        idsByDecision.forEach((decision, ids) -> environment.command("unknown decide " + sink.name() + " " + decision + ids + " --execute").succeeded());
+        idsByDecision.forEach((decision, ids) -> environment
+                .command("unknown decide " + sink.name() + " " + decision + ids + " --execute")
+                .succeeded());
         resend.run();
         sink.resume();
         environment.operator().hasRepaired(sink);
@@ -47,8 +53,12 @@ record DecideUnknownRequests() implements Fault {
 
     private static boolean wasSent(Environment environment, String id) {
         try {
-            List<String> subjects = environment.pipeline().shop().rows("select 'Your order ' || aggregateid from outbox where id = '" + id + "'");
-            return environment.mailWithoutKeys().accepted().stream().anyMatch(mail -> subjects.contains(mail.subject()));
+            List<String> subjects = environment
+                    .pipeline()
+                    .shop()
+                    .rows("select 'Your order ' || aggregateid from outbox where id = '" + id + "'");
+            return environment.mailWithoutKeys().accepted().stream()
+                    .anyMatch(mail -> subjects.contains(mail.subject()));
         } catch (SQLException e) {
             throw new IllegalStateException("The order of event " + id + " could not be read", e);
         }

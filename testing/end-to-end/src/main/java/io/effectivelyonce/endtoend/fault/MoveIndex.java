@@ -1,8 +1,8 @@
 package io.effectivelyonce.endtoend.fault;
 
+import io.effectivelyonce.endtoend.environment.Connector;
 import io.effectivelyonce.endtoend.environment.ProductIndex;
 import io.effectivelyonce.endtoend.environment.Sink;
-import io.effectivelyonce.endtoend.environment.Connector;
 
 /** The operator moves the documents into a new index with the command, which then has the alias. */
 record MoveIndex() implements Fault {
@@ -20,7 +20,10 @@ record MoveIndex() implements Fault {
     public boolean strike(ShopRun run) {
         Sink sink = run.environment().sink(Connector.SINK_PRODUCTS);
         run.environment().awaitPassed(sink);
-        run.environment().command("move-index " + sink.name() + " --from " + ProductIndex.ALIAS + " --to " + run.faultPoints().index().nextName() + " --remove-old --execute").succeeded();
+        run.environment()
+                .command("move-index " + sink.name() + " --from " + ProductIndex.ALIAS + " --to "
+                        + run.faultPoints().index().nextName() + " --remove-old --execute")
+                .succeeded();
         // it names the alias again
         sink.register();
         return true;

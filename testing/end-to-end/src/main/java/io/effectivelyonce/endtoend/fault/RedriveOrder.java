@@ -1,9 +1,10 @@
 package io.effectivelyonce.endtoend.fault;
 
+import io.effectivelyonce.endtoend.Limit;
 import io.effectivelyonce.endtoend.environment.Connector;
 import io.effectivelyonce.endtoend.environment.Environment;
-import io.effectivelyonce.endtoend.Limit;
 import io.effectivelyonce.endtoend.environment.Sink;
+
 /** A constraint makes a valid order a dead letter. The operator drops it, and re-drives the order twice with the command. */
 record RedriveOrder() implements Fault {
     private static final Limit LIMIT = Limit.ofSeconds(120);
@@ -28,7 +29,8 @@ record RedriveOrder() implements Fault {
             LIMIT.await(
                     () -> {
                         environment.awaitRunning();
-                        return environment.watch().records(sink.deadLetters()).stream().anyMatch(letter -> order.key.equals(letter.key()));
+                        return environment.watch().records(sink.deadLetters()).stream()
+                                .anyMatch(letter -> order.key.equals(letter.key()));
                     },
                     () -> order.key + " has not become a dead letter");
             redrive = "dead-letters redrive " + sink.name() + " --key " + order.key + " --execute";

@@ -5,6 +5,7 @@ import io.effectivelyonce.endtoend.environment.Connector;
 import io.effectivelyonce.endtoend.environment.Environment;
 import io.effectivelyonce.endtoend.environment.Sink;
 import java.util.stream.Stream;
+
 /**
  * The operator replays the last seconds with the command, and takes no for an answer. The audit shows whether its {@code safe} was true. It
  * must refuse the control.

@@ -1,7 +1,5 @@
 package io.effectivelyonce.endtoend.fault;
 
-import java.util.HashSet;
-import java.util.Set;
 import io.effectivelyonce.endtoend.audit.Audit;
 import io.effectivelyonce.endtoend.audit.AuditReport;
 import io.effectivelyonce.endtoend.audit.AuditResult;
@@ -18,8 +16,10 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 

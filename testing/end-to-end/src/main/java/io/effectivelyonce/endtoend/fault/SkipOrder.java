@@ -1,9 +1,10 @@
 package io.effectivelyonce.endtoend.fault;
 
+import io.effectivelyonce.endtoend.Limit;
 import io.effectivelyonce.endtoend.environment.Connector;
 import io.effectivelyonce.endtoend.environment.Environment;
-import io.effectivelyonce.endtoend.Limit;
 import io.effectivelyonce.endtoend.environment.Sink;
+
 /** A constraint stops a sink that tolerates no errors. The operator skips the order with the command, drops the constraint, and reapplies it. */
 record SkipOrder() implements Fault {
     private static final Limit LIMIT = Limit.ofSeconds(120);
@@ -31,12 +32,22 @@ record SkipOrder() implements Fault {
         environment.awaitRunning();
         String record;
         try (RefusedOrder order = new RefusedOrder(run)) {
-            LIMIT.await(() -> environment.operator().hasStopped(sink), () -> order.key + " has not stopped " + sink.name());
-            record = environment.command("skip " + sink.name() + " --json").succeeded().json().path("record").asText();
-            environment.command("skip " + sink.name() + " --record " + record + " --execute").succeeded();
+            LIMIT.await(
+                    () -> environment.operator().hasStopped(sink), () -> order.key + " has not stopped " + sink.name());
+            record = environment
+                    .command("skip " + sink.name() + " --json")
+                    .succeeded()
+                    .json()
+                    .path("record")
+                    .asText();
+            environment
+                    .command("skip " + sink.name() + " --record " + record + " --execute")
+                    .succeeded();
         }
         environment.operator().hasRepaired(sink);
-        environment.command("reapply " + sink.name() + " --record " + record + " --execute").succeeded();
+        environment
+                .command("reapply " + sink.name() + " --record " + record + " --execute")
+                .succeeded();
         tolerate.run();
         return true;
     }

@@ -1,8 +1,9 @@
 package io.effectivelyonce.endtoend.fault;
 
+import io.effectivelyonce.endtoend.proxy.SlowQueue;
 import java.time.Duration;
 import java.util.List;
-import io.effectivelyonce.endtoend.proxy.SlowQueue;
+
 /** Every server that a sink writes to is so slow that work piles up and requests time out, and each finishes them all the same. */
 record SlowServers(Duration length) implements Outage {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
@@ -18,12 +19,13 @@ record SlowServers(Duration length) implements Outage {
 
     @Override
     public boolean begin(ShopRun run) {
-        run.faultPoints().alter(
-                "create table if not exists slow as select true as is_slow with no data",
-                "grant select on slow to public",
-                "insert into slow values (true)",
-                DELAY,
-                "create trigger delay before insert on ledger for each row execute function delay()");
+        run.faultPoints()
+                .alter(
+                        "create table if not exists slow as select true as is_slow with no data",
+                        "grant select on slow to public",
+                        "insert into slow values (true)",
+                        DELAY,
+                        "create trigger delay before insert on ledger for each row execute function delay()");
         boolean met = run.faultPoints().databaseProxy().awaitRequest(PATIENCE);
         for (SlowQueue queue : queues(run)) {
             met &= queue.slowDown(PER_ITEM, PATIENCE);
@@ -39,6 +41,9 @@ record SlowServers(Duration length) implements Outage {
     }
 
     private static List<SlowQueue> queues(ShopRun run) {
-        return List.of(run.faultPoints().searchProxy().queue(), run.environment().pipeline().mail().queue(), run.environment().mailWithoutKeys().queue());
+        return List.of(
+                run.faultPoints().searchProxy().queue(),
+                run.environment().pipeline().mail().queue(),
+                run.environment().mailWithoutKeys().queue());
     }
 }

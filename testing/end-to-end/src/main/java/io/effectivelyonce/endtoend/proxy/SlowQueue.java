@@ -2,10 +2,9 @@ package io.effectivelyonce.endtoend.proxy;
 
 import java.time.Duration;
 import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
+
 /** Makes a server slow: it has one queue and a fixed time for each item, and finishes work after its client has left. */
 public final class SlowQueue {
     private final Lock queue = new ReentrantLock(true);

@@ -1,10 +1,10 @@
 package io.effectivelyonce.endtoend.scenario;
 
-import io.effectivelyonce.endtoend.environment.CommandRun;
 import io.effectivelyonce.endtoend.Checkout;
 import io.effectivelyonce.endtoend.Limit;
 import io.effectivelyonce.endtoend.ProgramOutput;
 import io.effectivelyonce.endtoend.RunbookPage;
+import io.effectivelyonce.endtoend.environment.CommandRun;
 import io.effectivelyonce.localstack.connect.ConnectRest;
 import io.effectivelyonce.localstack.connect.ConnectWorker;
 import java.io.IOException;
@@ -109,8 +109,6 @@ final class OperatedSink {
     void redriveByCommand() {
         CommandRun.on(worker, "dead-letters redrive " + name + " --all --execute");
     }
-
-    
 
     /** @param checked whether to keep the check of the page by REST, which refuses a control */
     void replay(boolean checked) {

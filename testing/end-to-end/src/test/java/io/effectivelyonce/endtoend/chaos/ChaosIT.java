@@ -40,7 +40,15 @@ class ChaosIT {
     @Test
     @Tag("slow")
     void anOperatorWhoFollowsTheCommandsLosesAndDoublesNothing() throws SQLException, IOException {
-        assertHolds(OutboxSource.DEBEZIUM, "operator skips an order and reapplies it", "operator re-drives a rejected order", "operator decides unknown requests", "index moved behind its alias", "servers slow", "operator replays", "business database fails over and loses commits");
+        assertHolds(
+                OutboxSource.DEBEZIUM,
+                "operator skips an order and reapplies it",
+                "operator re-drives a rejected order",
+                "operator decides unknown requests",
+                "index moved behind its alias",
+                "servers slow",
+                "operator replays",
+                "business database fails over and loses commits");
     }
 
     @Test

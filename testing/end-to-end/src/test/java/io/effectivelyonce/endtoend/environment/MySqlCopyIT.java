@@ -1,8 +1,5 @@
 package io.effectivelyonce.endtoend.environment;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Collectors;
-import java.util.concurrent.FutureTask;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.endtoend.Checkout;
@@ -13,11 +10,13 @@ import io.effectivelyonce.localstack.Prerequisites;
 import io.effectivelyonce.localstack.database.Database;
 import io.effectivelyonce.localstack.mysql.MySqlVersion;
 import io.effectivelyonce.localstack.server.ManagedServer;
-import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -91,7 +90,11 @@ class MySqlCopyIT {
         FutureTask<Integer> application = new FutureTask<>(() -> {
             int rounds = 0;
             for (; writing.get(); rounds++) {
-                shop.run(ORDER.formatted(7), "update orders set total = " + rounds + " where id = ~0", "do sleep(0.05)", "delete from orders where id = 7");
+                shop.run(
+                        ORDER.formatted(7),
+                        "update orders set total = " + rounds + " where id = ~0",
+                        "do sleep(0.05)",
+                        "delete from orders where id = 7");
             }
             return rounds;
         });
@@ -116,7 +119,9 @@ class MySqlCopyIT {
     /** For each table, what is not accounted for. */
     private List<String> verify() {
         CommandRun run = CommandRun.on(stack.connect(), "verify sink-tables --rows --json");
-        assertThat(run.accounts()).as(run.output()).allMatch(table -> table.path("total").asInt() > 0);
+        assertThat(run.accounts())
+                .as(run.output())
+                .allMatch(table -> table.path("total").asInt() > 0);
         return run.accounts().stream()
                 .map(table -> Stream.of("missing", "extra", "different", "cannot-know")
                         .filter(outcome -> table.path(outcome).asInt() > 0)
