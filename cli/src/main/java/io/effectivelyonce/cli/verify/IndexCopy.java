@@ -45,14 +45,12 @@ final class IndexCopy implements Copy {
         if (!sink.option("document.id.from").matches("|key") || Boolean.parseBoolean(sink.option("key.ignore"))) {
             throw FollowedTable.refusal("the ids of its documents aren't the records' keys");
         }
-        key.stream()
-                .filter(column -> column.type().matches("(?i)bool.*|bpchar")
-                        || !Set.of(ValueKind.NUMBER, ValueKind.TEXT, ValueKind.UUID)
-                                .contains(column.kind()))
-                .findFirst()
-                .ifPresent(column -> {
-                    throw FollowedTable.refusal("a key of the type " + column.type() + " can't be found as an id");
-                });
+        Set<ValueKind> findable = Set.of(ValueKind.NUMBER, ValueKind.TEXT, ValueKind.UUID);
+        for (SqlTable.Column column : key) {
+            if (column.type().matches("(?i)bool.*|bpchar") || !findable.contains(column.kind())) {
+                throw FollowedTable.refusal("a key of the type " + column.type() + " can't be found as an id");
+            }
+        }
     }
 
     private static String index(Sink sink, String topic) {

@@ -173,7 +173,7 @@ final class OutboxCheck {
             return;
         }
         TopicSearch search = new TopicSearch(run, chunk, events.quarantine(), account);
-        if (polls(connector)) {
+        if (!chunk.isEmpty() && polls(connector)) {
             keepMarked();
         } else if (!chunk.isEmpty() && !sourceLags) {
             sourceLags = !new ChangeLog(run, connector, database).awaitPassing(search.topics, search::searchAgain);
@@ -187,9 +187,6 @@ final class OutboxCheck {
     }
 
     private void keepMarked() {
-        if (chunk.isEmpty()) {
-            return;
-        }
         List<String> ids = List.copyOf(chunk.keySet());
         Set<String> marked = new HashSet<>();
         try (OutboxInspector outbox = OutboxInspector.open(config)) {

@@ -53,16 +53,12 @@ final class TopicSearch {
                 .orElse(Instant.EPOCH);
         List<OffsetRange> likely = reader().ranges(topics, first);
         search(reader(), likely, Outcome.APPLIED);
-        search(
-                reader(),
-                reader().ranges(topics).stream()
-                        .map(range -> range.before(likely.stream()
-                                .filter(other -> other.partition().equals(range.partition()))
-                                .mapToLong(OffsetRange::from)
-                                .findAny()
-                                .orElse(0)))
-                        .toList(),
-                Outcome.APPLIED);
+        Map<TopicPartition, Long> starts = new HashMap<>();
+        likely.forEach(range -> starts.put(range.partition(), range.from()));
+        List<OffsetRange> earlier = reader().ranges(topics).stream()
+                .map(range -> range.before(starts.getOrDefault(range.partition(), 0L)))
+                .toList();
+        search(reader(), earlier, Outcome.APPLIED);
         likely.forEach(range -> readUntil.put(range.partition(), range.until()));
     }
 
