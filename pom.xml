@@ -58,6 +58,8 @@
   </modules>
 
   <properties>
+    <maven.build.timestamp.format>yyyyMMdd-HHmmss</maven.build.timestamp.format>
+    <build.time>${maven.build.timestamp}</build.time>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-30T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>17</maven.compiler.release>
@@ -229,6 +231,8 @@
             </systemPropertyVariables>
             <argLine>${short-lived.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
+            <!-- A module without a named test writes no summary, and would fail by the one of an earlier build. -->
+            <summaryFile>${project.build.directory}/failsafe-reports/summary-${build.time}.xml</summaryFile>
           </configuration>
           <executions>
             <execution>
