@@ -33,7 +33,6 @@ public final class TableWriter {
 
     private final DatabaseKind kind;
     private final TableConfig config;
-    private final SchemaEvolver evolver;
     private final TableDefinitions definitions;
     private final RowStore store;
     private final Optional<DeletedRowsTable> deletedRows;
@@ -46,7 +45,6 @@ public final class TableWriter {
     public TableWriter(TableAccess access) {
         this.kind = access.kind();
         this.config = access.config();
-        this.evolver = access.evolver();
         this.definitions = new TableDefinitions(access);
         this.store = access.rows();
         this.deletedRows = access.deletedRows();

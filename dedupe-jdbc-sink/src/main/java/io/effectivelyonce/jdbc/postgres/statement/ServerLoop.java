@@ -101,7 +101,8 @@ final class ServerLoop {
         } catch (SQLException e) {
             refuseIf(
                     SqlStateClassifier.causeOf(DatabaseKind.POSTGRES, e).kind() != Kind.ENVIRONMENT,
-                    "the server refuses the DO block with SQLSTATE " + e.getSQLState());
+                    SqlStateClassifier.beforeAnyRecord(DatabaseKind.POSTGRES, "the DO block", e)
+                            .getMessage());
             throw e;
         }
         return loop;

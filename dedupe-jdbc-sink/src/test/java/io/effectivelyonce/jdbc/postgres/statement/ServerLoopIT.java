@@ -66,7 +66,7 @@ class ServerLoopIT {
                 "log: It can't run in a loop on the server, because the default of orders.note uses current_query.");
         compare(
                 "all: update stock set n = 1 from (select :k::int as loop) s where k = s.loop returning 1",
-                "log: because the server refuses the DO block with SQLSTATE 42");
+                "log: because the DO block failed with ");
 
         assertThat(loops()).isZero();
     }
