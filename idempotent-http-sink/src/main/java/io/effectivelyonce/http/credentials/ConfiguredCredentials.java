@@ -19,8 +19,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/** The configured credentials, and the signatures of webhooks. */
-public final class ConfiguredCredentials implements RequestCredentials {
+/** The headers that authenticate requests, and the signatures of webhooks. For one thread, which never has to wait. */
+public final class ConfiguredCredentials {
     private static final int BAD_REQUEST = 400;
     private static final int UNAUTHORIZED = 401;
     private static final int FORBIDDEN = 403;
@@ -59,17 +59,27 @@ public final class ConfiguredCredentials implements RequestCredentials {
                 clock);
     }
 
-    @Override
+    /**
+     * Fetches the token for the next attempts if they need one and there is no valid one.
+     *
+     * @param thread runs a task on the thread that uses these credentials
+     * @param then gets the reason if there are none for now, because the token server can't be reached or refuses; called at once if nothing has to
+     *     be fetched, and otherwise on that thread
+     */
     public void prepare(Executor thread, Consumer<Optional<NoCredentialsException>> then) {
         tokens.ifPresentOrElse(each -> each.prepare(thread, then), () -> then.accept(Optional.empty()));
     }
 
-    @Override
+    /** Whether an attempt can begin without {@link #prepare}. */
     public boolean areReady() {
         return tokens.isEmpty() || tokens.get().current().isPresent();
     }
 
-    @Override
+    /**
+     * The headers for one attempt. Only while these credentials {@linkplain #areReady are ready}.
+     *
+     * @throws NoCredentialsException if the configuration contains none that can be sent: all requests wait
+     */
     public List<Map.Entry<String, String>> headersFor(DeliveryRequest request) throws NoCredentialsException {
         List<Map.Entry<String, String>> headers = new ArrayList<>();
         authorization().ifPresent(headers::add);
@@ -141,7 +151,12 @@ public final class ConfiguredCredentials implements RequestCredentials {
         secrets.refreshIfRefused(() -> current.get().secrets());
     }
 
-    @Override
+    /**
+     * Handles a response whose status may mean that the credentials were refused, such as 401.
+     *
+     * @param headers the result of {@link #headersFor} for that attempt
+     * @return whether the next attempt will have different credentials, so that an immediate retry makes sense
+     */
     public boolean refused(int status, List<Map.Entry<String, String>> headers) {
         if (mayRefuseSecret(status)) {
             secrets.refuse();

@@ -65,7 +65,7 @@ final class OAuthTokens {
         this.notBefore = nanos.getAsLong();
     }
 
-    /** See {@link RequestCredentials#prepare}. */
+    /** See {@link ConfiguredCredentials#prepare}. */
     void prepare(Executor thread, Consumer<Optional<NoCredentialsException>> then) {
         long now = nanos.getAsLong();
         boolean isDue = token.isEmpty() || now - renewAt >= 0;

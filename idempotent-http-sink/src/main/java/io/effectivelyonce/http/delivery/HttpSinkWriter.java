@@ -3,7 +3,7 @@ package io.effectivelyonce.http.delivery;
 import io.effectivelyonce.core.TaskThread;
 import io.effectivelyonce.database.RefreshableConnectionConfig;
 import io.effectivelyonce.http.config.HttpSinkConfig;
-import io.effectivelyonce.http.credentials.RequestCredentials;
+import io.effectivelyonce.http.credentials.ConfiguredCredentials;
 import io.effectivelyonce.http.request.DeliveryRequest;
 import io.effectivelyonce.http.table.DeliveryTableThread;
 import io.effectivelyonce.http.table.NoRequestLog;
@@ -43,7 +43,7 @@ public final class HttpSinkWriter extends QueuedSinkWriter<DeliveryRequest> {
     public HttpSinkWriter(
             HttpSinkConfig config,
             HttpSender http,
-            RequestCredentials credentials,
+            ConfiguredCredentials credentials,
             Optional<RefreshableConnectionConfig> database,
             ErrorTolerance tolerance,
             DeliveryMetrics metrics) {

@@ -1,7 +1,7 @@
 package io.effectivelyonce.http.delivery;
 
 import io.effectivelyonce.http.credentials.NoCredentialsException;
-import io.effectivelyonce.http.credentials.RequestCredentials;
+import io.effectivelyonce.http.credentials.ConfiguredCredentials;
 import io.effectivelyonce.http.request.DeliveryRequest;
 import io.effectivelyonce.httpcommon.HttpResult;
 import io.effectivelyonce.httpcommon.HttpSender;
@@ -36,10 +36,10 @@ final class ReceiverClient {
     record Exchange(HttpResult result, BooleanSupplier renewCredentials) {}
 
     private final HttpSender sender;
-    private final RequestCredentials credentials;
+    private final ConfiguredCredentials credentials;
     private final Executor thread;
 
-    ReceiverClient(HttpSender sender, RequestCredentials credentials, Executor thread) {
+    ReceiverClient(HttpSender sender, ConfiguredCredentials credentials, Executor thread) {
         this.sender = sender;
         this.credentials = credentials;
         this.thread = thread;
