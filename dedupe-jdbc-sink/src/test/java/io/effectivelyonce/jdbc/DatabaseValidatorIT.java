@@ -152,6 +152,14 @@ class DatabaseValidatorIT {
     }
 
     @Test
+    void anOffsetsTableWithAnUnloggedPartitionIsAccepted() {
+        postgres.run("CREATE TABLE processed_offsets (consumer text, topic text, partition int, next_offset bigint,"
+                + " updated_at timestamptz default now(), PRIMARY KEY (consumer, topic, partition)) PARTITION BY LIST (consumer);"
+                + " CREATE UNLOGGED TABLE other_offsets PARTITION OF processed_offsets DEFAULT");
+        assertThat(JdbcSinkProperties.payments(postgres).problems()).isEmpty();
+    }
+
+    @Test
     void aMissingOffsetsTableThatMayNotBeCreatedIsReportedWithItsDefinition() {
         assertThat(onlyProblem(
                         JdbcSinkProperties.payments(postgres).set("offsets.table.create", "false"),

@@ -81,4 +81,9 @@ public interface Database {
 
     /** The same for triggers and rules, which may change what INSERT or UPDATE writes. */
     Optional<String> triggerProblem(Connection connection, TableName table, List<String> writes) throws SQLException;
+
+    /** Whether the table is divided into partitions that have settings and triggers of their own. */
+    default boolean isPartitioned(Connection connection, TableName table) throws SQLException {
+        return false;
+    }
 }

@@ -165,6 +165,11 @@ public abstract class OwnTable {
                 () -> database.triggerProblem(connection, part, List.of(writes)));
     }
 
+    /** For a check that refuses a plain table. Partitioned tables that fail it are in use, and get a {@linkplain #warnIfUnreliable warning}. */
+    protected Optional<String> unlessPartitioned(Connection connection, Optional<String> problem) throws SQLException {
+        return problem.isEmpty() || database.isPartitioned(connection, name) ? Optional.empty() : problem;
+    }
+
     /**
      * How a part differs from its definition, as a predicate that follows its name.
      *

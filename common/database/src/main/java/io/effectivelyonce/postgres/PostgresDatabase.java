@@ -199,4 +199,9 @@ public final class PostgresDatabase implements Database {
                         () -> Catalog.inTree(connection, table, RULES).map(names -> "has rules (" + names + ")"))
                 .map(found -> found + ", which may change or drop its rows; drop them");
     }
+
+    @Override
+    public boolean isPartitioned(Connection connection, TableName table) throws SQLException {
+        return Catalog.isTrue(connection, "SELECT relkind = 'p' FROM pg_class WHERE oid = to_regclass(?)", table.sql());
+    }
 }

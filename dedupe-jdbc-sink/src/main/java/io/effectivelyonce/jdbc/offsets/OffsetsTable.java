@@ -63,7 +63,8 @@ public abstract class OffsetsTable extends OwnTable {
         return Check.first(
                 () -> layoutProblem(connection, name, columns(), "consumer", "topic", "partition")
                         .map(this::unlikeDefinition),
-                () -> unreliability(connection, name, "INSERT", "UPDATE").map(this::unlikeDefinition),
+                () -> unlessPartitioned(connection, unreliability(connection, name, "INSERT", "UPDATE"))
+                        .map(this::unlikeDefinition),
                 () -> privilegeProblem(connection, name, "INSERT", "SELECT", "UPDATE"));
     }
 

@@ -52,7 +52,7 @@ public abstract class DeletedRowsTable extends OwnTable {
                 .toArray(String[]::new);
         Optional<String> layout = Check.first(
                 () -> layoutProblem(connection, name, columns(), key),
-                () -> database.durabilityProblem(connection, name));
+                () -> unlessPartitioned(connection, database.durabilityProblem(connection, name)));
         return layout.isPresent()
                 ? Optional.of(unlikeDefinition("has another layout: it " + layout.get()))
                 : privilegeProblem(connection, name, "INSERT", "SELECT", "UPDATE");

@@ -1,7 +1,7 @@
 package io.effectivelyonce.http.delivery;
 
-import io.effectivelyonce.http.credentials.NoCredentialsException;
 import io.effectivelyonce.http.credentials.ConfiguredCredentials;
+import io.effectivelyonce.http.credentials.NoCredentialsException;
 import io.effectivelyonce.http.request.DeliveryRequest;
 import io.effectivelyonce.httpcommon.HttpResult;
 import io.effectivelyonce.httpcommon.HttpSender;
