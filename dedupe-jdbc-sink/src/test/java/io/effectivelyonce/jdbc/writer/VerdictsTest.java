@@ -28,6 +28,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
 
@@ -53,6 +54,13 @@ class VerdictsTest {
                     .as(name)
                     .isEqualTo(expected);
         }
+    }
+
+    @Test
+    void aDuplicateKeyMayWaitOnlyIfRecordsReplaceTheirOwnRows() {
+        DatabaseException duplicate = new DatabaseException(FailureCause.DUPLICATE_KEY, "23505", "refused");
+        assertThat(FailurePolicy.classify(duplicate, true, true)).isInstanceOf(TransactionResult.WaitsForRow.class);
+        assertThat(FailurePolicy.classify(duplicate, true, false)).isInstanceOf(TransactionResult.RecordFailed.class);
     }
 
     /** @param refuses the records that the database refuses, or {@code connect} */
