@@ -19,6 +19,8 @@ public final class Simulate {
     private Simulate() {}
 
     public static void main(String[] args) throws Exception {
+        // the tests' settings turn it on, and many lives would log a loss
+        System.setProperty("org.slf4j.simpleLogger.log.io.effectivelyonce.jdbc.offsets.LostCommitDetector", "off");
         Map<String, String> options = new HashMap<>();
         for (int i = 0; i + 1 < args.length; i += 2) {
             options.put(args[i], args[i + 1]);
