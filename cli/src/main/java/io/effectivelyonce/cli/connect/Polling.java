@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 
 /** Asks a server again until it has an answer. */
 public final class Polling {
-    private static final long PAUSE_MS = 200;
+    public static final Duration PAUSE = Duration.ofMillis(200);
 
     private Polling() {}
 
@@ -16,13 +16,19 @@ public final class Polling {
         Instant end = Instant.now().plus(atMost);
         Optional<T> answer = question.get();
         while (answer.isEmpty() && Instant.now().isBefore(end)) {
-            try {
-                Thread.sleep(PAUSE_MS);
-            } catch (InterruptedException e) {
-                throw CommandException.interrupted();
-            }
+            pause(PAUSE);
             answer = question.get();
         }
         return answer;
+    }
+
+    public static void pause(Duration time) {
+        try {
+            if (time.toMillis() > 0) {
+                Thread.sleep(time.toMillis());
+            }
+        } catch (InterruptedException e) {
+            throw CommandException.interrupted();
+        }
     }
 }

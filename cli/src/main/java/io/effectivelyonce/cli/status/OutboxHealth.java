@@ -1,6 +1,7 @@
 package io.effectivelyonce.cli.status;
 
 import io.effectivelyonce.cli.connect.Connector;
+import io.effectivelyonce.cli.connect.Polling;
 import io.effectivelyonce.cli.connect.WorkerConfig;
 import io.effectivelyonce.cli.kafka.KafkaAdmin;
 import io.effectivelyonce.cli.output.CommandException;
@@ -14,13 +15,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.KafkaException;
 
 /** The health of outbox-source. An outbox moves only if the command has seen a row leave it. */
 record OutboxHealth(Connector connector, WorkerConfig worker) {
     private static final Duration OVERDUE = Duration.ofMinutes(2);
-    private static final long LOOK_AGAIN_MS = 200;
 
     /** For a connector of which Connect reports no trouble. */
     Health running() throws SQLException {
@@ -81,7 +80,7 @@ record OutboxHealth(Connector connector, WorkerConfig worker) {
             if (next.isEmpty() || !outbox.isPending(next.get())) {
                 return Optional.empty();
             }
-            pause();
+            Polling.pause(Polling.PAUSE);
         } while (System.nanoTime() - end < 0);
         String cause = outbox.problem()
                 .orElse("no task has taken a row for " + outbox.reactionTime().toSeconds() + " s, or noted why");
@@ -131,13 +130,5 @@ record OutboxHealth(Connector connector, WorkerConfig worker) {
 
     private OutboxInspector inspector() {
         return OutboxInspector.open(worker.resolve(connector.config()));
-    }
-
-    private static void pause() {
-        try {
-            TimeUnit.MILLISECONDS.sleep(LOOK_AGAIN_MS);
-        } catch (InterruptedException e) {
-            throw CommandException.interrupted();
-        }
     }
 }

@@ -2,6 +2,7 @@ package io.effectivelyonce.cli.verify;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.effectivelyonce.cli.connect.Connector;
+import io.effectivelyonce.cli.connect.Polling;
 import io.effectivelyonce.cli.connect.WorkerConfig;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.TopicReader;
@@ -82,7 +83,7 @@ final class ChangeLog {
                 return false;
             }
             run.report.progress("Waiting for " + connector + " to catch up", 0, 1);
-            RateLimit.pause(LOOK_EVERY);
+            Polling.pause(LOOK_EVERY);
         }
         return true;
     }

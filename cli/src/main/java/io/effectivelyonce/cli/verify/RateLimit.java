@@ -1,6 +1,6 @@
 package io.effectivelyonce.cli.verify;
 
-import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.cli.connect.Polling;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -19,17 +19,7 @@ final class RateLimit {
         if (nanosEach > 0) {
             long now = System.nanoTime();
             free = Math.max(free - now, -1_000_000_000L) + now + count * nanosEach;
-            pause(Duration.ofNanos(free - now));
-        }
-    }
-
-    static void pause(Duration time) {
-        try {
-            if (time.toMillis() > 0) {
-                Thread.sleep(time.toMillis());
-            }
-        } catch (InterruptedException e) {
-            throw CommandException.interrupted();
+            Polling.pause(Duration.ofNanos(free - now));
         }
     }
 }

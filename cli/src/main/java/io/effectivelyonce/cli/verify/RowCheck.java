@@ -1,5 +1,6 @@
 package io.effectivelyonce.cli.verify;
 
+import io.effectivelyonce.cli.connect.Polling;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.database.IdentifierSyntax;
@@ -186,7 +187,7 @@ final class RowCheck {
                 return Optional.of(sink.name());
             }
             run.report.progress("Waiting for " + sink.name() + " to catch up", 0, 1);
-            RateLimit.pause(ChangeLog.LOOK_EVERY);
+            Polling.pause(ChangeLog.LOOK_EVERY);
         }
         return Optional.empty();
     }
