@@ -75,9 +75,6 @@ public record DeadLetter(String connector, ConsumerRecord<byte[], byte[]> origin
     }
 
     private static String header(ConsumerRecord<byte[], byte[]> queued, String name) {
-        return Optional.ofNullable(queued.headers().lastHeader(PREFIX + name))
-                .map(Header::value)
-                .map(Texts::of)
-                .orElse("");
+        return Texts.header(queued, PREFIX + name).orElse("");
     }
 }

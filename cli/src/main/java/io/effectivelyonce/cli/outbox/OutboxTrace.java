@@ -23,12 +23,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -39,7 +37,6 @@ import org.apache.kafka.connect.data.Struct;
 final class OutboxTrace {
     private static final int MOST = 1_000;
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Pattern UUID_TEXT = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
     private static final String FAULT_ID = "outbox.fault.event.id";
 
     enum State {
@@ -97,7 +94,7 @@ final class OutboxTrace {
         Set<String> withoutRecord = new LinkedHashSet<>(inTable.keySet());
         for (ConsumerRecord<byte[], byte[]> record : records(topics, idHeader, inTable.keySet())) {
             Optional<String> id = id(record, idHeader);
-            Optional<String> fault = header(record, "outbox.fault.reason");
+            Optional<String> fault = Texts.header(record, "outbox.fault.reason");
             boolean pending = id.map(inTable::get)
                     .filter(state -> state == RowState.WAITING)
                     .isPresent();
@@ -193,14 +190,14 @@ final class OutboxTrace {
         }
         settings.put("isolation.level", "read_committed");
         Set<String> ids = Stream.concat(idsOfRows.stream(), search.ids().stream())
-                .map(OutboxTrace::canonical)
+                .map(EventSearch::canonical)
                 .collect(Collectors.toSet());
         try (TopicReader reader = new TopicReader(settings, report)) {
             reader.read(reader.ranges(topics, search.since()), batch -> {
                 batch.stream()
                         .filter(record -> (record.key() != null && search.keys().contains(Texts.of(record.key())))
                                 || id(record, idHeader)
-                                        .map(OutboxTrace::canonical)
+                                        .map(EventSearch::canonical)
                                         .filter(ids::contains)
                                         .isPresent())
                         .forEach(records::add);
@@ -210,10 +207,6 @@ final class OutboxTrace {
         return records;
     }
 
-    private static String canonical(String id) {
-        return UUID_TEXT.matcher(id).matches() ? id.toLowerCase(Locale.ROOT) : id;
-    }
-
     private static void requireFew(int count, String what) {
         if (count > MOST) {
             throw new CommandException("more than " + MOST + " " + what);
@@ -221,11 +214,7 @@ final class OutboxTrace {
     }
 
     private static Optional<String> id(ConsumerRecord<byte[], byte[]> record, String idHeader) {
-        return header(record, FAULT_ID).or(() -> header(record, idHeader));
-    }
-
-    private static Optional<String> header(ConsumerRecord<byte[], byte[]> record, String name) {
-        return Optional.ofNullable(record.headers().lastHeader(name)).map(header -> Texts.of(header.value()));
+        return Texts.header(record, FAULT_ID).or(() -> Texts.header(record, idHeader));
     }
 
     private void unanswered(String why) {

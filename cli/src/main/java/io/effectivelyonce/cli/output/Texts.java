@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /** How values are written for a terminal. */
 public final class Texts {
@@ -57,6 +58,11 @@ public final class Texts {
     /** Null stays null. */
     public static String of(byte[] bytes) {
         return bytes == null ? null : new String(bytes, UTF_8);
+    }
+
+    /** The last header of this name; empty also if it is null. */
+    public static Optional<String> header(ConsumerRecord<?, ?> record, String name) {
+        return Optional.ofNullable(record.headers().lastHeader(name)).map(header -> of(header.value()));
     }
 
     public static String word(Enum<?> constant) {

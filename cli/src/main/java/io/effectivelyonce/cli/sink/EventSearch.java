@@ -11,12 +11,13 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.common.header.Header;
 import picocli.CommandLine.Option;
 
 /** The options that choose events of a topic, and the search for them. */
@@ -126,16 +127,15 @@ public final class EventSearch {
     }
 
     private boolean hasId(ConsumerRecord<byte[], byte[]> record, List<Events> sinks) {
-        Header header = record.headers().lastHeader("id");
-        String inHeader = header == null ? null : Texts.of(header.value());
-        return (inHeader != null && ids.stream().anyMatch(id -> isSame(id, inHeader)))
+        Optional<String> inHeader = Texts.header(record, "id").map(EventSearch::canonical);
+        return (inHeader.isPresent() && ids.stream().map(EventSearch::canonical).anyMatch(inHeader.get()::equals))
                 || sinks.stream()
                         .anyMatch(sink ->
                                 sink.id(record).filter(ids(sink)::contains).isPresent());
     }
 
-    private static boolean isSame(String typed, String id) {
-        return typed.equals(id)
-                || (typed.equalsIgnoreCase(id) && UUID_TEXT.matcher(id).matches());
+    /** The case of a UUID's letters means nothing. */
+    public static String canonical(String id) {
+        return UUID_TEXT.matcher(id).matches() ? id.toLowerCase(Locale.ROOT) : id;
     }
 }

@@ -3,8 +3,8 @@ package io.effectivelyonce.cli.verify;
 import io.effectivelyonce.cli.connect.ConfigFiles;
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.DebeziumLogin;
-import io.effectivelyonce.cli.connect.Plugins;
 import io.effectivelyonce.cli.kafka.Retention;
+import io.effectivelyonce.cli.outbox.Outboxes;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.core.config.OptionText;
 import io.effectivelyonce.database.ConnectionConfig;
@@ -14,7 +14,6 @@ import io.effectivelyonce.database.OnDemandConnection;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.source.OutboxInspector;
-import io.effectivelyonce.source.PollingOutboxSourceConnector;
 import io.effectivelyonce.source.config.SourceConfig;
 import io.effectivelyonce.source.table.RowState;
 import java.sql.SQLException;
@@ -67,11 +66,7 @@ final class OutboxCheck {
     }
 
     static boolean isFor(Connector connector) {
-        return polls(connector) || router(connector.config()).isPresent();
-    }
-
-    private static boolean polls(Connector connector) {
-        return Plugins.names(connector.className(), PollingOutboxSourceConnector.class, "Connector");
+        return Outboxes.isPolled(connector) || router(connector.config()).isPresent();
     }
 
     private static Optional<String> router(Map<String, String> config) {
@@ -89,7 +84,7 @@ final class OutboxCheck {
         }
         Map<String, String> router =
                 ConfigFiles.under("transforms." + router(config).get() + ".", config);
-        ConnectionConfig login = polls(connector)
+        ConnectionConfig login = Outboxes.isPolled(connector)
                 ? SourceConfig.of(config).connection()
                 : DebeziumLogin.of(connector.className(), config)
                         .orElseThrow(() -> new CommandException("only PostgreSQL, MySQL and MariaDB can be read"));
@@ -105,7 +100,7 @@ final class OutboxCheck {
     }
 
     private List<TableName> tables(Map<String, String> router, Database kind) {
-        if (polls(connector)) {
+        if (Outboxes.isPolled(connector)) {
             return List.of(kind.tableName(OptionText.text(config, "table.name")));
         }
         List<List<String>> lists = Stream.of(config, router)
@@ -159,7 +154,7 @@ final class OutboxCheck {
 
     /** A polled row can be published long after it was written. */
     private List<String> laterTimes() {
-        if (!polls(connector)) {
+        if (!Outboxes.isPolled(connector)) {
             return List.of();
         }
         SourceConfig source = SourceConfig.of(config);
@@ -173,7 +168,7 @@ final class OutboxCheck {
             return;
         }
         TopicSearch search = new TopicSearch(run, chunk, events.quarantine(), account);
-        if (!chunk.isEmpty() && polls(connector)) {
+        if (!chunk.isEmpty() && Outboxes.isPolled(connector)) {
             keepMarked();
         } else if (!chunk.isEmpty() && !sourceLags) {
             sourceLags = !new ChangeLog(run, connector, database).awaitPassing(search.topics, search::searchAgain);
@@ -223,7 +218,7 @@ final class OutboxCheck {
                     ? "begin later with --since"
                     : "give the outbox a column created_at, or delete rows before Kafka removes their records";
             cannotKnow(table, event, absent + ", which may have removed it", remedy);
-        } else if (!polls(connector)) {
+        } else if (!Outboxes.isPolled(connector)) {
             String remedy = "delete the row and insert it again, with the same id";
             add(Outcome.MISSING, table, event, absent + ", though the source has passed it", remedy);
         } else if (event.latest().orElse(Instant.MIN).isBefore(oldestFound)) {
