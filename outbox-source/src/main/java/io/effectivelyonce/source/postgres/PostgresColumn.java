@@ -1,8 +1,8 @@
 package io.effectivelyonce.source.postgres;
 
+import static io.effectivelyonce.database.IdentifierSyntax.POSTGRES;
 import static io.effectivelyonce.source.table.Column.named;
 
-import io.effectivelyonce.postgres.SqlIdentifier;
 import io.effectivelyonce.source.table.Column;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
@@ -28,7 +28,7 @@ record PostgresColumn(
         implements Column {
     @Override
     public String sql() {
-        return SqlIdentifier.quoted(name);
+        return POSTGRES.quoted(name);
     }
 
     @Override

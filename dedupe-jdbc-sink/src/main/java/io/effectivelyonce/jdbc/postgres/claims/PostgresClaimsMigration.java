@@ -1,9 +1,10 @@
 package io.effectivelyonce.jdbc.postgres.claims;
 
+import static io.effectivelyonce.database.IdentifierSyntax.POSTGRES;
+
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.claims.ClaimsMigration;
 import io.effectivelyonce.jdbc.config.ClaimsConfig;
-import io.effectivelyonce.postgres.SqlIdentifier;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -38,11 +39,10 @@ final class PostgresClaimsMigration extends ClaimsMigration {
 
     @Override
     protected String sql(Column id, String definition) {
-        String ids =
-                SqlIdentifier.quoted(id.name()) + "::text::" + config.type().columnType();
+        String ids = POSTGRES.quoted(id.name()) + "::text::" + config.type().columnType();
         List<String> old = old().parts();
         return "BEGIN; ALTER TABLE " + config.table().sql() + " RENAME TO "
-                + SqlIdentifier.quoted(old.get(old.size() - 1)) + "; " + definition + "; "
+                + POSTGRES.quoted(old.get(old.size() - 1)) + "; " + definition + "; "
                 + copy(old(), config.table(), ids) + "; COMMIT";
     }
 }

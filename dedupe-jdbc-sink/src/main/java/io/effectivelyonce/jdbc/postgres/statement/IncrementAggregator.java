@@ -1,12 +1,12 @@
 package io.effectivelyonce.jdbc.postgres.statement;
 
+import static io.effectivelyonce.database.IdentifierSyntax.POSTGRES;
 import static io.effectivelyonce.jdbc.sql.NotCombinableException.refuseIf;
 
 import io.effectivelyonce.jdbc.sql.Expression;
 import io.effectivelyonce.jdbc.sql.NotCombinableException;
 import io.effectivelyonce.jdbc.sql.TableStatement;
 import io.effectivelyonce.jdbc.sql.Token;
-import io.effectivelyonce.postgres.SqlIdentifier;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -129,7 +129,7 @@ final class IncrementAggregator {
         amount.tokens().forEach(token -> replacements.put(token, ""));
         // a parameter that repeats the inserted amount differs as that does
         amount.tokens().stream().filter(Token::isParameter).forEach(token -> scales[token.parameter()] = ANY_SCALE);
-        replacements.put(amount.tokens().get(0), "EXCLUDED." + SqlIdentifier.quoted(column));
+        replacements.put(amount.tokens().get(0), "EXCLUDED." + POSTGRES.quoted(column));
         return inserted;
     }
 

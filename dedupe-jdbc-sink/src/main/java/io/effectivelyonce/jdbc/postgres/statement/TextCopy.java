@@ -1,9 +1,10 @@
 package io.effectivelyonce.jdbc.postgres.statement;
 
+import static io.effectivelyonce.database.IdentifierSyntax.POSTGRES;
+
 import io.effectivelyonce.jdbc.postgres.encoding.ValueEncoder;
 import io.effectivelyonce.jdbc.statement.RowToInsert;
 import io.effectivelyonce.postgres.Catalog;
-import io.effectivelyonce.postgres.SqlIdentifier;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -66,7 +67,7 @@ public final class TextCopy {
     }
 
     static String sql(String table, List<String> columns) {
-        return "COPY " + table + " (" + SqlFragments.listed(columns.size(), i -> SqlIdentifier.quoted(columns.get(i)))
+        return "COPY " + table + " (" + SqlFragments.listed(columns.size(), i -> POSTGRES.quoted(columns.get(i)))
                 + ") FROM STDIN";
     }
 

@@ -1,5 +1,7 @@
 package io.effectivelyonce.jdbc.postgres.table;
 
+import static io.effectivelyonce.database.IdentifierSyntax.POSTGRES;
+
 import io.effectivelyonce.core.data.LogicalType;
 import io.effectivelyonce.core.data.TimeValues;
 import io.effectivelyonce.jdbc.encoding.ColumnType;
@@ -7,7 +9,6 @@ import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
 import io.effectivelyonce.jdbc.postgres.encoding.ValueEncoder;
 import io.effectivelyonce.jdbc.table.ColumnRules;
 import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
-import io.effectivelyonce.postgres.SqlIdentifier;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -78,8 +79,8 @@ final class PostgresColumnRules implements ColumnRules {
     @Override
     public Optional<String> nameProblem(String column) {
         return column.getBytes(StandardCharsets.UTF_8).length > LONGEST_NAME || SYSTEM_COLUMNS.contains(column)
-                ? Optional.of("PostgreSQL can't have a column named " + SqlIdentifier.quoted(column)
-                        + ": names have up to " + LONGEST_NAME + " bytes, and some are reserved")
+                ? Optional.of("PostgreSQL can't have a column named " + POSTGRES.quoted(column) + ": names have up to "
+                        + LONGEST_NAME + " bytes, and some are reserved")
                 : Optional.empty();
     }
 

@@ -1,5 +1,7 @@
 package io.effectivelyonce.jdbc.postgres.table;
 
+import static io.effectivelyonce.database.IdentifierSyntax.POSTGRES;
+
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.IdentifierSyntax;
 import io.effectivelyonce.database.Sql;
@@ -10,7 +12,6 @@ import io.effectivelyonce.jdbc.table.SchemaEvolver;
 import io.effectivelyonce.jdbc.table.TableCatalog;
 import io.effectivelyonce.jdbc.table.TableDefinition;
 import io.effectivelyonce.postgres.AdvisoryLock;
-import io.effectivelyonce.postgres.SqlIdentifier;
 import java.sql.Connection;
 import java.sql.SQLException;
 
@@ -42,7 +43,7 @@ final class PostgresEvolver extends SchemaEvolver {
 
     @Override
     protected String widening(TableDefinition table, String column, String type) {
-        return "ALTER TABLE " + table.sql() + " ALTER COLUMN " + SqlIdentifier.quoted(column) + " TYPE " + type;
+        return "ALTER TABLE " + table.sql() + " ALTER COLUMN " + POSTGRES.quoted(column) + " TYPE " + type;
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.effectivelyonce.jdbc.postgres.table;
 
+import static io.effectivelyonce.database.IdentifierSyntax.POSTGRES;
+
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.postgres.statement.KeyForm;
 import io.effectivelyonce.jdbc.postgres.statement.SqlFragments;
@@ -7,7 +9,6 @@ import io.effectivelyonce.jdbc.table.EncodedChange;
 import io.effectivelyonce.jdbc.table.RowWrite;
 import io.effectivelyonce.jdbc.table.TableDefinition;
 import io.effectivelyonce.jdbc.table.WritePlanner.Step;
-import io.effectivelyonce.postgres.SqlIdentifier;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -32,7 +33,7 @@ final class RowKeys {
         // a field of the table's row type has the column's collation
         return shape.textual()
                 ? stored
-                : "coalesce((NULL::" + table.sql() + ")." + SqlIdentifier.quoted(column) + ", " + stored + ")";
+                : "coalesce((NULL::" + table.sql() + ")." + POSTGRES.quoted(column) + ", " + stored + ")";
     }
 
     private static String fitted(String type, int modifier, String value) {

@@ -1,11 +1,12 @@
 package io.effectivelyonce.jdbc.postgres.table;
 
+import static io.effectivelyonce.database.IdentifierSyntax.POSTGRES;
+
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.postgres.statement.SqlFragments;
 import io.effectivelyonce.jdbc.table.EncodedChange;
 import io.effectivelyonce.jdbc.table.RowState;
-import io.effectivelyonce.postgres.SqlIdentifier;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -48,7 +49,7 @@ final class RowLocker {
                         i -> RowKeys.given(row.definition(), row.keyNames().get(i), i) + " AS k" + i)
                 + " FROM " + SqlFragments.numberedRows(size, "s") + "), held AS (SELECT "
                 + SqlFragments.listed(size, i -> "t." + column(row, i) + " AS k" + i) + ", "
-                + versionColumn.map(name -> "t." + SqlIdentifier.quoted(name)).orElse("NULL::bigint")
+                + versionColumn.map(name -> "t." + POSTGRES.quoted(name)).orElse("NULL::bigint")
                 + " AS version FROM " + row.definition().sql() + " AS t JOIN (SELECT DISTINCT " + keyColumns
                 + " FROM requested) a ON "
                 + SqlFragments.joined(size, " AND ", i -> "t." + column(row, i) + " = a.k" + i) + " ORDER BY "
@@ -60,6 +61,6 @@ final class RowLocker {
     }
 
     private static String column(EncodedChange row, int i) {
-        return SqlIdentifier.quoted(row.keyNames().get(i));
+        return POSTGRES.quoted(row.keyNames().get(i));
     }
 }

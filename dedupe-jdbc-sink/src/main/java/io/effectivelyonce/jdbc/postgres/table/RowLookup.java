@@ -1,5 +1,7 @@
 package io.effectivelyonce.jdbc.postgres.table;
 
+import static io.effectivelyonce.database.IdentifierSyntax.POSTGRES;
+
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
@@ -8,7 +10,6 @@ import io.effectivelyonce.jdbc.postgres.statement.SqlFragments;
 import io.effectivelyonce.jdbc.row.ColumnValue;
 import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.table.TableDefinition;
-import io.effectivelyonce.postgres.SqlIdentifier;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -31,7 +32,7 @@ final class RowLookup {
         }
         TableConfig.Guard guard = config.guard().get();
         List<String> key = keyNames(changes);
-        String version = "(SELECT o." + SqlIdentifier.quoted(guard.column()) + " FROM " + table.sql() + " AS o WHERE "
+        String version = "(SELECT o." + POSTGRES.quoted(guard.column()) + " FROM " + table.sql() + " AS o WHERE "
                 + equal(table, key, key, 0) + ")";
         if (config.remembersDeleted()) {
             version += ", (SELECT version FROM " + guard.table().sql() + " WHERE table_name = own.name AND row_key = "
@@ -43,7 +44,7 @@ final class RowLookup {
     /** The changes whose rows exist with a lower version or none. */
     List<RowChange> withOlderRows(TableDefinition table, List<RowChange> changes) throws SQLException {
         List<String> key = keyNames(changes);
-        String version = SqlIdentifier.quoted(config.guard().orElseThrow().column());
+        String version = POSTGRES.quoted(config.guard().orElseThrow().column());
         return matching(
                 table,
                 changes,
@@ -61,8 +62,7 @@ final class RowLookup {
         return SqlFragments.joined(
                 columns.size(),
                 " AND ",
-                i -> "o." + SqlIdentifier.quoted(others.get(i)) + " = "
-                        + RowKeys.given(table, columns.get(i), first + i));
+                i -> "o." + POSTGRES.quoted(others.get(i)) + " = " + RowKeys.given(table, columns.get(i), first + i));
     }
 
     /**

@@ -1,9 +1,10 @@
 package io.effectivelyonce.jdbc.postgres.table;
 
+import static io.effectivelyonce.database.IdentifierSyntax.POSTGRES;
+
 import io.effectivelyonce.jdbc.postgres.statement.SqlFragments;
 import io.effectivelyonce.jdbc.table.RowWrite;
 import io.effectivelyonce.jdbc.table.RowWrite.Form;
-import io.effectivelyonce.postgres.SqlIdentifier;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -62,7 +63,7 @@ final class RowSqlBuilder {
         List<String> set = new ArrayList<>();
         for (int i = form.keyColumns(); i < form.columns().size(); i++) {
             if (form.sets(i)) {
-                String name = SqlIdentifier.quoted(form.columns().get(i));
+                String name = POSTGRES.quoted(form.columns().get(i));
                 set.add(name + " = EXCLUDED." + name);
             }
         }
@@ -70,7 +71,7 @@ final class RowSqlBuilder {
         return set.isEmpty()
                 ? key + " DO NOTHING"
                 : key + " DO UPDATE SET " + String.join(", ", set)
-                        + guard.map(column -> " WHERE " + higher(column, "EXCLUDED." + SqlIdentifier.quoted(column)))
+                        + guard.map(column -> " WHERE " + higher(column, "EXCLUDED." + POSTGRES.quoted(column)))
                                 .orElse("");
     }
 
@@ -78,7 +79,7 @@ final class RowSqlBuilder {
         List<String> set = new ArrayList<>();
         for (int i = form.keyColumns(); i < form.columns().size(); i++) {
             if (form.sets(i)) {
-                set.add(SqlIdentifier.quoted(form.columns().get(i)) + " = " + cast(form, i));
+                set.add(POSTGRES.quoted(form.columns().get(i)) + " = " + cast(form, i));
             }
         }
         return "UPDATE " + form.definition().sql() + " AS t SET " + String.join(", ", set) + " FROM " + rows(form)
@@ -94,7 +95,7 @@ final class RowSqlBuilder {
                 + SqlFragments.joined(
                         form.keyColumns(),
                         " AND ",
-                        i -> "t." + SqlIdentifier.quoted(form.columns().get(i)) + " = "
+                        i -> "t." + POSTGRES.quoted(form.columns().get(i)) + " = "
                                 + RowKeys.given(
                                         form.definition(), form.columns().get(i), i))
                 + guard.map(column -> " AND "
@@ -104,7 +105,7 @@ final class RowSqlBuilder {
 
     /** A row without a version is older than any version. */
     private static String higher(String column, String version) {
-        return "coalesce(t." + SqlIdentifier.quoted(column) + " < " + version + ", true)";
+        return "coalesce(t." + POSTGRES.quoted(column) + " < " + version + ", true)";
     }
 
     private static String cast(RowWrite form, int column) {
@@ -117,6 +118,6 @@ final class RowSqlBuilder {
     }
 
     private static String names(List<String> columns) {
-        return SqlFragments.listed(columns.size(), i -> SqlIdentifier.quoted(columns.get(i)));
+        return SqlFragments.listed(columns.size(), i -> POSTGRES.quoted(columns.get(i)));
     }
 }

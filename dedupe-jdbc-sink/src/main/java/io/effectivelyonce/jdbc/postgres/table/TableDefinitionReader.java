@@ -1,5 +1,7 @@
 package io.effectivelyonce.jdbc.postgres.table;
 
+import static io.effectivelyonce.database.IdentifierSyntax.POSTGRES;
+
 import io.effectivelyonce.database.Database;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
@@ -14,7 +16,6 @@ import io.effectivelyonce.jdbc.table.TableDefinition;
 import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
 import io.effectivelyonce.postgres.Catalog;
 import io.effectivelyonce.postgres.PostgresDatabase;
-import io.effectivelyonce.postgres.SqlIdentifier;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -115,7 +116,7 @@ final class TableDefinitionReader implements TableCatalog {
         ColumnShape shape = table.column(column);
         return shape.textual() && !shape.type().name().equals("citext")
                 ? Optional.empty()
-                : Optional.of("ALTER TABLE " + table.sql() + " ALTER COLUMN " + SqlIdentifier.quoted(column)
+                : Optional.of("ALTER TABLE " + table.sql() + " ALTER COLUMN " + POSTGRES.quoted(column)
                         + " TYPE text COLLATE \"default\"");
     }
 
@@ -128,7 +129,7 @@ final class TableDefinitionReader implements TableCatalog {
             columns.put(
                     name,
                     new ColumnShape(
-                            SqlIdentifier.quoted(column.getString(2)) + "." + SqlIdentifier.quoted(column.getString(3)),
+                            POSTGRES.quoted(column.getString(2)) + "." + POSTGRES.quoted(column.getString(3)),
                             new PostgresType(column.getString(3)),
                             column.getBoolean(4),
                             column.getBoolean(5),
@@ -179,7 +180,7 @@ final class TableDefinitionReader implements TableCatalog {
                 || !key.stream().allMatch(definition::has)) {
             return definition;
         }
-        String names = key.stream().map(SqlIdentifier::quoted).collect(Collectors.joining(", "));
+        String names = key.stream().map(POSTGRES::quoted).collect(Collectors.joining(", "));
         String values = key.stream()
                 .map(name -> "NULL::" + definition.column(name).sqlType())
                 .collect(Collectors.joining(", "));
