@@ -58,7 +58,8 @@ record Clause(String opener, List<List<String>> parts) {
         clauses.add(clause);
     }
 
-    private static int after(List<String> words, int opening, String opens, String closes) {
+    /** The index after the word that closes the one at this index; the end if none does. */
+    static int after(List<String> words, int opening, String opens, String closes) {
         int depth = 0;
         for (int i = opening; i < words.size(); i++) {
             depth += words.get(i).equals(opens) ? 1 : words.get(i).equals(closes) ? -1 : 0;

@@ -44,7 +44,7 @@ record Insert(ReachedTable table, Map<String, List<String>> values, Set<Set<Stri
             columns = text.items(at + 1).stream()
                     .map(item -> String.join("", item))
                     .toList();
-            at = text.closing(at) + 1;
+            at = Clause.after(text.words(), at, "(", ")");
         }
         while (!Set.of("values", "value", "select", ";", "").contains(text.word(at))
                 || text.word(at - 1).matches("system|user")) {

@@ -103,18 +103,6 @@ public record SqlText(Kind kind, String place, String owner, List<String> spelt,
         return at;
     }
 
-    /** The index of the parenthesis that closes the one at this index; the end if none does. */
-    int closing(int opening) {
-        int depth = 0;
-        for (int i = opening; i < words.size(); i++) {
-            depth += words.get(i).equals("(") ? 1 : words.get(i).equals(")") ? -1 : 0;
-            if (depth == 0) {
-                return i;
-            }
-        }
-        return words.size();
-    }
-
     /** The items of a list that begins at this index and ends with its parenthesis, its command or its FROM. */
     List<List<String>> items(int first) {
         List<List<String>> items = new ArrayList<>();
@@ -126,7 +114,7 @@ public record SqlText(Kind kind, String place, String owner, List<String> spelt,
                 items.add(words.subList(from, at));
                 from = at + 1;
             }
-            at = words.get(at).equals("(") ? closing(at) + 1 : at + 1;
+            at = words.get(at).equals("(") ? Clause.after(words, at, "(", ")") : at + 1;
         }
         items.add(words.subList(from, Math.min(at, words.size())));
         return items;
