@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** Checks required choices and combinations of options, which the definitions of single options can't check. */
 public final class ConfigValidator {
@@ -33,10 +34,10 @@ public final class ConfigValidator {
     public static Map<String, String> problems(Map<String, String> props) {
         ConfigValidator validator = new ConfigValidator(props);
         if (props.containsKey(RequestOptions.URL)) { // otherwise its definition reports that it is missing
-            validator.url(RequestOptions.URL);
+            validator.parse(RequestOptions.URL, UrlTemplate::parse);
         }
         if (validator.isSet(DeliveryOptions.RECONCILE_URL)) {
-            validator.url(DeliveryOptions.RECONCILE_URL);
+            validator.parse(DeliveryOptions.RECONCILE_URL, UrlTemplate::parse);
         }
         validator.body();
         validator.problems.putAll(TemplateOptions.problems(props));
@@ -50,9 +51,9 @@ public final class ConfigValidator {
         return validator.problems;
     }
 
-    private void url(String option) {
+    private void parse(String option, Consumer<String> parser) {
         try {
-            UrlTemplate.parse(text(option));
+            parser.accept(text(option));
         } catch (IllegalArgumentException e) {
             problems.put(option, e.getMessage());
         }
@@ -63,11 +64,7 @@ public final class ConfigValidator {
         if (!isSet(RequestOptions.BODY)) {
             return;
         }
-        try {
-            BodyTemplates.parse(format, text(RequestOptions.BODY));
-        } catch (IllegalArgumentException e) {
-            problems.put(RequestOptions.BODY, e.getMessage());
-        }
+        parse(RequestOptions.BODY, body -> BodyTemplates.parse(format, body));
         for (String option : List.of(RequestOptions.PREFIX, RequestOptions.SUFFIX)) {
             if (isSet(option)) {
                 problems.put(
@@ -156,12 +153,8 @@ public final class ConfigValidator {
                     .urlProblem(text(DeliveryOptions.URL))
                     .ifPresent(problem -> problems.put(DeliveryOptions.URL, problem));
         }
-        try {
-            if (table) {
-                TableName.parse(text(DeliveryOptions.TABLE));
-            }
-        } catch (IllegalArgumentException e) {
-            problems.put(DeliveryOptions.TABLE, e.getMessage());
+        if (table) {
+            parse(DeliveryOptions.TABLE, TableName::parse);
         }
         boolean reconciles = onUnknown.equals("reconcile");
         if (reconciles && !isSet(DeliveryOptions.RECONCILE_URL)) {
@@ -172,11 +165,7 @@ public final class ConfigValidator {
                     DeliveryOptions.ON_UNKNOWN,
                     "must be reconcile for " + DeliveryOptions.RECONCILE_URL + " to have an effect");
         }
-        try {
-            RecordTemplate.parse(text(DeliveryOptions.RECONCILE_TEXT));
-        } catch (IllegalArgumentException e) {
-            problems.put(DeliveryOptions.RECONCILE_TEXT, e.getMessage());
-        }
+        parse(DeliveryOptions.RECONCILE_TEXT, RecordTemplate::parse);
     }
 
     private void tls() {
