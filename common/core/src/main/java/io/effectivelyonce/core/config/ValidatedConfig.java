@@ -1,9 +1,9 @@
 package io.effectivelyonce.core.config;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.config.Config;
 import org.apache.kafka.common.config.ConfigException;
@@ -14,12 +14,10 @@ import org.apache.kafka.common.config.ConfigValue;
  * those that only the plugin can find, each under the key that causes it.
  */
 public final class ValidatedConfig {
-    private final Map<String, ConfigValue> byKey;
-    private final List<ConfigValue> values;
+    private final Map<String, ConfigValue> byKey = new LinkedHashMap<>();
 
     public ValidatedConfig(List<ConfigValue> fromDefinitions) {
-        this.values = new ArrayList<>(fromDefinitions);
-        this.byKey = values.stream().collect(Collectors.toMap(ConfigValue::name, Function.identity()));
+        fromDefinitions.forEach(value -> byKey.put(value.name(), value));
     }
 
     /**
@@ -27,11 +25,7 @@ public final class ValidatedConfig {
      * {@code POST /connectors} returns only the messages.
      */
     public void problem(String key, String message) {
-        byKey.computeIfAbsent(key, unknown -> {
-                    ConfigValue value = new ConfigValue(unknown);
-                    values.add(value);
-                    return value;
-                })
+        byKey.computeIfAbsent(key, ConfigValue::new)
                 .addErrorMessage(message.contains(key) ? message : key + ": " + message);
     }
 
@@ -64,7 +58,7 @@ public final class ValidatedConfig {
     }
 
     public boolean hasProblems() {
-        return values.stream().anyMatch(value -> !value.errorMessages().isEmpty());
+        return byKey.values().stream().anyMatch(value -> !value.errorMessages().isEmpty());
     }
 
     /** Whether a key has a problem. */
@@ -75,13 +69,13 @@ public final class ValidatedConfig {
     /** Throws all problems in one message, if there are any, for a task that can't start. */
     public void throwProblems() {
         if (hasProblems()) {
-            throw new ConfigException(values.stream()
+            throw new ConfigException(byKey.values().stream()
                     .flatMap(value -> value.errorMessages().stream())
                     .collect(Collectors.joining("; ")));
         }
     }
 
     public Config config() {
-        return new Config(values);
+        return new Config(new ArrayList<>(byKey.values()));
     }
 }
