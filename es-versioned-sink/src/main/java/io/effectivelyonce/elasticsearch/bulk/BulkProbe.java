@@ -1,8 +1,6 @@
 package io.effectivelyonce.elasticsearch.bulk;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import io.effectivelyonce.sink.json.JsonLineBuffer;
-import java.io.IOException;
+import io.effectivelyonce.sink.json.JsonObjects;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -15,27 +13,15 @@ import java.nio.charset.StandardCharsets;
  * </ul>
  */
 final class BulkProbe {
-    private static final byte[] EMPTY = "\n{}\n".getBytes(StandardCharsets.UTF_8);
+    private static final String BODY = """
+            {"index":{"_index":%s,"_id":"effectively-once-control","require_alias":true,\
+            "if_seq_no":9223372036854775807,"if_primary_term":1}}
+            {}
+            """;
 
     private BulkProbe() {}
 
     static byte[] body(String index) {
-        JsonLineBuffer lines = new JsonLineBuffer().begin();
-        JsonGenerator json = lines.json();
-        try {
-            json.writeStartObject();
-            json.writeObjectFieldStart("index");
-            json.writeStringField("_index", index);
-            json.writeStringField("_id", "effectively-once-control");
-            json.writeBooleanField("require_alias", true);
-            json.writeNumberField("if_seq_no", Long.MAX_VALUE);
-            json.writeNumberField("if_primary_term", 1);
-            json.writeEndObject();
-            json.writeEndObject();
-        } catch (IOException e) {
-            throw JsonLineBuffer.unexpected(e);
-        }
-        lines.append(EMPTY);
-        return lines.end();
+        return BODY.formatted(JsonObjects.text(index)).getBytes(StandardCharsets.UTF_8);
     }
 }
