@@ -110,12 +110,7 @@ public final class OutboxInspector implements AutoCloseable {
         return config.interval().multipliedBy(2).plus(StallWatcher.PATIENCE).plus(LOOK);
     }
 
-    /** Gives the consumer every row, in the order of the primary key. No transaction is open meanwhile. */
-    public void forEach(Consumer<Entry> consumer) throws SQLException {
-        search(table -> RowSearch.all(), consumer);
-    }
-
-    /** The same for the rows with these event ids. */
+    /** Gives the consumer the rows with these event ids, in the order of the primary key. No transaction is open meanwhile. */
     public void withIds(Collection<String> ids, Consumer<Entry> consumer) throws SQLException {
         search(table -> RowSearch.oneOf(table.column(idColumn()), ids), consumer);
     }

@@ -1,9 +1,7 @@
 package io.effectivelyonce.source;
 
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -13,13 +11,6 @@ import java.util.Optional;
  * @param advice what the table lacks for a certain order and fast polls, with the SQL
  */
 public record OutboxStatus(String table, long unpublished, Optional<Duration> oldest, List<String> advice) {
-    /** Asks the database of a connector's configuration, and changes nothing. */
-    public static OutboxStatus read(Map<String, String> props) throws SQLException {
-        try (OutboxInspector inspector = OutboxInspector.open(props)) {
-            return inspector.status();
-        }
-    }
-
     public String line() {
         return unpublished + " unpublished " + (unpublished == 1 ? "row" : "rows") + " in " + table
                 + oldest.map(age -> ", the oldest for " + age.toSeconds() + " s")

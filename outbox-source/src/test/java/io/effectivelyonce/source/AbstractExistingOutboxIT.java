@@ -140,12 +140,12 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
         assertThat(notes(RAILS_OPTIONS).get(0)).contains("1 row of", "1 row will follow when due");
 
         assertThat(publish("type", RAILS_OPTIONS)).containsExactly("now");
-        assertThat(OutboxStatus.read(SourceHarness.config(database, RAILS_OPTIONS))
+        assertThat(SourceHarness.status(SourceHarness.config(database, RAILS_OPTIONS))
                         .unpublished())
                 .isZero();
 
         run("update outbox_event set available_at = now() - interval '1' minute where type = 'later'");
-        assertThat(OutboxStatus.read(SourceHarness.config(database, RAILS_OPTIONS))
+        assertThat(SourceHarness.status(SourceHarness.config(database, RAILS_OPTIONS))
                         .line())
                 .matches("1 unpublished row .*, the oldest for \\d\\d s");
         assertThat(publish("type", RAILS_OPTIONS)).containsExactly("later");

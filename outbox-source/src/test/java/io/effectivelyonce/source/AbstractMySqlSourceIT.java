@@ -204,7 +204,7 @@ abstract class AbstractMySqlSourceIT extends AbstractSourceIT {
             assertThat(source.confirm(source.poll())).hasSize(10);
             assertThat(rowsRead() - before).isBetween(10L, 100L);
         }
-        assertThat(OutboxStatus.read(SourceHarness.config(database)).unpublished())
+        assertThat(SourceHarness.status(SourceHarness.config(database)).unpublished())
                 .isEqualTo(980);
     }
 

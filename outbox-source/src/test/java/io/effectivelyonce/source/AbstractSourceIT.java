@@ -23,6 +23,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -335,18 +336,25 @@ abstract class AbstractSourceIT extends SourceFixture {
     }
 
     @Test
-    void theInspectorPagesThroughAllRowsAndFindsThemByTheirIds() throws Exception {
-        insert(IntStream.range(0, 450).mapToObj(Integer::toString).toArray(String[]::new));
+    void theInspectorFindsRowsByTheirIdsOverSeveralPages() throws Exception {
+        List<String> ids =
+                IntStream.range(0, 450).mapToObj(i -> new UUID(1, i).toString()).toList();
+        database.run("insert into outbox_event (id, type) values "
+                + String.join(
+                        ", ",
+                        ids.stream()
+                                .map(each -> "(" + idLiteral(each.replace("-", "")) + ", 'new')")
+                                .toList()));
         database.run("insert into outbox_event (id, type, published_at) values (" + idLiteral("ab".repeat(16))
                 + ", 'old', now())");
         List<OutboxInspector.Entry> all = new ArrayList<>();
         List<OutboxInspector.Entry> chosen = new ArrayList<>();
         String id = "abababab-abab-abab-abab-abababababab";
         try (OutboxInspector inspector = OutboxInspector.open(SourceHarness.config(database))) {
-            inspector.forEach(all::add);
+            inspector.withIds(ids, all::add);
             inspector.withIds(List.of(id.toUpperCase(Locale.ROOT), "no uuid"), chosen::add);
         }
-        assertThat(all).map(OutboxInspector.Entry::id).hasSize(451).doesNotHaveDuplicates();
+        assertThat(all).map(OutboxInspector.Entry::id).containsExactlyInAnyOrderElementsOf(ids);
         assertThat(all).filteredOn(row -> row.state() == RowState.WAITING).hasSize(450);
         assertThat(chosen).map(row -> row.id() + " " + row.state()).containsExactly(id + " MARKED");
     }
@@ -419,7 +427,7 @@ abstract class AbstractSourceIT extends SourceFixture {
             assertThat(source.poll()).isEmpty();
             assertThat(source.metric("waiting")).isOne();
             assertThat(source.metric("oldest-unpublished-age-ms")).isBetween(3_600_000L, 3_700_000L);
-            assertThat(OutboxStatus.read(SourceHarness.config(database)).line())
+            assertThat(SourceHarness.status(SourceHarness.config(database)).line())
                     .matches("2 unpublished rows in \\w+.outbox_event, the oldest for 36.. s");
 
             proxy.restore();

@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.effectivelyonce.localstack.DatabaseExtension;
 import io.effectivelyonce.sink.testing.FakePluginMetrics;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -145,5 +146,11 @@ final class SourceHarness implements SourceTaskContext, OffsetStorageReader, Aut
     @Override
     public void close() {
         task.stop();
+    }
+
+    static OutboxStatus status(Map<String, String> config) throws SQLException {
+        try (OutboxInspector inspector = OutboxInspector.open(config)) {
+            return inspector.status();
+        }
     }
 }

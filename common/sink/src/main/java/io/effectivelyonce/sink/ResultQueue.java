@@ -18,11 +18,7 @@ public final class ResultQueue<E> {
     private List<WriteResult<E>> results = new ArrayList<>();
     private ConnectException failure;
 
-    public ResultQueue() {
-        this(Scheduler.system());
-    }
-
-    ResultQueue(Scheduler scheduler) {
+    public ResultQueue(Scheduler scheduler) {
         this.scheduler = scheduler;
     }
 

@@ -2,6 +2,7 @@ package io.effectivelyonce.sink;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.core.Scheduler;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -12,7 +13,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
 
 class ResultQueueTest {
-    private final ResultQueue<String> results = new ResultQueue<>();
+    private final ResultQueue<String> results = new ResultQueue<>(Scheduler.system());
     private final WriteResult<String> result = new WriteResult.Done<>(
             new PendingRecord<>(
                     new PartitionAssignment(new TopicPartition("orders", 0)),

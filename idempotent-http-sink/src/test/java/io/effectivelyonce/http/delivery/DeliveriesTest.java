@@ -2,6 +2,7 @@ package io.effectivelyonce.http.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.core.Scheduler;
 import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.http.config.HttpSinkConfig;
 import io.effectivelyonce.http.request.DeliveryRequest;
@@ -51,7 +52,7 @@ class DeliveriesTest {
     private final Deque<Consumer<ClaimAnswer>> claims = new ArrayDeque<>();
     private final List<RequestStatus> results = new ArrayList<>();
     private final Deque<Consumer<AttemptResult>> inFlight = new ArrayDeque<>();
-    private final ResultQueue<DeliveryRequest> outcomes = new ResultQueue<>();
+    private final ResultQueue<DeliveryRequest> outcomes = new ResultQueue<>(Scheduler.system());
     private final SinkRecords mails = SinkRecords.topic("mails");
     private Deliveries deliveries;
     private long now;

@@ -29,10 +29,6 @@ public final class RowSearch {
         this.arguments = arguments;
     }
 
-    public static RowSearch all() {
-        return new RowSearch("true", List.of());
-    }
-
     /** The rows with one of these values, given as an event shows them; none without the column. */
     public static RowSearch oneOf(Optional<? extends Column> column, Collection<String> values) {
         List<Object> arguments = column.stream()
