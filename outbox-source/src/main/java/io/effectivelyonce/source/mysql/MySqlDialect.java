@@ -67,7 +67,7 @@ public final class MySqlDialect implements Dialect {
         Sql.run(connection, "SELECT 1 FROM " + config.table().sql() + " WHERE false");
         boolean mariaDb = MySqlSessions.isMariaDb(connection);
         Indexes indexes = Indexes.read(connection, config.table(), mariaDb);
-        TableName name = fullName(connection, config.table().parts());
+        TableName name = fullName(connection, config.table());
         List<MySqlColumn> columns =
                 Sql.query(connection, "SHOW COLUMNS FROM " + name.sql(), row -> column(row, indexes));
         OutboxTable<MySqlColumn> table = OutboxTable.of(name, columns, config);
@@ -79,13 +79,12 @@ public final class MySqlDialect implements Dialect {
     }
 
     /** Where the server ignores the case of names, all spellings of an outbox must have one owner. */
-    private static TableName fullName(Connection connection, List<String> parts) throws SQLException {
-        return Sql.query(
+    private static TableName fullName(Connection connection, TableName table) throws SQLException {
+        return MySqlCatalog.about(
                         connection,
+                        table,
                         NAME,
-                        row -> new TableName(List.of(row.getString(1), row.getString(2)), IdentifierSyntax.MYSQL),
-                        parts.size() == 2 ? parts.get(0) : null,
-                        parts.get(parts.size() - 1))
+                        row -> new TableName(List.of(row.getString(1), row.getString(2)), IdentifierSyntax.MYSQL))
                 .get(0);
     }
 

@@ -3,7 +3,6 @@ package io.effectivelyonce.source.postgres;
 import static java.util.stream.Collectors.joining;
 
 import io.effectivelyonce.database.Sql;
-import io.effectivelyonce.postgres.Catalog;
 import io.effectivelyonce.source.config.SourceConfig;
 import io.effectivelyonce.source.table.Column;
 import io.effectivelyonce.source.table.OutboxTable;
@@ -114,8 +113,7 @@ final class PostgresAdvice implements TableAdvice {
     }
 
     private String createIndex(Connection connection, String columns, String condition) throws SQLException {
-        boolean partitioned =
-                Catalog.isTrue(connection, "SELECT relkind = 'p' FROM pg_class WHERE oid = ?::text::regclass", name);
+        boolean partitioned = config.connection().database().isPartitioned(connection, table.name());
         return table.name() + ". Run: CREATE INDEX " + (partitioned ? "" : "CONCURRENTLY ") + "ON " + name + " ("
                 + columns + ")" + (condition.equals("true") ? "" : " WHERE " + condition)
                 + (partitioned ? ", which makes inserts wait meanwhile" : "");
