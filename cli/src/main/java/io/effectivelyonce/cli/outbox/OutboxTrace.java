@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.effectivelyonce.cli.connect.Connector;
-import io.effectivelyonce.cli.kafka.KafkaAdmin;
 import io.effectivelyonce.cli.kafka.Place;
 import io.effectivelyonce.cli.kafka.TopicReader;
 import io.effectivelyonce.cli.output.CommandException;
@@ -20,6 +19,7 @@ import io.effectivelyonce.source.config.RouterOptions;
 import io.effectivelyonce.source.table.RowState;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -184,26 +184,22 @@ final class OutboxTrace {
 
     private List<ConsumerRecord<byte[], byte[]>> records(Set<String> topics, String idHeader, Set<String> idsOfRows) {
         List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
-        Map<String, Object> settings = cluster.worker().client("consumer", connector.config());
-        try (KafkaAdmin admin = new KafkaAdmin(settings)) {
-            admin.topics(); // fails soon, and with the remedy, if the address or the login is wrong
-        }
-        settings.put("isolation.level", "read_committed");
+        Map<String, String> config = new HashMap<>(connector.config());
+        config.put("consumer.override.isolation.level", "read_committed");
+        TopicReader reader = cluster.reader(new Connector(config, Optional.empty()));
         Set<String> ids = Stream.concat(idsOfRows.stream(), search.ids().stream())
                 .map(EventSearch::canonical)
                 .collect(Collectors.toSet());
-        try (TopicReader reader = new TopicReader(settings, report)) {
-            reader.read(reader.ranges(topics, search.since()), batch -> {
-                batch.stream()
-                        .filter(record -> (record.key() != null && search.keys().contains(Texts.of(record.key())))
-                                || id(record, idHeader)
-                                        .map(EventSearch::canonical)
-                                        .filter(ids::contains)
-                                        .isPresent())
-                        .forEach(records::add);
-                requireFew(records.size(), "records match; narrow the search with --since");
-            });
-        }
+        reader.read(reader.ranges(topics, search.since()), batch -> {
+            batch.stream()
+                    .filter(record -> (record.key() != null && search.keys().contains(Texts.of(record.key())))
+                            || id(record, idHeader)
+                                    .map(EventSearch::canonical)
+                                    .filter(ids::contains)
+                                    .isPresent())
+                    .forEach(records::add);
+            requireFew(records.size(), "records match; narrow the search with --since");
+        });
         return records;
     }
 
