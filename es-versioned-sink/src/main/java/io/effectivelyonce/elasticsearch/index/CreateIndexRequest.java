@@ -14,15 +14,7 @@ record CreateIndexRequest(Map<String, Object> settings, Map<String, Object> mapp
         Map<String, Object> allSettings = new LinkedHashMap<>(settings);
         gcDeletes.ifPresent(duration -> allSettings.put("index.gc_deletes", duration.toMillis() + "ms"));
         Map<String, Object> fullMapping = new LinkedHashMap<>(mapping);
-        fullMapping.put("_meta", VersionSourceMarker.put(meta(), versionSource));
+        fullMapping.put("_meta", VersionSourceMarker.put(IndexState.metaOf(mapping), versionSource));
         return JsonObjects.text(Map.of("settings", allSettings, "mappings", fullMapping));
-    }
-
-    private Map<String, Object> meta() {
-        Map<String, Object> meta = new LinkedHashMap<>();
-        if (mapping.get("_meta") instanceof Map<?, ?> configured) {
-            configured.forEach((name, value) -> meta.put((String) name, value));
-        }
-        return meta;
     }
 }

@@ -88,7 +88,7 @@ record IndexState(String name, List<Concrete> indices) {
                 text(child(settings, "translog"), "durability").equalsIgnoreCase("async"),
                 settings.containsKey("default_pipeline") || settings.containsKey("final_pipeline"),
                 Optional.of(text(settings, "gc_deletes")).filter(value -> !value.isEmpty()),
-                members(child(mapping, "_meta")),
+                metaOf(mapping),
                 new MappedField(mapping));
     }
 
@@ -106,8 +106,8 @@ record IndexState(String name, List<Concrete> indices) {
     }
 
     @SuppressWarnings("unchecked") // the names in JSON objects are strings
-    private static Map<String, Object> members(Map<?, ?> object) {
-        return (Map<String, Object>) object;
+    static Map<String, Object> metaOf(Map<?, ?> mapping) {
+        return (Map<String, Object>) child(mapping, "_meta");
     }
 
     /** The index that takes the writes. */
