@@ -70,6 +70,6 @@ final class ListDecisionsCommand extends AbstractCommand {
                 .below("note", decision.author().map(Decision.Author::note))
                 .below("why", decision.reason())
                 .below("interrupted", decision.finished() ? null : true);
-        return values ? row.below("value", decision.value().map(value -> Texts.of(value.bytes()))) : row;
+        return values ? row.below("value", decision.value().map(Texts::of)) : row;
     }
 }

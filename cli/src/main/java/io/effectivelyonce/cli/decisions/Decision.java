@@ -31,7 +31,7 @@ public record Decision(
         Optional<String> eventId,
         Instant at,
         Optional<Author> author,
-        Optional<Correction> value,
+        Optional<byte[]> value,
         Optional<Claim> claim,
         Map<String, Long> queueEnds,
         Optional<OffsetRange> removed,
@@ -136,7 +136,7 @@ public record Decision(
     }
 
     public Decision withValue(byte[] corrected) {
-        Optional<Correction> bytes = Optional.of(new Correction(corrected));
+        Optional<byte[]> bytes = Optional.of(corrected);
         return new Decision(key, kind, finished, record, eventId, at, author, bytes, claim, queueEnds, removed, reason);
     }
 

@@ -50,7 +50,7 @@ final class DecisionFormat {
         decision.queueEnds().forEach(json.putObject("queue")::put);
         ProducerRecord<byte[], byte[]> record = new ProducerRecord<>(
                 topic, decision.key().getBytes(UTF_8), json.toString().getBytes(UTF_8));
-        decision.value().ifPresent(value -> record.headers().add(VALUE, value.bytes()));
+        decision.value().ifPresent(value -> record.headers().add(VALUE, value));
         return record;
     }
 
@@ -91,9 +91,7 @@ final class DecisionFormat {
                 Instant.parse(json.path("at").asText()),
                 Optional.of(new Decision.Author(
                         json.path("by").asText(), json.path("note").asText())),
-                Optional.ofNullable(record.headers().lastHeader(VALUE))
-                        .map(Header::value)
-                        .map(Correction::new),
+                Optional.ofNullable(record.headers().lastHeader(VALUE)).map(Header::value),
                 text(json, "consumer")
                         .map(consumer -> new Decision.Claim(
                                 consumer, text(json, "claimed").map(Instant::parse))),

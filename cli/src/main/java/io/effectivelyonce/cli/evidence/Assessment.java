@@ -1,6 +1,5 @@
 package io.effectivelyonce.cli.evidence;
 
-import io.effectivelyonce.cli.decisions.Correction;
 import io.effectivelyonce.cli.kafka.Place;
 import io.effectivelyonce.cli.sink.Event;
 import io.effectivelyonce.sink.inspect.Finding;
@@ -14,7 +13,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
  * @param correction the value that an operator gave it instead
  * @param overwrites whether its order among the records of its key matters; false unless that was looked at
  */
-public record Assessment(Event event, Optional<Correction> correction, Facts facts, boolean overwrites) {
+public record Assessment(Event event, Optional<byte[]> correction, Facts facts, boolean overwrites) {
 
     public Place place() {
         return event.place();
@@ -44,9 +43,7 @@ public record Assessment(Event event, Optional<Correction> correction, Facts fac
 
     /** What a command writes. */
     public ConsumerRecord<byte[], byte[]> corrected() {
-        return correction
-                .map(value -> Place.withValue(event.raw(), value.bytes()))
-                .orElse(event.raw());
+        return correction.map(value -> Place.withValue(event.raw(), value)).orElse(event.raw());
     }
 
     /** Whether the sink's table has a row by which it takes the event for done. */

@@ -2,7 +2,6 @@ package io.effectivelyonce.cli.evidence;
 
 import io.effectivelyonce.cli.deadletters.DeadLetter;
 import io.effectivelyonce.cli.deadletters.Rejection;
-import io.effectivelyonce.cli.decisions.Correction;
 import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.decisions.Decisions;
 import io.effectivelyonce.cli.kafka.OffsetRange;
@@ -84,7 +83,7 @@ public final class Assessor {
         Event corrected = records.lookUp(
                         List.of(Place.withValue(original.event().raw(), value)))
                 .get(0);
-        return assessment(original.event(), corrected, Optional.of(new Correction(value)));
+        return assessment(original.event(), corrected, Optional.of(value));
     }
 
     /**
@@ -258,24 +257,24 @@ public final class Assessor {
 
     private List<Assessment> gather(List<ConsumerRecord<byte[], byte[]>> raw) {
         List<Event> events = records.lookUp(raw);
-        List<Optional<Correction>> corrections =
+        List<Optional<byte[]>> corrections =
                 events.stream().map(this::correction).toList();
         List<ConsumerRecord<byte[], byte[]>> changed = new ArrayList<>();
         for (int i = 0; i < raw.size(); i++) {
             ConsumerRecord<byte[], byte[]> record = raw.get(i);
-            corrections.get(i).ifPresent(value -> changed.add(Place.withValue(record, value.bytes())));
+            corrections.get(i).ifPresent(value -> changed.add(Place.withValue(record, value)));
         }
         Iterator<Event> corrected = records.lookUp(changed).iterator();
         List<Assessment> all = new ArrayList<>();
         for (int i = 0; i < raw.size(); i++) {
-            Optional<Correction> correction = corrections.get(i);
+            Optional<byte[]> correction = corrections.get(i);
             all.add(assessment(events.get(i), correction.isPresent() ? corrected.next() : events.get(i), correction));
         }
         return all;
     }
 
     /** A correction also holds for a duplicate, but not for another record that merely has the id. */
-    private Optional<Correction> correction(Event event) {
+    private Optional<byte[]> correction(Event event) {
         return decisions().about(identity(event), event.id()).stream()
                 .filter(decision -> decision.value().isPresent())
                 .filter(decision -> decision.record().orElse("").endsWith(":" + DeadLetter.checksum(event.raw())))
@@ -300,7 +299,7 @@ public final class Assessor {
                         .orElse(letter));
     }
 
-    private Assessment assessment(Event event, Event corrected, Optional<Correction> correction) {
+    private Assessment assessment(Event event, Event corrected, Optional<byte[]> correction) {
         Optional<String> identity = identity(event);
         Optional<String> id = event.id().or(corrected::id);
         Facts facts = new Facts(

@@ -58,7 +58,7 @@ public final class Repairs {
     public DetachedTask.Result write(Assessment record, Kind kind, boolean forced) {
         Decision decision = intended(kind, record, author);
         if (kind == Kind.CORRECTED) {
-            decision = decision.withValue(record.correction().orElseThrow().bytes());
+            decision = decision.withValue(record.correction().orElseThrow());
         }
         Optional<Instant> deadline = record.facts().target().protectedUntil().filter(time -> !forced);
         if (deadline.filter(steps.now()::isAfter).isPresent()) {
