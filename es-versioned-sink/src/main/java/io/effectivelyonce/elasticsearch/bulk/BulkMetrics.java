@@ -6,7 +6,6 @@ import io.effectivelyonce.core.metrics.Metric;
 import io.effectivelyonce.core.metrics.TaggedCounter;
 import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.core.metrics.WaitCause;
-import io.effectivelyonce.core.metrics.WaitingMetrics;
 import io.effectivelyonce.core.metrics.WindowedStat;
 import io.effectivelyonce.sink.BatchMetrics;
 import java.time.Duration;
@@ -42,7 +41,6 @@ public final class BulkMetrics {
     private final WindowedStat batchBytes = new WindowedStat();
     private final TaggedCounter retries;
     private final TaskMetrics metrics;
-    private final WaitingMetrics waiting;
     private volatile WaitCause waitCause = WaitCause.OTHER;
 
     public BulkMetrics(TaskMetrics metrics) {
@@ -52,16 +50,11 @@ public final class BulkMetrics {
         metrics.show(BATCH_BYTES_AVG, batchBytes::average);
         metrics.show(BYTES, bytes::sum);
         metrics.show(SUPERSEDED, superseded::sum);
-        this.waiting = metrics.waiting();
     }
 
     /** Publishes the number of requests in flight. */
     void showInFlight(IntSupplier inFlight) {
         metrics.show(IN_FLIGHT, inFlight::getAsInt);
-    }
-
-    WaitingMetrics waiting() {
-        return waiting;
     }
 
     /** A request is sent. */

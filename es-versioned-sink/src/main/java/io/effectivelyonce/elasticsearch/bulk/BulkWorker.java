@@ -46,7 +46,7 @@ final class BulkWorker {
         this.progress = progress;
         this.outage = outage;
         this.unavailableIndices = unavailableIndices;
-        metrics.waiting().add(() -> hasBatch ? outage.since() : 0, metrics::waitCause);
+        metrics.ofTask().waiting().add(() -> hasBatch ? outage.since() : 0, metrics::waitCause);
     }
 
     /**

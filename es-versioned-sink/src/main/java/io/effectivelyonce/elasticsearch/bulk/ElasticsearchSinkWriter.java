@@ -50,7 +50,7 @@ public final class ElasticsearchSinkWriter extends QueuedSinkWriter<BulkOperatio
         this.queue = new OperationQueue(
                 config.batching(), VersionPrecedence.of(config.versionType()), config.bulksInFlight());
         metrics.showInFlight(inFlight::size);
-        metrics.waiting().add(queue::pausedSince, () -> WaitCause.TARGET);
+        metrics.ofTask().waiting().add(queue::pausedSince, () -> WaitCause.TARGET);
         BulkClient client = new BulkClient(
                 transport,
                 indices,

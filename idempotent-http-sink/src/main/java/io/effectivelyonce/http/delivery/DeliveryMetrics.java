@@ -4,7 +4,6 @@ import io.effectivelyonce.core.metrics.Metric;
 import io.effectivelyonce.core.metrics.TaggedCounter;
 import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.core.metrics.WaitCause;
-import io.effectivelyonce.core.metrics.WaitingMetrics;
 import io.effectivelyonce.core.metrics.WindowedStat;
 import io.effectivelyonce.http.config.OnUnknown;
 import io.effectivelyonce.sink.replay.ReusedOffsets;
@@ -51,7 +50,6 @@ public final class DeliveryMetrics {
     private final TaggedCounter retries;
     private final TaggedCounter unknown;
     private final TaskMetrics ofTask;
-    private final WaitingMetrics waiting;
     private final TooOldRecords tooOld;
     private final ReusedOffsets reusedOffsets;
     private volatile long waitingSince;
@@ -70,16 +68,11 @@ public final class DeliveryMetrics {
         this.reusedOffsets = new ReusedOffsets(
                 "delete the rows of the old topic's events from the delivery table, set another idempotency.key.prefix if keys are sent",
                 metrics);
-        this.waiting = metrics.waiting();
-        waiting.add(() -> waitingSince, () -> waitCause);
+        metrics.waiting().add(() -> waitingSince, () -> waitCause);
     }
 
     TaskMetrics ofTask() {
         return ofTask;
-    }
-
-    WaitingMetrics waiting() {
-        return waiting;
     }
 
     TooOldRecords tooOld() {

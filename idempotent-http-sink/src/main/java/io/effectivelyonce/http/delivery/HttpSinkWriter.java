@@ -54,7 +54,8 @@ public final class HttpSinkWriter extends QueuedSinkWriter<DeliveryRequest> {
         this.client = new ReceiverClient(http, credentials, thread);
         DeliveryResults outcomes = new DeliveryResults(results, tolerance);
         this.log = recorded
-                ? new DeliveryTableThread(config, database.get(), metrics.waiting(), thread, outcomes::fail)
+                ? new DeliveryTableThread(
+                        config, database.get(), metrics.ofTask().waiting(), thread, outcomes::fail)
                 : new NoRequestLog(config.ageLimits());
         this.deliveries = new Deliveries(
                 config, log, new RequestSender(config, client, metrics), outcomes, metrics, System::nanoTime);
