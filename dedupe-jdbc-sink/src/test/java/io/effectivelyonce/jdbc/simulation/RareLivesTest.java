@@ -122,7 +122,6 @@ class RareLivesTest {
                 Fault[after=6, kind=STUCK_TASK, choice=8]""");
     }
 
-    /** With a rebalance after the failover, it is the case that {@link Checks#begunAnew} exempts. */
     @Test
     void aTaskWithoutClaimsOrVersionsNoticesTheLossOfWhatItHasWrittenAgain() {
         holds(60, """
@@ -136,6 +135,23 @@ class RareLivesTest {
                 Event[n=10, partition=0, key=1, kind=VALID, parent=100, age=0]
                 Fault[after=31, kind=CRASH, choice=9]
                 Fault[after=36, kind=FAILOVER, choice=0]""");
+    }
+
+    /** Rows of that partition may keep older values: see {@link Checks#begunAnew}. */
+    @Test
+    void aRebalanceBeforeItNoticesThatLossCostsOnlyWhatTheRunbookSays() {
+        holds(60, """
+                Schedule[seed=934172]
+                Setup[mode=OVERWRITES, tasks=1, writers=1, batch=4, linger=0, offsets=true, retention=false, tolerant=false, slow=false, begin=0]
+                Event[n=1, partition=0, key=100, kind=VALID, parent=0, age=0]
+                Event[n=2, partition=0, key=2, kind=VALID, parent=0, age=0]
+                Event[n=7, partition=0, key=1, kind=VALID, parent=0, age=0]
+                Event[n=8, partition=0, key=0, kind=VALID, parent=0, age=0]
+                Event[n=9, partition=0, key=2, kind=VALID, parent=0, age=0]
+                Event[n=10, partition=0, key=1, kind=VALID, parent=100, age=0]
+                Fault[after=31, kind=CRASH, choice=9]
+                Fault[after=36, kind=FAILOVER, choice=0]
+                Fault[after=1, kind=REBALANCE, choice=8]""");
     }
 
     @Test
