@@ -1,11 +1,16 @@
 package io.effectivelyonce.source;
 
+import static io.effectivelyonce.source.table.RowState.EXCLUDED;
+import static io.effectivelyonce.source.table.RowState.MARKED;
+import static io.effectivelyonce.source.table.RowState.NOT_DUE;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.effectivelyonce.localstack.DatabaseExtension;
 import io.effectivelyonce.sink.testing.LogCapture;
+import io.effectivelyonce.source.table.RowState;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -61,6 +66,15 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
         }
     }
 
+    /** What {@code verify} and {@code trace} take the rows for, in the order of their keys. */
+    private List<RowState> states(List<String> ids, String... options) throws SQLException {
+        List<RowState> states = new ArrayList<>();
+        try (OutboxInspector inspector = OutboxInspector.open(SourceHarness.config(database, options))) {
+            inspector.withIds(ids, row -> states.add(row.state()));
+        }
+        return states;
+    }
+
     private List<String> indexAdvice(String... options) {
         return advice(options).stream().filter(sql -> sql.contains(" INDEX ")).toList();
     }
@@ -110,6 +124,7 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
         assertThat(publish("Content", options)).containsExactly("retried", "new");
         assertThat(database.rows(sql("select \"StatusName\" from published order by \"Id\"")))
                 .containsExactly("Succeeded", "Failed", "Succeeded", "Delayed", "Succeeded");
+        assertThat(states(List.of("1", "2", "3", "4", "5"), options)).containsExactly(MARKED, EXCLUDED, MARKED, NOT_DUE, MARKED);
     }
 
     @Test
@@ -130,6 +145,7 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
         assertThat(publish("type", options)).containsExactly("first", "second");
         assertThat(database.rows(sql("select status from \"OutboxEvent\" where \"processedAt\" is not null")))
                 .containsExactly("SENT", "SENT");
+        assertThat(states(List.of("a", "b", "c", "z"), options)).containsExactly(MARKED, EXCLUDED, MARKED, MARKED);
     }
 
     @Test
@@ -323,7 +339,7 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
         chosen.removeIf(note -> !note.contains(words));
         assertThat(chosen).hasSize(1);
         Pattern.compile("Run: (.+)").matcher(chosen.get(0)).results().forEach(found -> database.run(found.group(1)));
-        Matcher option = Pattern.compile("Set ([\\w.]+)=(\\w+)").matcher(chosen.get(0));
+        Matcher option = Pattern.compile("[Ss]et ([\\w.]+)=(\\w+)").matcher(chosen.get(0));
         assertThat(option.find()).isTrue();
         return with(options, option.group(1), option.group(2));
     }

@@ -59,8 +59,8 @@ public final class Advice {
     }
 
     private static String change(String statements, String option) {
-        return "Set " + option + " once you have added that column. Adding it locks the table; if the connector"
-                + " runs already, stop it first. Run: " + statements;
+        return "Add a column with the following SQL, then set " + option
+                + ". Adding it locks the table; if the connector" + " runs already, stop it first. Run: " + statements;
     }
 
     /** How many rows will be published, and what will become of them. Empty for a table without rows. */

@@ -106,6 +106,23 @@ public record PendingRows<C extends Column>(
         return all.isEmpty() ? "true" : all;
     }
 
+    /**
+     * The condition that a row which isn't pending is marked: it has the mark, or the status that the source would give it. If there is
+     * neither to compare with, any such row may be marked.
+     */
+    String marked(List<? extends Column> columns) {
+        String status = assignments.stream()
+                .flatMap(all -> all.assignments().stream())
+                .filter(one -> columns.stream().anyMatch(column -> tests(column) && one.fixes(column.name())))
+                .map(SqlFragment::text)
+                .collect(joining(" AND "));
+        String marked = Stream.concat(
+                        mark.map(column -> "NOT (" + column.isUnmarked() + ")").stream(),
+                        Stream.of(status).filter(text -> !text.isEmpty()))
+                .collect(joining(" OR "));
+        return marked.isEmpty() ? "true" : marked;
+    }
+
     /** What follows SET in the statement that marks rows. */
     public String marking() {
         return Stream.concat(

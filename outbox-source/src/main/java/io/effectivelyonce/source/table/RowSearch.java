@@ -72,7 +72,7 @@ public final class RowSearch {
         }
         List<Found> page = Sql.query(
                 connection,
-                "SELECT " + table.keySelected() + ", " + state(table.rows()) + ", "
+                "SELECT " + table.keySelected() + ", " + state(table) + ", "
                         + table.columns().stream().map(Column::selected).collect(joining(", ")) + " FROM "
                         + table.name().sql() + " WHERE " + condition + following + " ORDER BY " + order + " LIMIT "
                         + PAGE,
@@ -88,8 +88,9 @@ public final class RowSearch {
         return page;
     }
 
-    private static String state(PendingRows<?> rows) {
+    private static String state(OutboxTable<?> table) {
+        PendingRows<?> rows = table.rows();
         return "CASE WHEN " + rows.waiting() + " THEN 'WAITING' WHEN " + rows.pending() + " THEN 'NOT_DUE' WHEN "
-                + rows.mark().map(Column::isUnmarked).orElse("true") + " THEN 'EXCLUDED' ELSE 'MARKED' END";
+                + rows.marked(table.columns()) + " THEN 'MARKED' ELSE 'EXCLUDED' END";
     }
 }

@@ -6,8 +6,8 @@ public enum RowState {
     WAITING,
     /** It will be published when its time has come. */
     NOT_DUE,
-    /** Its mark is set, by this source or by another relay. */
+    /** Its mark or the published status is set, by this source or by another relay. */
     MARKED,
-    /** It doesn't meet the user's condition. Where a status is the only mark, published rows are among these. */
+    /** It doesn't meet the user's condition, as a cancelled row doesn't. */
     EXCLUDED
 }
