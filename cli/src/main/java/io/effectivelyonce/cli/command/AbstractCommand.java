@@ -40,6 +40,9 @@ abstract class AbstractCommand implements Callable<Integer> {
 
     @Override
     public final Integer call() {
+        // it warns of each answer about a partition that the consumer has just left
+        System.setProperty(
+                "org.slf4j.simpleLogger.log.org.apache.kafka.clients.consumer.internals.OffsetFetcherUtils", "off");
         System.setProperty("org.slf4j.simpleLogger.defaultLogLevel", verbose ? "warn" : "off");
         try (Report report =
                 new Report(spec.commandLine().getOut(), spec.commandLine().getErr(), json)) {

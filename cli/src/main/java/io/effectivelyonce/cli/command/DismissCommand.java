@@ -54,7 +54,10 @@ final class DismissCommand extends AbstractCommand {
         if (due.isEmpty()) {
             return choice.noneIsOpen(chosen, State.DISMISSED::equals, report);
         }
-        if (execution.follows("close these " + due.size() + " without their effect", report)) {
+        if (execution.follows(
+                "close " + (due.size() == 1 ? "this record" : "these " + due.size())
+                        + " without writing or removing any effect",
+                report)) {
             try (SinkSteps steps = new SinkSteps(sink, report)) {
                 sink.requireWorkersPlugins();
                 steps.requireDecisions();

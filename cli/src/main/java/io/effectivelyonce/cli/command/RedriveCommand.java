@@ -74,7 +74,9 @@ final class RedriveCommand extends AbstractCommand {
         }
         Execution.refuseRisks(rows, force);
         if (!execution.follows(
-                valueFile.map(file -> "write this with the value from " + file).orElse("write these " + due.size())
+                valueFile
+                                .map(file -> "write this with the value from " + file)
+                                .orElse(due.size() == 1 ? "write this record" : "write these " + due.size())
                         + " as " + sink.name() + " from this machine, after any later events of their keys",
                 report)) {
             return ExitCodes.OK;

@@ -53,6 +53,7 @@ final class Trace {
                     .below(
                             "invalid",
                             each.event().unreadable().filter(why -> !each.why().contains(why)))
+                    .below("first", each.precaution(sink.name()))
                     .below("next", each.remedy(sink.name()));
             rows.add(values ? each.event().addValuesTo(row) : row);
             each.id().ifPresent(otherIds::remove);

@@ -105,6 +105,18 @@ public record Assessment(Event event, Optional<byte[]> correction, Facts facts, 
                 && !state().isDone();
     }
 
+    /** What to do before the {@link #remedy}, if that could repeat an effect. */
+    public Optional<String> precaution(String connector) {
+        return isMissing()
+                        && state() == State.CANNOT_KNOW
+                        && !isOpen()
+                        && invalid().isEmpty()
+                ? Optional.of(
+                        "look at the target. If the effect is there, run only this: effectively-once dead-letters dismiss "
+                                + connector + " --record " + place())
+                : Optional.empty();
+    }
+
     /** The command that gives it an outcome, or shows more. Empty if nothing is left to do, or nothing can be done. */
     public Optional<String> remedy(String connector) {
         String record = " " + connector + " --record " + place();

@@ -110,7 +110,7 @@ final class OutboxTrace {
     }
 
     private void addWithoutRecord(String id, RowState state, Set<String> topics) {
-        String noRecord = ", and " + topics + " have no record of it";
+        String noRecord = ", and no record of it is in " + String.join(" or ", topics);
         switch (state) {
             case WAITING ->
                 add(Optional.of(id), State.WAITING, Optional.empty(), "see: effectively-once status " + connector);

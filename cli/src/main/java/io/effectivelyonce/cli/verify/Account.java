@@ -14,7 +14,17 @@ final class Account {
     static final int EXAMPLES = 3;
 
     /** @param values contents of the record or row, which are printed only on request */
-    record Example(String where, Optional<String> id, String why, String remedy, Map<String, String> values) {}
+    record Example(
+            String where,
+            Optional<String> id,
+            String why,
+            Optional<String> precaution,
+            String remedy,
+            Map<String, String> values) {
+        Example(String where, Optional<String> id, String why, String remedy, Map<String, String> values) {
+            this(where, id, why, Optional.empty(), remedy, values);
+        }
+    }
 
     final String name;
 
@@ -76,6 +86,7 @@ final class Account {
                     .cell("where", example.where())
                     .cell("id", example.id())
                     .below("why", example.why())
+                    .below("first", example.precaution())
                     .below("do", example.remedy());
             rows.add(withValues ? row.below("values", example.values()) : row);
         }));

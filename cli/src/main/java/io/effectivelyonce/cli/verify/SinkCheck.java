@@ -49,11 +49,6 @@ final class SinkCheck {
         if (missing > 0 && sink.inspector().cluster().isPresent()) {
             account.note(
                     "An index refuses a deleted document for the time of its index.gc_deletes: wait that long, or lower it meanwhile");
-        } else if (missing > 0) {
-            account.note(
-                    "Look at the target first. If it shows a record's effect all the same, reapply would repeat it;"
-                            + " close it instead: effectively-once dead-letters dismiss " + sink.name()
-                            + " --record RECORD");
         }
         if (account.count(Outcome.CANNOT_KNOW) > 0
                 && sink.option("version.from").equals("offset")) {
@@ -129,6 +124,7 @@ final class SinkCheck {
                 record.place().toString(),
                 record.id(),
                 record.why(),
+                record.precaution(sink.name()),
                 record.remedy(sink.name()).orElse(""),
                 values);
     }
