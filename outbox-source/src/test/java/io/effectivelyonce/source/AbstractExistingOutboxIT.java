@@ -124,7 +124,8 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
         assertThat(publish("Content", options)).containsExactly("retried", "new");
         assertThat(database.rows(sql("select \"StatusName\" from published order by \"Id\"")))
                 .containsExactly("Succeeded", "Failed", "Succeeded", "Delayed", "Succeeded");
-        assertThat(states(List.of("1", "2", "3", "4", "5"), options)).containsExactly(MARKED, EXCLUDED, MARKED, NOT_DUE, MARKED);
+        assertThat(states(List.of("1", "2", "3", "4", "5"), options))
+                .containsExactly(MARKED, EXCLUDED, MARKED, NOT_DUE, MARKED);
     }
 
     @Test

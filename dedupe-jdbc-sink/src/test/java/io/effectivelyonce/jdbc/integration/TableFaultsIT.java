@@ -340,15 +340,18 @@ class TableFaultsIT {
     @Test
     void theTableIsReadOnlyOnceForEachOfManyInvalidRows() throws IOException {
         postgres.run("CREATE TABLE orders (body uuid)");
-        long before = looksAtTables();
         try (SinkTaskHarness task = JdbcSinkProperties.rows(postgres)
                 .set("insert.mode", "insert")
                 .set("pk.mode", "none")
                 .start()) {
-            task.write(IntStream.range(0, 40).mapToObj(n -> note(n, "bad")).toList());
-            assertThat(task.deadLetters()).hasSize(40);
+            // at its start the task also looks at its own tables
+            task.write(List.of(note(0, "bad")));
+            long before = looksAtTables();
+            task.write(
+                    IntStream.rangeClosed(1, 40).mapToObj(n -> note(n, "bad")).toList());
+            assertThat(task.deadLetters()).hasSize(41);
+            assertThat(looksAtTables() - before).isBetween(40L, 50L);
         }
-        assertThat(looksAtTables() - before).isBetween(40L, 50L);
     }
 
     private static long looksAtTables() throws IOException {
