@@ -114,8 +114,8 @@ final class PostgresAdvice implements TableAdvice {
 
     private String createIndex(Connection connection, String columns, String condition) throws SQLException {
         boolean partitioned = config.connection().database().isPartitioned(connection, table.name());
-        return table.name() + ". Run: CREATE INDEX " + (partitioned ? "" : "CONCURRENTLY ") + "ON " + name + " ("
-                + columns + ")" + (condition.equals("true") ? "" : " WHERE " + condition)
-                + (partitioned ? ", which makes inserts wait meanwhile" : "");
+        return table.name() + (partitioned ? ". Inserts wait while the index is built" : "") + ". Run: CREATE INDEX "
+                + (partitioned ? "" : "CONCURRENTLY ") + "ON " + name + " (" + columns + ")"
+                + (condition.equals("true") ? "" : " WHERE " + condition);
     }
 }
