@@ -38,7 +38,8 @@ class OutboxCommandsIT extends AbstractCommandIT {
     @Test
     void whateverKeepsRowsWaitingIsStuckWithItsCause() throws Exception {
         deploy();
-        awaitStatus("idle", "CREATE INDEX CONCURRENTLY");
+        awaitStatus("idle", "warnings about its table: 1");
+        run("status NAME --verbose").prints("CREATE INDEX CONCURRENTLY");
 
         connect().pause(name);
         run("status NAME").exits(1).prints("paused");

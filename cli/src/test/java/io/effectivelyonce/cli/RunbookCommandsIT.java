@@ -40,7 +40,7 @@ class RunbookCommandsIT extends AbstractCommandIT {
                 "transforms.repair.type=org.apache.kafka.connect.transforms.ReplaceField$Value",
                 "transforms.repair.renames=sum:amount");
 
-        run(printed("redrive", "redrive repair.json").replace("repair.json", configFile()))
+        run(printed("redrive", "redrive repair.json").replace("repair.json", configFile()) + WORKERS_JARS)
                 .exits(0);
 
         assertThat(amounts()).containsExactly("1", "2");

@@ -41,7 +41,7 @@ class VerifyIT extends AbstractVerifyIT {
 
         sql("delete from NAME_claims where event_id = 'NAME-k2'");
         verify("NAME", 1, "applied=2 duplicate=1 filtered=1 dismissed=1 waiting=1 missing=1")
-                .prints("first: look at the target", "dead-letters dismiss " + name + " --record " + name + ":0:1");
+                .prints("look at the target", "dead-letters dismiss " + name + " --record " + name + ":0:1");
         run("trace NAME --key k2").prints("first: look at the target");
         run("dead-letters dismiss NAME --record NAME:0:1 --execute").exits(0);
         verify("NAME", 0, "applied=2 duplicate=1 filtered=1 dismissed=2 waiting=1");
