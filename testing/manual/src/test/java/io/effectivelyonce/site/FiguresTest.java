@@ -2,52 +2,63 @@ package io.effectivelyonce.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import org.commonmark.ext.gfm.tables.TableBlock;
 import org.commonmark.node.Image;
 import org.commonmark.node.Node;
 import org.commonmark.node.Paragraph;
 import org.junit.jupiter.api.Test;
 
-/** Tests that the images of the manual match its text. {@code -Ddocs.write} draws them again. */
+/** Tests that figures and images match the run that {@code bin/bench all} has recorded. {@code -Ddocs.write} writes them again. */
 class FiguresTest {
     private static final Path DOCS = Sources.ROOT.resolve("docs");
-    private static final Pattern FIGURE = Pattern.compile("\\d[\\d,.]*\\d");
+    private static final Path TEMPLATE = Sources.ROOT.resolve("testing/benchmarks/figures.md");
 
     @Test
-    void everyImageMatchesTheText() throws IOException {
+    void theFiguresAndImagesAreThoseOfTheRecordedRun() throws IOException {
+        FigureBlocks blocks = new FigureBlocks(Files.readString(TEMPLATE), FiguresTest::report);
+        for (Path page : List.of(Sources.ROOT.resolve("README.md"), DOCS.resolve("operating/performance.md"))) {
+            assertThat(page).content().contains("<!-- figures: ");
+            assertContent(page, blocks.renew(Files.readString(page)));
+        }
+
         Map<String, String> drawn = bars("operating/performance.md");
         assertThat(drawn).isNotEmpty();
-        drawn.put(
-                "event-path.svg",
-                new Flowchart(Sources.page("event-path.mmd")).svg("The way of an event through the plugins"));
-
         for (Map.Entry<String, String> image : drawn.entrySet()) {
-            Path file = DOCS.resolve(image.getKey());
-            if (System.getProperty("docs.write") != null) {
-                Files.writeString(file, image.getValue());
-            }
-            assertThat(file)
-                    .as("draw it again with mvn -pl testing/manual -am -Dtest=FiguresTest"
-                            + " -Dsurefire.failIfNoSpecifiedTests=false -Ddocs.write test")
-                    .hasContent(image.getValue());
+            assertContent(DOCS.resolve(image.getKey()), image.getValue());
         }
     }
 
     @Test
-    void theFiguresOfTheReadmeAreThoseOfThePage() throws IOException {
-        String readme = Files.readString(Sources.ROOT.resolve("README.md"));
-        String figures = readme.substring(readme.indexOf("\n## Figures\n"), readme.indexOf("\n## Pages\n"));
-        String page = Sources.page("operating/performance.md");
+    void theFlowchartMatchesItsSource() throws IOException {
+        assertContent(
+                DOCS.resolve("event-path.svg"),
+                new Flowchart(Sources.page("event-path.mmd")).svg("The way of an event through the plugins"));
+    }
 
-        assertThat(FIGURE.matcher(figures).results())
-                .hasSizeGreaterThan(5)
-                .allSatisfy(figure -> assertThat(page).contains(figure.group()));
+    private static void assertContent(Path file, String content) throws IOException {
+        if (System.getProperty("docs.write") != null) {
+            Files.writeString(file, content);
+        }
+        assertThat(file)
+                .as("write it again with ./mvnw -pl testing/manual -am -Dtest=FiguresTest -Ddocs.write test")
+                .hasContent(content);
+    }
+
+    private static JsonNode report(String name) {
+        try {
+            return new ObjectMapper().readTree(Sources.page("operating/figures/" + name + ".json"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Draws the bar charts of a page. Each image directly above a table shows that table. */

@@ -99,6 +99,8 @@ public final class HttpBench implements Callable<Integer> {
             report.ratio("table_vs_none_" + kind.millis() + "ms", TABLE + kind.name(), OURS + kind.name());
             report.ratio(
                     "keys_and_table_vs_none_" + kind.millis() + "ms", KEYS_AND_TABLE + kind.name(), OURS + kind.name());
+            report.ratio(
+                    "keys_and_table_vs_bare_" + kind.millis() + "ms", KEYS_AND_TABLE + kind.name(), BARE + kind.name());
         }
         return report;
     }
