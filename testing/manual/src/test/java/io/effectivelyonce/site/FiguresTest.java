@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.commonmark.ext.gfm.tables.TableBlock;
 import org.commonmark.node.Image;
@@ -53,9 +54,10 @@ class FiguresTest {
                 .hasContent(content);
     }
 
-    private static JsonNode report(String name) {
+    private static Optional<JsonNode> report(String name) {
+        Path file = DOCS.resolve("operating/figures/" + name + ".json");
         try {
-            return new ObjectMapper().readTree(Sources.page("operating/figures/" + name + ".json"));
+            return Files.exists(file) ? Optional.of(new ObjectMapper().readTree(file.toFile())) : Optional.empty();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
