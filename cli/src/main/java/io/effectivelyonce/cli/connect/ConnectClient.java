@@ -27,7 +27,8 @@ public final class ConnectClient {
     public List<Connector> connectors() {
         return http.get("/connectors?expand=info&expand=status")
                 .valueStream()
-                .filter(each -> each.has("info"))
+                // one that is just being deleted is listed without its configuration
+                .filter(each -> each.at("/info/config").has("name"))
                 .map(each ->
                         new Connector(ConfigFiles.options(each.at("/info/config")), Optional.of(each.path("status"))))
                 .sorted(Comparator.comparing(Connector::name))
