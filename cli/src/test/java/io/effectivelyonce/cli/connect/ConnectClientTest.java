@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +18,7 @@ class ConnectClientTest {
         byte[] answer = """
                 {"deleted": {"info": {"name": "deleted", "config": null, "tasks": []}, "status": {}},
                  "orders": {"info": {"name": "orders", "config": {"name": "orders"}, "tasks": []}, "status": {}}}""".getBytes(UTF_8);
-        HttpServer worker = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        HttpServer worker = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         worker.createContext("/connectors", exchange -> {
             exchange.sendResponseHeaders(200, answer.length);
             exchange.getResponseBody().write(answer);
