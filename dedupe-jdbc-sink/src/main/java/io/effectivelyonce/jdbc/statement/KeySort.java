@@ -21,26 +21,17 @@ public final class KeySort {
 
     /** The rows in the order of their keys. Rows with equal keys keep their order; null counts as the empty text. */
     public static <R> List<R> sorted(List<R> rows, Function<R, String> key) {
-        return inOrder(rows, row -> {
-            String text = Objects.requireNonNullElse(key.apply(row), "");
-            return new Keyed<>(prefix(text), text, row);
-        });
-    }
-
-    /** The same for encoded rows, whose prefixes were taken while their keys were in the CPU cache. */
-    public static List<BinaryRow> sorted(List<BinaryRow> rows) {
-        return inOrder(rows, row -> new Keyed<>(row.keyPrefix(), row.key(), row));
-    }
-
-    private static <R> List<R> inOrder(List<R> rows, Function<R, Keyed<R>> keyed) {
         return rows.stream()
-                .map(keyed)
+                .map(row -> {
+                    String text = Objects.requireNonNullElse(key.apply(row), "");
+                    return new Keyed<>(prefix(text), text, row);
+                })
                 .sorted(Keyed::compare)
                 .map(Keyed::row)
                 .collect(Collectors.toCollection(ArrayList::new));
     }
 
-    static long prefix(String key) {
+    private static long prefix(String key) {
         long prefix = 0;
         for (int i = 0; i < PREFIX; i++) {
             prefix = (prefix << Character.SIZE) | (i < key.length() ? key.charAt(i) : 0);

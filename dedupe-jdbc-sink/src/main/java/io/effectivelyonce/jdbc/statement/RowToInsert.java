@@ -7,4 +7,9 @@ import java.util.List;
 public interface RowToInsert {
     /** The text of each parameter, encoded on each call, so that a caller that sends it at once finds it in the CPU cache. */
     List<String> textValues();
+
+    /** The text of one parameter; null for null. */
+    default String textValue(int index) {
+        return textValues().get(index);
+    }
 }

@@ -4,6 +4,8 @@ import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
 import io.effectivelyonce.jdbc.postgres.encoding.ValueEncoder;
 import io.effectivelyonce.jdbc.sql.NamedParameter;
+import io.effectivelyonce.jdbc.statement.RowToInsert;
+import io.effectivelyonce.jdbc.statement.StatementRun;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import java.util.ArrayList;
@@ -22,16 +24,32 @@ record ArgumentEncoder(StatementConfig statement, List<PostgresType> types) {
      * @throws RecordException if a value can't be converted to its parameter's type
      */
     List<String> of(List<SelectedValue> arguments) {
-        List<NamedParameter> parameters = statement.sql().parameters();
-        List<String> textValues = new ArrayList<>(parameters.size());
-        for (int i = 0; i < parameters.size(); i++) {
-            textValues.add(text(parameters.get(i), arguments.get(i), types.get(i)));
+        List<String> textValues = new ArrayList<>(types.size());
+        for (int i = 0; i < types.size(); i++) {
+            textValues.add(text(arguments, i));
         }
         return textValues;
     }
 
-    private String text(NamedParameter parameter, SelectedValue argument, PostgresType type) {
+    /** The row that an execution writes. It is encoded when it is sent. */
+    RowToInsert row(StatementRun run) {
+        return new RowToInsert() {
+            @Override
+            public List<String> textValues() {
+                return of(run.arguments());
+            }
 
+            @Override
+            public String textValue(int index) {
+                return text(run.arguments(), index);
+            }
+        };
+    }
+
+    private String text(List<SelectedValue> arguments, int index) {
+        NamedParameter parameter = statement.sql().parameters().get(index);
+        SelectedValue argument = arguments.get(index);
+        PostgresType type = types.get(index);
         return statement
                 .encoder()
                 .of(

@@ -3,13 +3,11 @@ package io.effectivelyonce.jdbc.postgres.statement;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.encoding.GrowableBuffer;
 import io.effectivelyonce.jdbc.postgres.encoding.BinaryFormat;
-import io.effectivelyonce.jdbc.statement.BinaryRow;
 import io.effectivelyonce.jdbc.statement.RowToInsert;
 import io.effectivelyonce.postgres.Catalog;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -38,26 +36,18 @@ final class BinaryCopy {
 
     private static final int CHUNK = 1 << 16;
 
-    /** How many bytes of rows are sorted together. */
-    private static final int BLOCK = 1 << 21;
-
     private final CopyManager manager;
     private final String sql;
-    private final BinaryRowFormat format;
+    private final List<BinaryFormat> columns;
 
-    private BinaryCopy(CopyManager manager, String sql, BinaryRowFormat format) {
+    private BinaryCopy(CopyManager manager, String sql, List<BinaryFormat> columns) {
         this.manager = manager;
         this.sql = sql;
-        this.format = format;
+        this.columns = columns;
     }
 
-    /**
-     * Creates the binary COPY for an insert, if there is one.
-     *
-     * @param order the order in which rows are inserted; empty to keep theirs
-     */
-    static Optional<BinaryCopy> of(Connection connection, String table, List<String> names, Optional<KeyOrder> order)
-            throws SQLException {
+    /** Creates the binary COPY for an insert, if there is one. */
+    static Optional<BinaryCopy> of(Connection connection, String table, List<String> names) throws SQLException {
         List<BinaryFormat> formats = Sql.texts(connection, COLUMNS, Catalog.array(connection, names), table).stream()
                 .filter(Objects::nonNull)
                 .flatMap(type -> BinaryFormat.of(type).stream())
@@ -68,28 +58,29 @@ final class BinaryCopy {
         return Optional.of(new BinaryCopy(
                 connection.unwrap(PGConnection.class).getCopyAPI(),
                 TextCopy.sql(table, names) + " (FORMAT binary)",
-                new BinaryRowFormat(formats, order)));
+                formats));
     }
 
     /**
-     * Inserts the rows before the first one that has to be sent as text.
+     * Inserts the rows before the first one that has to be sent as text. They are sent in chunks, so that the server works while the next
+     * ones are encoded.
      *
      * @return how many rows were inserted
      */
     int run(List<? extends RowToInsert> rows) throws SQLException {
-        List<BinaryRow> block = block(rows);
-        if (block.isEmpty()) {
+        GrowableBuffer buffer =
+                new GrowableBuffer(2 * CHUNK).put(SIGNATURE).putInt(0).putInt(0);
+        int added = fill(buffer, rows);
+        if (added == 0) {
             return 0;
         }
         CopyIn copy = manager.copyIn(sql);
         try {
-            GrowableBuffer buffer =
-                    new GrowableBuffer(2 * CHUNK).put(SIGNATURE).putInt(0).putInt(0);
             int done = 0;
-            while (!block.isEmpty()) {
-                send(block, buffer, copy);
-                done += block.size();
-                block = block(rows.subList(done, rows.size()));
+            while (added > 0) {
+                send(buffer, copy);
+                done += added;
+                added = fill(buffer, rows.subList(done, rows.size()));
             }
             send(buffer.putShort(END), copy);
             copy.endCopy();
@@ -101,30 +92,28 @@ final class BinaryCopy {
         }
     }
 
-    /** The next rows, up to the size of a block, in the order in which they are inserted. */
-    private List<BinaryRow> block(List<? extends RowToInsert> rows) {
-        List<BinaryRow> block = new ArrayList<>();
-        // rows that keep their order are sent at once, so that the server works while the next ones are encoded
-        int limit = format.order().isPresent() ? BLOCK : CHUNK;
-        int size = 0;
-        for (RowToInsert row : rows) {
-            Optional<BinaryRow> encoded = size < limit ? format.row(row.textValues()) : Optional.empty();
-            if (encoded.isEmpty()) {
-                break;
-            }
-            block.add(encoded.get());
-            size += encoded.get().size();
+    /** Appends rows up to the size of a chunk, and returns their number. */
+    private int fill(GrowableBuffer buffer, List<? extends RowToInsert> rows) {
+        int added = 0;
+        while (added < rows.size()
+                && buffer.size() < CHUNK
+                && append(rows.get(added).textValues(), buffer)) {
+            added++;
         }
-        return format.sorted(block);
+        return added;
     }
 
-    private static void send(List<BinaryRow> block, GrowableBuffer buffer, CopyIn copy) throws SQLException {
-        for (BinaryRow row : block) {
-            row.copy(buffer);
-            if (buffer.size() >= CHUNK) {
-                send(buffer, copy);
+    /** Appends a row, or nothing if one of its values has to be sent as text. */
+    private boolean append(List<String> textValues, GrowableBuffer buffer) {
+        int start = buffer.size();
+        buffer.putShort(textValues.size());
+        for (int i = 0; i < textValues.size(); i++) {
+            if (!columns.get(i).field(textValues.get(i), buffer)) {
+                buffer.cut(start);
+                return false;
             }
         }
+        return true;
     }
 
     private static void send(GrowableBuffer buffer, CopyIn copy) throws SQLException {

@@ -54,10 +54,11 @@ final class CombinedExecution {
     }
 
     private List<List<String>> runStatements(List<List<String>> rows) throws SQLException, DatabaseException {
-        Optional<RowKey> key = plan.independentKey().filter(known -> mayMove(known, rows));
-        Optional<List<List<String>>> summed = plan.sums()
-                .filter(sums -> key.isPresent())
-                .flatMap(sums -> sums.aggregator().aggregate(rows));
+        Optional<List<List<String>>> sums =
+                plan.sums().flatMap(each -> each.aggregator().aggregate(rows));
+        // the sums have the same keys as the rows, and are far fewer
+        Optional<RowKey> key = plan.independentKey().filter(known -> mayMove(known, sums.orElse(rows)));
+        Optional<List<List<String>>> summed = sums.filter(all -> key.isPresent());
         List<List<String>> executions = summed.orElse(rows);
         if (key.isPresent() && plan.maySort()) {
             // tasks that lock rows in the same order don't deadlock, and adjacent keys share pages of the index

@@ -1,6 +1,7 @@
 package io.effectivelyonce.jdbc.postgres.statement;
 
 import io.effectivelyonce.jdbc.statement.KeySort;
+import io.effectivelyonce.jdbc.statement.RowToInsert;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -26,13 +27,8 @@ record KeyOrder(int place) {
                 .map(name -> new KeyOrder(columns.indexOf(name)));
     }
 
-    /** The rows in this order. */
-    List<List<String>> sorted(List<List<String>> rows) {
-        return KeySort.sorted(rows, this::key);
-    }
-
-    /** The value that a row is sorted by; may be null. */
-    String key(List<String> row) {
-        return row.get(place);
+    /** The rows in this order. Only their keys are encoded for that, because the server is waiting. */
+    <R extends RowToInsert> List<R> sorted(List<R> rows) {
+        return KeySort.sorted(rows, row -> row.textValue(place));
     }
 }

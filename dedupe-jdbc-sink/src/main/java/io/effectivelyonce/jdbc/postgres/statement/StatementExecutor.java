@@ -7,7 +7,6 @@ import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
 import io.effectivelyonce.jdbc.sql.Token;
 import io.effectivelyonce.jdbc.statement.AffectedRows;
-import io.effectivelyonce.jdbc.statement.RowToInsert;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import java.sql.Connection;
 import java.sql.ParameterMetaData;
@@ -164,9 +163,7 @@ public final class StatementExecutor {
         if (returnsRows || runs.size() == 1) {
             return arguments(runs);
         }
-        return combined.run(runs.stream()
-                .<RowToInsert>map(run -> () -> encoder.of(run.arguments()))
-                .toList());
+        return combined.run(runs.stream().map(encoder::row).toList());
     }
 
     List<List<String>> arguments(List<StatementRun> runs) {

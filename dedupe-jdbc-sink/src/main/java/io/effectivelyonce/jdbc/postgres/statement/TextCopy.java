@@ -63,7 +63,7 @@ public final class TextCopy {
                 connection.unwrap(PGConnection.class).getCopyAPI(),
                 sql(table, columns),
                 order,
-                BinaryCopy.of(connection, table, columns, order)));
+                BinaryCopy.of(connection, table, columns)));
     }
 
     static String sql(String table, List<String> columns) {
@@ -72,22 +72,20 @@ public final class TextCopy {
     }
 
     /** Inserts the rows, in their original order if it matters. */
-    public void run(List<? extends RowToInsert> rows) throws SQLException {
+    public void run(List<? extends RowToInsert> given) throws SQLException {
+        List<? extends RowToInsert> rows = order.isPresent() ? order.get().sorted(given) : given;
         int done = binary.isPresent() ? binary.get().run(rows) : 0;
         if (done < rows.size()) {
-            List<List<String>> rest = rows.subList(done, rows.size()).stream()
-                    .map(RowToInsert::textValues)
-                    .toList();
-            runText(order.map(key -> key.sorted(rest)).orElse(rest));
+            runText(rows.subList(done, rows.size()));
         }
     }
 
-    private void runText(List<List<String>> rows) throws SQLException {
+    private void runText(List<? extends RowToInsert> rows) throws SQLException {
         CopyIn copy = manager.copyIn(sql);
         try {
             StringBuilder text = new StringBuilder();
-            for (List<String> row : rows) {
-                ValueEncoder.line(row, text);
+            for (RowToInsert row : rows) {
+                ValueEncoder.line(row.textValues(), text);
                 if (text.length() >= CHUNK) {
                     send(text, copy);
                 }

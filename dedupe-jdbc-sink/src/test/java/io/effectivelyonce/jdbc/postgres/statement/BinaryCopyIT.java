@@ -71,8 +71,7 @@ class BinaryCopyIT {
         postgres.run("CREATE TYPE mood AS ENUM ('fine', 'NULL'); CREATE TABLE t (a " + type + ")");
         String[] sides = texts.split("\\|", -1);
         try (Connection connection = postgres.connection()) {
-            BinaryCopy copy = BinaryCopy.of(connection, "t", List.of("a"), Optional.empty())
-                    .orElseThrow();
+            BinaryCopy copy = BinaryCopy.of(connection, "t", List.of("a")).orElseThrow();
             for (String text : sides[0].split(",", -1)) {
                 assertThat(binary(connection, copy, text)).as(text).isPresent();
             }
@@ -132,34 +131,27 @@ class BinaryCopyIT {
     }
 
     @Test
-    void rowsOfManyBlocksAllArriveEachBlockInTheOrderOfTheKey() throws SQLException {
-        int size = 5_000;
-        int rows = 1_000;
-        postgres.run("CREATE TABLE t (a text PRIMARY KEY, body text)");
+    void rowsOfManyChunksAllArriveInTheOrderOfTheKeyAlsoThoseThatAreSentAsText() throws SQLException {
+        postgres.run("CREATE TABLE t (a text PRIMARY KEY, body text, n numeric)");
+        List<RowToInsert> backwards = IntStream.range(0, 1_000)
+                .<RowToInsert>mapToObj(
+                        i -> () -> List.of(Integer.toString(9_999 - i), "x".repeat(5_000), i == 300 ? "NaN" : "1"))
+                .toList();
         try (Connection connection = postgres.connection()) {
-            BinaryCopy copy = BinaryCopy.of(connection, "t", List.of("a", "body"), Optional.of(new KeyOrder(0)))
-                    .orElseThrow();
-            List<RowToInsert> backwards = IntStream.range(0, rows)
-                    .<RowToInsert>mapToObj(i -> () -> List.of(Integer.toString(9_999 - i), i + "x".repeat(size)))
-                    .toList();
-
-            assertThat(copy.run(backwards)).isEqualTo(rows);
-            assertThat(copy.run(List.of(() -> List.of("later", "as before")))).isEqualTo(1);
+            TextCopy.of(connection, "t", List.of("a", "body", "n"), Optional.of(new KeyOrder(0)))
+                    .orElseThrow()
+                    .run(backwards);
         }
-        assertThat(postgres.rows("SELECT count(*), sum(length(body)) > 5000000 FROM t"))
-                .containsExactly("1001 t");
-        // a new block begins where a row isn't followed by the next larger one
-        assertThat(postgres.rows("SELECT count(*) FROM (SELECT a < lag(a) OVER (ORDER BY ctid) AS falls FROM t) AS t"
-                        + " WHERE falls"))
-                .containsExactly("2");
+        assertThat(postgres.rows("SELECT count(*), sum(length(body)), count(*) FILTER (WHERE n = 'NaN') FROM t"))
+                .containsExactly("1000 5000000 1");
+        assertThat(postgres.rows("SELECT a FROM t ORDER BY ctid")).isSorted();
     }
 
     @Test
     void aTypeWithoutABinaryFormatIsSentAsText() throws SQLException {
         postgres.run("CREATE SCHEMA own; CREATE TYPE own.int8 AS RANGE (subtype = date); CREATE TABLE t (a own.int8)");
         try (Connection connection = postgres.connection()) {
-            assertThat(BinaryCopy.of(connection, "t", List.of("a"), Optional.empty()))
-                    .isEmpty();
+            assertThat(BinaryCopy.of(connection, "t", List.of("a"))).isEmpty();
         }
     }
 
