@@ -1,6 +1,8 @@
 package io.effectivelyonce.jdbc.statement;
 
+import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 
 /** The row that one execution of a statement writes. */
 @FunctionalInterface
@@ -11,5 +13,10 @@ public interface RowToInsert {
     /** The text of one parameter; null for null. */
     default String textValue(int index) {
         return textValues().get(index);
+    }
+
+    /** The row in binary format, if it was encoded in advance. */
+    default Optional<ByteBuffer> preEncoded() {
+        return Optional.empty();
     }
 }

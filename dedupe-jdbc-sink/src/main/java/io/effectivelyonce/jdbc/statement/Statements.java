@@ -15,6 +15,9 @@ public interface Statements {
      */
     void run(List<StatementRun> inEventOrder, BatchOrder order, boolean alone) throws DatabaseException;
 
+    /** Encodes the row that an execution inserts, if that saves {@link #run} time. Any thread may call it. */
+    default void preEncode(StatementRun run) {}
+
     /** What keeps events from being written together; empty if nothing is known to. */
     default Optional<SharedState> sharedState() {
         return Optional.empty();

@@ -22,6 +22,7 @@ final class BatchQueue {
     private final Deque<PendingRecord<JdbcEvent>> waiting = new ArrayDeque<>();
     private boolean closed;
     private boolean woken;
+    private boolean backlog;
 
     BatchQueue(int batchSize, Duration linger, Scheduler scheduler) {
         this.batchSize = batchSize;
@@ -56,7 +57,13 @@ final class BatchQueue {
         while (!closed && batch.size() < batchSize && !waiting.isEmpty()) {
             batch.add(waiting.removeFirst());
         }
+        backlog = batch.size() == batchSize;
         return batch;
+    }
+
+    /** Whether the latest batch was full, so that records arrive faster than they are written. */
+    synchronized boolean hasBacklog() {
+        return backlog;
     }
 
     /** A copy of the waiting records. */

@@ -9,6 +9,7 @@ import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.dialect.SessionSource;
 import io.effectivelyonce.jdbc.offsets.JdbcOffsetStore;
 import io.effectivelyonce.jdbc.statement.ExplanationLog;
+import io.effectivelyonce.jdbc.statement.Statements;
 import io.effectivelyonce.sink.ErrorTolerance;
 import io.effectivelyonce.sink.Limits;
 import io.effectivelyonce.sink.OffsetStore;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
@@ -37,6 +39,9 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
     /** Leaves room for the poll that reaches the limit, within the 64 MB that a task may hold. */
     private static final long BYTES_HELD = 56L << 20;
 
+    /** The bytes of the largest record whose rows are encoded in advance. The limit of bytes doesn't count those rows. */
+    private static final int SMALL = 4096;
+
     private final JdbcSinkConfig config;
     private final Optional<JdbcOffsetStore<JdbcEvent>> offsets;
     private final Optional<ClaimsCleanerThread> cleaner;
@@ -45,6 +50,9 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
     private final List<BatchQueue> queues = new ArrayList<>();
 
     private final List<Writer> writers = new ArrayList<>();
+
+    /** The statements of each writer's latest connection. */
+    private final Map<BatchQueue, Statements> statements = new ConcurrentHashMap<>();
 
     /** What the task's thread uses of a writer. */
     private record Writer(
@@ -90,9 +98,11 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
         RecreatedTopicCheck recreatedTopics = new RecreatedTopicCheck(config, shown);
         for (int i = 0; i < queues.size(); i++) {
             boolean first = i == 0;
+            BatchQueue queue = queues.get(i);
             SessionSource source = sources.get();
             SessionProvider sessions = new SessionProvider(source, connectedBefore, session -> {
                 offsets.ifPresent(JdbcOffsetStore::checkAllNext);
+                statements.put(queue, session.statements());
                 explanations.update(session.statements().explain(config.runOrder()));
                 if (first) {
                     session.warnOfSharedConsumer();
@@ -103,7 +113,7 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
             shown.waiting().add(monitor::slowSince, () -> WaitCause.LOCK);
             TransactionWriter transactions =
                     new TransactionWriter(new NewEventFilter(context, tooOld, recreatedTopics), config, fence, monitor);
-            BatchWriter batches = new BatchWriter(queues.get(i), sessions, transactions, context, i);
+            BatchWriter batches = new BatchWriter(queue, sessions, transactions, context, i);
             String name = "dedupe-jdbc-sink-" + task + (first ? "" : "-" + (i + 1));
             writers.add(new Writer(batches, fence, monitor, scheduler().start(name, batches::run, results::fail)));
         }
@@ -117,7 +127,7 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
     @Override
     public void write(List<PendingRecord<JdbcEvent>> records) {
         if (queues.size() == 1) {
-            queues.get(0).add(records);
+            add(queues.get(0), records);
             return;
         }
         Map<BatchQueue, List<PendingRecord<JdbcEvent>>> byQueue = new HashMap<>();
@@ -126,7 +136,18 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
                     queues.get(KeyPartitioner.writerFor(record.record().key(), queues.size()));
             byQueue.computeIfAbsent(queue, first -> new ArrayList<>()).add(record);
         }
-        byQueue.forEach(BatchQueue::add);
+        byQueue.forEach(this::add);
+    }
+
+    /** While a writer is behind, this thread encodes its rows. That takes half the time here, where the values are in the CPU cache. */
+    private void add(BatchQueue queue, List<PendingRecord<JdbcEvent>> records) {
+        Statements current = statements.get(queue);
+        if (current != null && queue.hasBacklog()) {
+            records.stream()
+                    .filter(record -> record.bytes() <= SMALL)
+                    .forEach(record -> record.event().runs().forEach(current::preEncode));
+        }
+        queue.add(records);
     }
 
     @Override

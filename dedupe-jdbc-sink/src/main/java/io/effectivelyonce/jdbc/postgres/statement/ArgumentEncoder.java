@@ -8,8 +8,10 @@ import io.effectivelyonce.jdbc.statement.RowToInsert;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.selector.SelectedValue;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Encodes the arguments of a statement.
@@ -42,6 +44,13 @@ record ArgumentEncoder(StatementConfig statement, List<PostgresType> types) {
             @Override
             public String textValue(int index) {
                 return text(run.arguments(), index);
+            }
+
+            @Override
+            public Optional<ByteBuffer> preEncoded() {
+                return Optional.ofNullable(run.preEncoded().get())
+                        .filter(row -> row.encoder() == ArgumentEncoder.this)
+                        .map(StatementRun.PreEncodedRow::bytes);
             }
         };
     }

@@ -5,6 +5,7 @@ import io.effectivelyonce.jdbc.encoding.GrowableBuffer;
 import io.effectivelyonce.jdbc.postgres.encoding.BinaryFormat;
 import io.effectivelyonce.jdbc.statement.RowToInsert;
 import io.effectivelyonce.postgres.Catalog;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -34,6 +35,7 @@ final class BinaryCopy {
 
     private static final int END = -1;
 
+    private static final int ROW = 1 << 8;
     private static final int CHUNK = 1 << 16;
 
     private final CopyManager manager;
@@ -95,16 +97,28 @@ final class BinaryCopy {
     /** Appends rows up to the size of a chunk, and returns their number. */
     private int fill(GrowableBuffer buffer, List<? extends RowToInsert> rows) {
         int added = 0;
-        while (added < rows.size()
-                && buffer.size() < CHUNK
-                && append(rows.get(added).textValues(), buffer)) {
+        while (added < rows.size() && buffer.size() < CHUNK && append(rows.get(added), buffer)) {
             added++;
         }
         return added;
     }
 
     /** Appends a row, or nothing if one of its values has to be sent as text. */
-    private boolean append(List<String> textValues, GrowableBuffer buffer) {
+    private boolean append(RowToInsert row, GrowableBuffer buffer) {
+        Optional<ByteBuffer> bytes = row.preEncoded();
+        bytes.ifPresent(all -> buffer.put(all.array(), 0, all.limit()));
+        return bytes.isPresent() || encode(row.textValues(), buffer);
+    }
+
+    /** The row as it is sent; empty if one of its values has to be sent as text. */
+    Optional<ByteBuffer> encode(List<String> textValues) {
+        GrowableBuffer buffer = new GrowableBuffer(ROW);
+        return encode(textValues, buffer)
+                ? Optional.of(ByteBuffer.wrap(buffer.array(), 0, buffer.size()))
+                : Optional.empty();
+    }
+
+    private boolean encode(List<String> textValues, GrowableBuffer buffer) {
         int start = buffer.size();
         buffer.putShort(textValues.size());
         for (int i = 0; i < textValues.size(); i++) {

@@ -14,6 +14,7 @@ import io.effectivelyonce.jdbc.sql.TableStatement;
 import io.effectivelyonce.jdbc.statement.StatementExplanation;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import io.effectivelyonce.jdbc.statement.Statements;
+import io.effectivelyonce.sink.RecordException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -119,6 +120,20 @@ public final class PreparedStatements implements Statements {
     @Override
     public Optional<SharedState> sharedState() {
         return shared;
+    }
+
+    @Override
+    public void preEncode(StatementRun run) {
+        StatementExecutor executor = executor(run.statement());
+        try {
+            executor.plan()
+                    .copy()
+                    .flatMap(TextCopy::binary)
+                    .flatMap(copy -> copy.encode(executor.encoder().of(run.arguments())))
+                    .ifPresent(row -> run.preEncoded().set(new StatementRun.PreEncodedRow(executor.encoder(), row)));
+        } catch (RecordException invalid) {
+            // a duplicate needs no row, and for a new event the writer finds the error again
+        }
     }
 
     @Override

@@ -71,6 +71,10 @@ public final class TextCopy {
                 + ") FROM STDIN";
     }
 
+    Optional<BinaryCopy> binary() {
+        return binary;
+    }
+
     /** Inserts the rows, in their original order if it matters. */
     public void run(List<? extends RowToInsert> given) throws SQLException {
         List<? extends RowToInsert> rows = order.isPresent() ? order.get().sorted(given) : given;
