@@ -51,6 +51,7 @@
     <module>cli</module>
     <!-- the slowest module begins first -->
     <module>testing/end-to-end</module>
+    <module>testing/command</module>
     <module>testing/compatibility</module>
     <module>testing/local-stack/tests</module>
     <module>testing/benchmarks</module>

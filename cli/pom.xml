@@ -119,12 +119,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>org.awaitility</groupId>
-      <artifactId>awaitility</artifactId>
-      <version>${awaitility.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit</artifactId>
       <version>${archunit.version}</version>
@@ -203,13 +197,23 @@
         <artifactId>maven-antrun-plugin</artifactId>
       </plugin>
       <plugin>
+        <!-- the class that testing/command uses too -->
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <project.version>${project.version}</project.version>
-          </systemPropertyVariables>
-        </configuration>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <!-- Maven resolves this jar even if no test is compiled -->
+              <skip>false</skip>
+              <includes>
+                <include>io/effectivelyonce/cli/Run.class</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>
@@ -221,26 +225,6 @@
         <activeByDefault>true</activeByDefault>
       </activation>
       <dependencies>
-        <dependency>
-          <groupId>io.effectivelyonce</groupId>
-          <artifactId>local-stack</artifactId>
-          <version>${project.version}</version>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <!-- tests install its archive -->
-          <groupId>io.effectivelyonce</groupId>
-          <artifactId>outbox-smt</artifactId>
-          <version>${project.version}</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
         <dependency>
           <groupId>io.effectivelyonce</groupId>
           <artifactId>part-worker-3.9</artifactId>
@@ -257,19 +241,6 @@
         <dependency>
           <groupId>io.effectivelyonce</groupId>
           <artifactId>part-worker-secured</artifactId>
-          <version>${project.version}</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-        <dependency>
-          <groupId>io.effectivelyonce</groupId>
-          <artifactId>part-apicurio-avro</artifactId>
           <version>${project.version}</version>
           <type>pom</type>
           <scope>test</scope>

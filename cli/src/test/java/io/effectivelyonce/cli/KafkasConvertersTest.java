@@ -55,7 +55,7 @@ class KafkasConvertersTest {
     private static URL[] jars(String worker) throws IOException {
         List<URL> jars = new ArrayList<>();
         try (Stream<Path> files =
-                Files.list(SecuredStack.ROOT.resolve("testing/local-stack/parts/" + worker + "/target/lib"))) {
+                Files.list(Path.of(System.getProperty("project.root"), "testing/local-stack/parts", worker, "target/lib"))) {
             for (Path jar : files.toList()) {
                 jars.add(jar.toUri().toURL());
             }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The command reads a record with the worker's classes, or not at all. */
 class WorkersPluginsTest {
 
-    private static final Path PARTS = SecuredStack.ROOT.resolve("testing/local-stack/parts");
+    private static final Path PARTS = Path.of(System.getProperty("project.root"), "testing/local-stack/parts");
     private static final String WITHOUT_CARD = """
             transforms=card
             transforms.card.type=org.apache.kafka.connect.transforms.ReplaceField$Value

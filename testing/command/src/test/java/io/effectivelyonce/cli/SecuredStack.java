@@ -65,7 +65,7 @@ final class SecuredStack implements AutoCloseable {
         List.of("", "consumer.").forEach(client -> worker.put(client + "session.timeout.ms", "30000"));
         worker.put("consumer.fetch.max.wait.ms", "50");
         Consumer<WorkerSettings> settings = workerSettings();
-        servers = LocalStack.in(Files.createTempDirectory(ROOT.resolve("cli/target"), "stack"))
+        servers = LocalStack.in(Files.createTempDirectory(ROOT.resolve("testing/command/target"), "stack"))
                 .postgres()
                 .kafka(broker -> broker.sasl(keys, USER, PASSWORD)
                         .set("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")

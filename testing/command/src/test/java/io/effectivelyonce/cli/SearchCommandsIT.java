@@ -102,7 +102,7 @@ class SearchCommandsIT extends AbstractCommandIT {
     @Tag("slow")
     void aServerWithoutTheModuleForReindexingGetsTheCopyFromTheCommand() throws Exception {
         try (LocalStack newest = LocalStack.in(
-                        Files.createTempDirectory(SecuredStack.ROOT.resolve("cli/target"), "stack"))
+                        Files.createTempDirectory(SecuredStack.ROOT.resolve("testing/command/target"), "stack"))
                 .elasticsearch()
                 .start()) {
             searchSink();
