@@ -91,12 +91,11 @@ final class DismissCommand extends AbstractCommand {
     }
 
     private static Row row(Assessment record) {
+        boolean recorded = record.facts().consumer().isPresent();
+        String again = "tries it again: there is no table or no id to record";
         return record.event()
                 .row()
-                .cell(
-                        "replay",
-                        record.facts().consumer().isPresent()
-                                ? "passes it"
-                                : "tries it again: there is no table or no id to record");
+                .cell("afterwards", "a replay " + (recorded ? "skips it" : again))
+                .field("replay", recorded ? "passes it" : again);
     }
 }

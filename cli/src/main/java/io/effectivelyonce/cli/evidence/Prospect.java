@@ -6,7 +6,8 @@ import io.effectivelyonce.sink.inspect.Finding;
 /** What a record would do if the sink got it now. */
 public enum Prospect {
     DUPLICATE(Verdict.SAFE, "have no second effect"),
-    PASSED(Verdict.SAFE, "be filtered, or passed as too old"),
+    PASSED(Verdict.SAFE, "be filtered"),
+    TOO_OLD(Verdict.SAFE, "be ignored, as they are too old"),
     FIRST(Verdict.SAFE, "be written for the first time"),
     TRIED_AGAIN(Verdict.SAFE, "be tried again, as they were rejected"),
     INVALID(Verdict.SAFE, "be refused, as they would be anyway"),
@@ -44,7 +45,8 @@ public enum Prospect {
     static Prospect ofReading(Facts facts, boolean toleratesErrors) {
         return switch (facts.asRead().finding()) {
             case APPLIED, SUPERSEDED, DELETED -> DUPLICATE;
-            case FILTERED, TOO_OLD -> PASSED;
+            case FILTERED -> PASSED;
+            case TOO_OLD -> TOO_OLD;
             case STOPS_TASK -> facts.isUnread() ? INVALID : STOP;
             case INVALID -> ofInvalid(facts, toleratesErrors);
             case IN_DOUBT -> facts.isUnread() ? FIRST : IN_DOUBT;

@@ -11,6 +11,7 @@ import java.util.Objects;
 public final class Row {
     private final Map<String, Object> cells = new LinkedHashMap<>();
     private final Map<String, Object> below = new LinkedHashMap<>();
+    private final Map<String, Object> fields = new LinkedHashMap<>();
 
     public Row cell(String name, Object value) {
         cells.put(name, Texts.plain(value));
@@ -20,6 +21,12 @@ public final class Row {
     /** A value that is too long for a column, and gets a line below the row unless it is empty. A map gets one for each entry. */
     public Row below(String name, Object value) {
         below.put(name, Texts.plain(value));
+        return this;
+    }
+
+    /** A value that only JSON has. */
+    public Row field(String name, Object value) {
+        fields.put(name, Texts.plain(value));
         return this;
     }
 
@@ -55,6 +62,7 @@ public final class Row {
     Map<String, Object> json() {
         Map<String, Object> all = new LinkedHashMap<>(cells);
         all.putAll(below);
+        all.putAll(fields);
         return all;
     }
 }
