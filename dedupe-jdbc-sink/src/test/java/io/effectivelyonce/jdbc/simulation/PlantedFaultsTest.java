@@ -11,14 +11,12 @@ import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The checks can fail: each case compiles one class of the sink with a mistake, which the lives of the build must find. */
-@Tag("slow")
 @ExtendWith(WithoutLog.class)
 class PlantedFaultsTest {
     @TempDir
