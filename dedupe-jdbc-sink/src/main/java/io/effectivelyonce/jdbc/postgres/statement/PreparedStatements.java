@@ -14,7 +14,6 @@ import io.effectivelyonce.jdbc.sql.TableStatement;
 import io.effectivelyonce.jdbc.statement.StatementExplanation;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import io.effectivelyonce.jdbc.statement.Statements;
-import io.effectivelyonce.sink.RecordException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -131,7 +130,7 @@ public final class PreparedStatements implements Statements {
                     .flatMap(TextCopy::binary)
                     .flatMap(copy -> copy.encode(executor.encoder().of(run.arguments())))
                     .ifPresent(row -> run.preEncoded().set(new StatementRun.PreEncodedRow(executor.encoder(), row)));
-        } catch (RecordException invalid) {
+        } catch (RuntimeException invalid) {
             // a duplicate needs no row, and for a new event the writer finds the error again
         }
     }
