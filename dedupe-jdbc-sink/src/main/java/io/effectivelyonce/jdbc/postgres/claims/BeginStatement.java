@@ -3,6 +3,7 @@ package io.effectivelyonce.jdbc.postgres.claims;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.DatabaseKind;
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.claims.TransactionStart;
 import io.effectivelyonce.jdbc.config.ClaimsConfig;
@@ -63,9 +64,7 @@ public final class BeginStatement implements TransactionStart {
     private final Connection connection;
     private final Optional<ClaimsConfig> claims;
     private final Optional<DailyPartitions> partitions;
-
-    /** How many parameters come before those of the claims. */
-    private final int offsetParameters;
+    private final Optional<PostgresOffsetsTable> offsetsTable;
 
     private Duration statementLimit = Duration.ZERO;
     private final String begin;
@@ -76,11 +75,9 @@ public final class BeginStatement implements TransactionStart {
         this.connection = connection;
         this.claims = config.claims();
         this.partitions = claims.filter(ClaimsConfig::daily).map(one -> new DailyPartitions(one.table()));
-        this.offsetParameters = config.offsets().isPresent() ? PostgresOffsetsTable.PARAMETERS : 0;
+        this.offsetsTable = config.offsets().map(PostgresOffsetsTable::new);
         this.begin = BEGIN + "; SET LOCAL TimeZone = '" + config.timeZone() + "'" + limits() + moreSettings;
-        String move = config.offsets()
-                .map(one -> "; " + new PostgresOffsetsTable(one).update())
-                .orElse("");
+        String move = offsetsTable.map(table -> "; " + table.update()).orElse("");
         this.forSeveral = form(begin + CONSTRAINTS_IMMEDIATE + move);
         this.forSingle = form(begin + move);
     }
@@ -154,75 +151,62 @@ public final class BeginStatement implements TransactionStart {
     @Override
     public void begin(Optional<OffsetUpdates> offsets, boolean alone) throws DatabaseException {
         try {
-            PreparedStatement beginning = of(alone).careful();
-            bind(beginning, offsets);
-            send(beginning, offsets);
+            send(of(alone).careful(), offsets, List.of());
         } catch (SQLException e) {
             throw SqlStateClassifier.beforeAnyRecord(DatabaseKind.POSTGRES, "beginning the transaction", e);
         }
     }
 
-    /** Sends the message, and reads the previous content of the offsets table. */
-    private static MultiStatementResult send(PreparedStatement message, Optional<OffsetUpdates> offsets)
+    /**
+     * Sends the message, and reads the previous content of the offsets table.
+     *
+     * @param ofClaims the arguments that follow those of the offsets
+     */
+    private MultiStatementResult send(PreparedStatement message, Optional<OffsetUpdates> offsets, List<Object> ofClaims)
             throws SQLException {
-        MultiStatementResult results = MultiStatementResult.to(message);
+        List<Object> arguments = new ArrayList<>();
+        if (offsets.isPresent()) {
+            arguments.addAll(offsetsTable.orElseThrow().arguments(connection, offsets.get()));
+        }
+        arguments.addAll(ofClaims);
+        Sql.bind(message, arguments.toArray());
+        MultiStatementResult results = new MultiStatementResult(message);
         if (offsets.isPresent()) {
             results.rows(offsets.get()::read);
         }
         return results;
     }
 
-    private static void bind(PreparedStatement message, Optional<OffsetUpdates> offsets) throws SQLException {
-        if (offsets.isPresent()) {
-            PostgresOffsetsTable.bind(message, offsets.get());
-        }
-    }
-
     @Override
     public ClaimedIds claim(Optional<OffsetUpdates> offsets, Map<EventId, Optional<LocalDate>> ids, boolean alone)
             throws SQLException {
-        PreparedStatement claim = of(alone).careful();
-        bindClaims(claim, offsets, ids);
+        MultiStatementResult results = send(of(alone).careful(), offsets, withCutoffQuery(ids));
         Set<EventId> fresh = new HashSet<>();
-        MultiStatementResult results = send(claim, offsets);
-        results.rows(rows -> readIds(rows, fresh));
+        results.rows(rows -> {
+            while (rows.next()) {
+                fresh.add(id(rows));
+            }
+        });
         return new ClaimedIds(Optional.of(fresh), cutoff(results));
     }
 
     @Override
     public Optional<ClaimedIds> insertAll(
             Optional<OffsetUpdates> offsets, Map<EventId, Optional<LocalDate>> ids, boolean alone) throws SQLException {
-        PreparedStatement claim = of(alone).optimistic().orElseThrow();
-        bindClaims(claim, offsets, ids);
-        MultiStatementResult results = send(claim, offsets);
+        MultiStatementResult results = send(of(alone).optimistic().orElseThrow(), offsets, withCutoffQuery(ids));
         int claimed = results.counts();
         Optional<LocalDate> cutoff = cutoff(results);
         return claimed == ids.size() ? Optional.of(new ClaimedIds(Optional.empty(), cutoff)) : Optional.empty();
     }
 
-    private void bindClaims(
-            PreparedStatement claim, Optional<OffsetUpdates> offsets, Map<EventId, Optional<LocalDate>> ids)
-            throws SQLException {
-        bind(claim, offsets);
-        bind(claim, offsetParameters, ids);
-        bindCutoffQuery(claim, offsetParameters);
-    }
-
     @Override
     public Set<EventId> findClaimed(Map<EventId, Optional<LocalDate>> ids) throws SQLException {
-        try (PreparedStatement statement =
-                connection.prepareStatement(new PostgresClaimsTable(claims.orElseThrow()).lookUp())) {
-            bind(statement, 0, ids);
-            Set<EventId> claimed = new HashSet<>();
-            MultiStatementResult.to(statement).rows(rows -> readIds(rows, claimed));
-            return claimed;
-        }
+        String lookUp = new PostgresClaimsTable(claims.orElseThrow()).lookUp();
+        return new HashSet<>(Sql.query(connection, lookUp, this::id, arguments(ids).toArray()));
     }
 
-    private void readIds(ResultSet rows, Set<EventId> into) throws SQLException {
-        while (rows.next()) {
-            into.add(claims.orElseThrow().type().parse(rows.getString(1)));
-        }
+    private EventId id(ResultSet row) throws SQLException {
+        return claims.orElseThrow().type().parse(row.getString(1));
     }
 
     /** Reads the retention cutoff, whose query follows the claims if they have a day. */
@@ -238,27 +222,25 @@ public final class BeginStatement implements TransactionStart {
         return cutoffs.stream().findFirst();
     }
 
-    private void bind(PreparedStatement claim, int offsetParameters, Map<EventId, Optional<LocalDate>> ids)
-            throws SQLException {
+    private List<Object> arguments(Map<EventId, Optional<LocalDate>> ids) throws SQLException {
         ClaimsConfig config = claims.orElseThrow();
-        claim.setString(offsetParameters + 1, config.consumer());
-        claim.setObject(offsetParameters + 2, PostgresClaimsTable.array(connection, config.type(), ids.keySet()));
+        List<Object> arguments = new ArrayList<>();
+        arguments.add(config.consumer());
+        arguments.add(PostgresClaimsTable.array(connection, config.type(), ids.keySet()));
         if (config.retention().isPresent()) {
-            claim.setArray(
-                    offsetParameters + 3,
-                    connection.createArrayOf(
-                            "int4",
-                            ids.values().stream()
-                                    .map(day -> (int) day.orElseThrow().toEpochDay())
-                                    .toArray(Integer[]::new)));
+            arguments.add(connection.createArrayOf(
+                    "int4",
+                    ids.values().stream()
+                            .map(day -> (int) day.orElseThrow().toEpochDay())
+                            .toArray(Integer[]::new)));
         }
+        return arguments;
     }
 
-    /** Binds the query of the retention cutoff, which follows the claims if they have a day. */
-    private void bindCutoffQuery(PreparedStatement claim, int offsetParameters) throws SQLException {
-        ClaimsConfig config = claims.orElseThrow();
-        if (config.retention().isPresent()) {
-            claim.setString(offsetParameters + 4, config.consumer());
-        }
+    /** The arguments of the claims, and of the query of the retention cutoff, which follows them if they have a day. */
+    private List<Object> withCutoffQuery(Map<EventId, Optional<LocalDate>> ids) throws SQLException {
+        List<Object> arguments = arguments(ids);
+        claims.filter(config -> config.retention().isPresent()).ifPresent(config -> arguments.add(config.consumer()));
+        return arguments;
     }
 }

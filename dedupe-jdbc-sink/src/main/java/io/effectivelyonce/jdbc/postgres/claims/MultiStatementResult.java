@@ -10,7 +10,8 @@ final class MultiStatementResult {
     private boolean rows;
     private int lastCount;
 
-    private MultiStatementResult(PreparedStatement message) throws SQLException {
+    /** Executes the message, whose parameters are bound. */
+    MultiStatementResult(PreparedStatement message) throws SQLException {
         this.message = message;
         this.rows = message.execute();
     }
@@ -19,11 +20,6 @@ final class MultiStatementResult {
     @FunctionalInterface
     interface Reader {
         void read(ResultSet rows) throws SQLException;
-    }
-
-    /** Executes the message, whose parameters are bound. */
-    static MultiStatementResult to(PreparedStatement message) throws SQLException {
-        return new MultiStatementResult(message);
     }
 
     /** Skips statements without a result set, and reads the next result set. */

@@ -7,7 +7,6 @@ import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable.Start;
 import io.effectivelyonce.postgres.PostgresDatabase;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -22,9 +21,6 @@ import org.apache.kafka.common.TopicPartition;
  * or filtered.
  */
 public final class PostgresOffsetsTable extends OffsetsTable {
-    /** How many parameters {@link #update()} has. */
-    public static final int PARAMETERS = 5;
-
     public PostgresOffsetsTable(OffsetsConfig config) {
         super(config, new PostgresDatabase());
     }
@@ -98,28 +94,22 @@ public final class PostgresOffsetsTable extends OffsetsTable {
                 + config.table().sql() + " WHERE consumer = ? AND topic LIKE ?";
     }
 
-    /** Binds the {@link #PARAMETERS} parameters of {@link #update()}, which come first. */
-    static void bind(PreparedStatement statement, OffsetUpdates offsets) throws SQLException {
-        Connection connection = statement.getConnection();
+    /** The arguments of {@link #update()}. */
+    List<Object> arguments(Connection connection, OffsetUpdates offsets) throws SQLException {
         Map<TopicPartition, OptionalLong> rows = offsets.rows();
-        statement.setArray(
-                1,
+        return List.of(
                 connection.createArrayOf(
                         "text",
-                        rows.keySet().stream().map(TopicPartition::topic).toArray()));
-        statement.setArray(
-                2,
+                        rows.keySet().stream().map(TopicPartition::topic).toArray()),
                 connection.createArrayOf(
                         "int4",
-                        rows.keySet().stream().map(TopicPartition::partition).toArray()));
-        statement.setArray(
-                3,
+                        rows.keySet().stream().map(TopicPartition::partition).toArray()),
                 connection.createArrayOf(
                         "int8",
                         rows.values().stream()
                                 .map(next -> next.isPresent() ? (Long) next.getAsLong() : null)
-                                .toArray()));
-        statement.setString(4, offsets.consumer());
-        statement.setString(5, offsets.consumer());
+                                .toArray()),
+                config.consumer(),
+                config.consumer());
     }
 }
