@@ -1,7 +1,6 @@
 package io.effectivelyonce.jdbc.offsets;
 
 import io.effectivelyonce.core.Scheduler;
-import io.effectivelyonce.jdbc.config.OffsetsConfig;
 import io.effectivelyonce.sink.OffsetStore;
 import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PartitionProgress;
@@ -36,7 +35,6 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
 
     private static final Duration NOTHING_TO_DO = Duration.ofHours(1);
 
-    private final String consumer;
     private final Scheduler clock;
     private final Runnable wakeWriter;
     private final Map<PartitionAssignment, StoredPartition<E>> partitions = new LinkedHashMap<>();
@@ -46,8 +44,7 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
     private long lastCheck;
 
     /** @param wakeWriter runs when offsets have advanced without records whose transaction would store them */
-    public JdbcOffsetStore(OffsetsConfig config, Scheduler clock, Runnable wakeWriter) {
-        this.consumer = config.consumer();
+    public JdbcOffsetStore(Scheduler clock, Runnable wakeWriter) {
         this.clock = clock;
         this.wakeWriter = wakeWriter;
         this.lastWrite = clock.nanoTime() - BETWEEN_WRITES.toNanos();
@@ -155,7 +152,7 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
                 updates.addAll(partition.check());
             }
         }
-        return new OffsetUpdates(this, consumer, updates);
+        return new OffsetUpdates(this, updates);
     }
 
     /** The offsets that a transaction with these records checks if it won't be committed. */
@@ -178,7 +175,7 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
                 updates.addAll(rows.apply(partition));
             }
         }
-        return new OffsetUpdates(this, consumer, updates);
+        return new OffsetUpdates(this, updates);
     }
 
     private static <E> Map<PartitionAssignment, List<PendingRecord<E>>> byPartition(

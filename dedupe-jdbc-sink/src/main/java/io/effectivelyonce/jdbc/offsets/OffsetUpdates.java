@@ -18,7 +18,6 @@ import org.apache.kafka.common.TopicPartition;
 public final class OffsetUpdates {
 
     private final JdbcOffsetStore<?> store;
-    private final String consumer;
     private final List<OffsetUpdate> updates;
     private Map<TopicPartition, Row> previous = Map.of();
 
@@ -29,14 +28,9 @@ public final class OffsetUpdates {
      */
     public record Row(long next, long updated) {}
 
-    OffsetUpdates(JdbcOffsetStore<?> store, String consumer, List<OffsetUpdate> updates) {
+    OffsetUpdates(JdbcOffsetStore<?> store, List<OffsetUpdate> updates) {
         this.store = store;
-        this.consumer = consumer;
         this.updates = updates;
-    }
-
-    public String consumer() {
-        return consumer;
     }
 
     /** The rows by name, each with the value to write; empty if it is only checked. All tasks get them in the same order. */

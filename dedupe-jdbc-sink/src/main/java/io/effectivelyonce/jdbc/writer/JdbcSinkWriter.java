@@ -78,7 +78,7 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
         for (int i = 0; i < config.writers(); i++) {
             queues.add(new BatchQueue(config.batchSize(), config.linger(), scheduler));
         }
-        this.offsets = config.offsets().map(table -> new JdbcOffsetStore<>(table, scheduler, queues.get(0)::wakeUp));
+        this.offsets = config.offsets().map(table -> new JdbcOffsetStore<>(scheduler, queues.get(0)::wakeUp));
         WriterMetrics metrics = new WriterMetrics(shown);
         metrics.showDays(
                 () -> cleaner.flatMap(ClaimsCleanerThread::cutoff),

@@ -3,8 +3,6 @@ package io.effectivelyonce.jdbc.offsets;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.core.Scheduler;
-import io.effectivelyonce.database.TableName;
-import io.effectivelyonce.jdbc.config.OffsetsConfig;
 import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PartitionProgress;
 import io.effectivelyonce.sink.PendingRecord;
@@ -21,8 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** Three records from offset 10, and their offsets in the offsets table. */
 class JdbcOffsetStoreTest {
-    private final JdbcOffsetStore<String> store = new JdbcOffsetStore<>(
-            new OffsetsConfig("payments", TableName.parse("processed_offsets"), true), Scheduler.system(), () -> {});
+    private final JdbcOffsetStore<String> store = new JdbcOffsetStore<>(Scheduler.system(), () -> {});
     private final PendingRecords<String> records = new PendingRecords<>("event");
     private List<PendingRecord<String>> delivered;
     private PartitionAssignment assignment;

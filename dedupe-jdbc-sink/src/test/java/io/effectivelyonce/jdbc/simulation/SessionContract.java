@@ -97,7 +97,7 @@ public abstract class SessionContract {
     }
 
     private JdbcOffsetStore<String> newStore() {
-        return new JdbcOffsetStore<>(config.offsets().orElseThrow(), scheduler(), () -> {});
+        return new JdbcOffsetStore<>(scheduler(), () -> {});
     }
 
     private Optional<OffsetUpdates> noOffsets() {
