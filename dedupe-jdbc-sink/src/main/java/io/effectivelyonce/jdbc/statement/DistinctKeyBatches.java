@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 
 /**
@@ -32,19 +33,26 @@ public final class DistinctKeyBatches {
         return batches;
     }
 
-    /** Divides the rows without changing their order: a batch ends before a key that it already has. */
-    public static <R> List<List<R>> inOrder(List<R> rows, Function<R, Object> key) {
+    /**
+     * Divides the rows without changing their order: a batch ends before a key that it already has, and before a row unlike its first.
+     *
+     * @param key the key of a row; null if it may be repeated
+     */
+    public static <R> List<List<R>> inOrder(List<R> rows, BiPredicate<R, R> alike, Function<R, Object> key) {
         List<List<R>> batches = new ArrayList<>();
         Map<Object, Integer> positions = new HashMap<>();
         int from = 0;
         for (int at = 0; at < rows.size(); at++) {
-            Integer before = positions.put(key.apply(rows.get(at)), at);
-            if (before != null && before >= from) {
+            Object value = key.apply(rows.get(at));
+            Integer before = value == null ? null : positions.put(value, at);
+            if ((before != null && before >= from) || !alike.test(rows.get(from), rows.get(at))) {
                 batches.add(rows.subList(from, at));
                 from = at;
             }
         }
-        batches.add(rows.subList(from, rows.size()));
+        if (!rows.isEmpty()) {
+            batches.add(rows.subList(from, rows.size()));
+        }
         return batches;
     }
 }

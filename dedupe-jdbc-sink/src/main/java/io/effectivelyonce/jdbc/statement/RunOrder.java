@@ -1,7 +1,6 @@
 package io.effectivelyonce.jdbc.statement;
 
 import io.effectivelyonce.jdbc.config.BatchOrder;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
@@ -27,16 +26,7 @@ public final class RunOrder {
 
     /** Cuts the executions wherever the statement changes. */
     public static List<List<StatementRun>> adjacent(List<StatementRun> runs) {
-        List<List<StatementRun>> parts = new ArrayList<>();
-        int from = 0;
-        for (int at = 1; at <= runs.size(); at++) {
-            if (at == runs.size()
-                    || runs.get(at).statement().position()
-                            != runs.get(from).statement().position()) {
-                parts.add(runs.subList(from, at));
-                from = at;
-            }
-        }
-        return parts;
+        return DistinctKeyBatches.inOrder(
+                runs, (one, next) -> one.statement().position() == next.statement().position(), run -> null);
     }
 }

@@ -20,7 +20,11 @@ import java.util.OptionalLong;
  */
 public final class WritePlanner {
     /** A write, and the row that it is for. */
-    public record Step(EncodedChange row, Object key, RowWrite write) {}
+    public record Step(EncodedChange row, Object key, RowWrite write) {
+        public boolean hasFormOf(Step other) {
+            return write.form().equals(other.write.form());
+        }
+    }
 
     private final TableConfig config;
     private final List<Step> steps;

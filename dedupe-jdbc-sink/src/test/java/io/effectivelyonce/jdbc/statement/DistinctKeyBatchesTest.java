@@ -20,7 +20,13 @@ class DistinctKeyBatchesTest {
 
     @Test
     void inOrderABatchEndsBeforeAKeyThatItHas() {
-        assertThat(DistinctKeyBatches.inOrder(List.of(1, 2, 1, 2, 3, 3), row -> row))
+        assertThat(DistinctKeyBatches.inOrder(List.of(1, 2, 1, 2, 3, 3), (one, next) -> true, row -> row))
                 .containsExactly(List.of(1, 2), List.of(1, 2, 3), List.of(3));
+    }
+
+    @Test
+    void inOrderABatchEndsBeforeARowUnlikeItsFirst() {
+        assertThat(DistinctKeyBatches.inOrder(List.of(1, 1, 2, 1), Integer::equals, row -> null))
+                .containsExactly(List.of(1, 1), List.of(2), List.of(1));
     }
 }

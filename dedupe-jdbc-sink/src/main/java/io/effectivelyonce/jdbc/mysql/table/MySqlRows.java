@@ -7,6 +7,7 @@ import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.row.ColumnValue;
 import io.effectivelyonce.jdbc.row.RowChange;
+import io.effectivelyonce.jdbc.statement.DistinctKeyBatches;
 import io.effectivelyonce.jdbc.table.DeletedRowsTable;
 import io.effectivelyonce.jdbc.table.EncodedChange;
 import io.effectivelyonce.jdbc.table.RowState;
@@ -18,9 +19,7 @@ import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.inspect.Effect;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -63,27 +62,11 @@ final class MySqlRows implements RowStore {
 
     @Override
     public void write(List<WritePlanner.Step> steps, boolean locked) throws SQLException, DatabaseException {
-        List<RowWrite> run = new ArrayList<>();
-        Set<Object> updated = new HashSet<>();
-        for (WritePlanner.Step step : steps) {
-            RowWrite write = step.write();
-            if (!write.hasEffect()) {
-                continue;
-            }
-            boolean update = write.kind() == RowWrite.Kind.UPDATE;
-            if (!run.isEmpty()
-                    && (!write.form().equals(run.get(0).form()) || (update && updated.contains(step.key())))) {
-                writeAlike(run);
-                run.clear();
-                updated.clear();
-            }
-            run.add(write);
-            if (update) {
-                updated.add(step.key());
-            }
-        }
-        if (!run.isEmpty()) {
-            writeAlike(run);
+        for (List<WritePlanner.Step> run : DistinctKeyBatches.inOrder(
+                steps.stream().filter(step -> step.write().hasEffect()).toList(),
+                WritePlanner.Step::hasFormOf,
+                step -> step.write().kind() == RowWrite.Kind.UPDATE ? step.key() : null)) {
+            writeAlike(run.stream().map(WritePlanner.Step::write).toList());
         }
     }
 

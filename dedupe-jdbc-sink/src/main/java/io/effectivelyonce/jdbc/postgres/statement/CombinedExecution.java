@@ -97,7 +97,9 @@ final class CombinedExecution {
 
     private List<List<List<String>>> batches(List<List<String>> rows, boolean mayMove) {
         return plan.conflictKey()
-                .map(key -> mayMove ? DistinctKeyBatches.of(rows, key::of) : DistinctKeyBatches.inOrder(rows, key::of))
+                .map(key -> mayMove
+                        ? DistinctKeyBatches.of(rows, key::of)
+                        : DistinctKeyBatches.inOrder(rows, (one, next) -> true, key::of))
                 .orElse(List.of(rows));
     }
 

@@ -16,12 +16,10 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** Writes rows: many in one statement if that has the same result, and otherwise one by one in the order of events. */
 final class RowWriter {
@@ -93,9 +91,8 @@ final class RowWriter {
             writeInOrder(steps, locked);
             return;
         }
-        List<List<WritePlanner.Step>> batches = DistinctKeyBatches.of(
-                locked ? steps : RowKeys.identified(connection, steps),
-                step -> step.write().keyColumns() == 0 ? null : step.key());
+        List<List<WritePlanner.Step>> batches =
+                DistinctKeyBatches.of(locked ? steps : RowKeys.identified(connection, steps), RowWriter::key);
         int batch = 0;
         if (counts) {
             // the first write of a key creates the row, and only a new row takes a number from a sequence
@@ -116,20 +113,14 @@ final class RowWriter {
 
     /** Combines adjacent writes of the same form into one statement, in which the server assigns numbers in order. */
     private void writeInOrder(List<WritePlanner.Step> steps, boolean locked) throws SQLException, DatabaseException {
-        List<RowWrite> run = new ArrayList<>();
-        Set<Object> keys = new HashSet<>();
-        for (WritePlanner.Step step : steps) {
-            boolean repeatedKey = step.write().keyColumns() > 0 && keys.contains(step.key());
-            if (!run.isEmpty()
-                    && (repeatedKey || !step.write().form().equals(run.get(0).form()))) {
-                writeAsOne(run, locked);
-                run.clear();
-                keys.clear();
-            }
-            run.add(step.write());
-            keys.add(step.key());
+        for (List<WritePlanner.Step> run :
+                DistinctKeyBatches.inOrder(steps, WritePlanner.Step::hasFormOf, RowWriter::key)) {
+            writeAsOne(run.stream().map(WritePlanner.Step::write).toList(), locked);
         }
-        writeAsOne(run, locked);
+    }
+
+    private static Object key(WritePlanner.Step step) {
+        return step.write().keyColumns() == 0 ? null : step.key();
     }
 
     private void writeBatchOfKeys(List<WritePlanner.Step> batch, boolean locked)
@@ -194,13 +185,9 @@ final class RowWriter {
     }
 
     private void oneByOne(List<RowWrite> writes, boolean locked) throws SQLException, DatabaseException {
-        int from = 0;
-        for (int at = 1; at <= writes.size(); at++) {
-            if (at == writes.size()
-                    || !writes.get(at).form().equals(writes.get(from).form())) {
-                writeBatch(writes.subList(from, at), locked);
-                from = at;
-            }
+        for (List<RowWrite> run :
+                DistinctKeyBatches.inOrder(writes, (one, next) -> one.form().equals(next.form()), write -> null)) {
+            writeBatch(run, locked);
         }
     }
 
