@@ -51,7 +51,7 @@ final class ClaimRows {
                 rows.add("(" + consumer + "," + literal(id) + (day.isPresent() ? ",'" + day.get() + "')" : ")")));
         try (Statement statement = connection.createStatement()) {
             statement.setEscapeProcessing(false);
-            for (List<String> part : packets.split(rows, row -> row.length() + 1L)) {
+            for (List<String> part : packets.split(rows, rows.size(), row -> row.length() + 1L)) {
                 statement.executeUpdate(head + String.join(",", part));
             }
         }
@@ -95,15 +95,9 @@ final class ClaimRows {
     }
 
     private List<String> fromIds(Collection<EventId> ids) {
-        List<String> clauses = new ArrayList<>();
-        for (List<String> part :
-                packets.split(ids.stream().map(ClaimRows::literal).toList(), id -> id.length() + 1L)) {
-            for (int at = 0; at < part.size(); at += IDS_AT_ONCE) {
-                clauses.add(from() + " AND event_id IN ("
-                        + String.join(",", part.subList(at, Math.min(part.size(), at + IDS_AT_ONCE))) + ")");
-            }
-        }
-        return clauses;
+        return packets.split(ids.stream().map(ClaimRows::literal).toList(), IDS_AT_ONCE, id -> id.length() + 1L).stream()
+                .map(part -> from() + " AND event_id IN (" + String.join(",", part) + ")")
+                .toList();
     }
 
     private static String literal(EventId id) {

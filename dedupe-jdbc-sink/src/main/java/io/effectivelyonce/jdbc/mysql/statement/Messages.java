@@ -56,10 +56,8 @@ final class Messages {
     }
 
     void sendTogether(List<Command> commands) throws DatabaseException {
-        for (List<Command> fitting : packets.split(commands, Command::bytes)) {
-            for (int from = 0; from < fitting.size(); from += MOST_COMMANDS) {
-                send(fitting.subList(from, Math.min(fitting.size(), from + MOST_COMMANDS)));
-            }
+        for (List<Command> fitting : packets.split(commands, MOST_COMMANDS, Command::bytes)) {
+            send(fitting);
         }
     }
 

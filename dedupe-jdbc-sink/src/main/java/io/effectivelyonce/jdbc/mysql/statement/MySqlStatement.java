@@ -63,7 +63,7 @@ final class MySqlStatement {
         ToLongFunction<Object[]> bytes = row -> text + size(row);
         List<Command> commands = new ArrayList<>();
         for (List<Object[]> rows :
-                packets.split(runs.stream().map(this::arguments).toList(), bytes)) {
+                packets.split(runs.stream().map(this::arguments).toList(), runs.size(), bytes)) {
             if (insert.isPresent() && !oneByOne) {
                 // each row is inserted or the statement fails, so there is no number of rows to check
                 commands.add(new Command(

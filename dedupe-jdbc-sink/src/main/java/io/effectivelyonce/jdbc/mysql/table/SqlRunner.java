@@ -7,7 +7,6 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
@@ -28,11 +27,7 @@ final class SqlRunner {
         if (packets == null) {
             packets = PacketLimit.read(connection);
         }
-        List<List<T>> parts = new ArrayList<>();
-        for (int from = 0; from < rows.size(); from += mostRows) {
-            parts.addAll(packets.split(rows.subList(from, Math.min(rows.size(), from + mostRows)), size));
-        }
-        return parts;
+        return packets.split(rows, mostRows, size);
     }
 
     /** Returns the number of rows that were found. */

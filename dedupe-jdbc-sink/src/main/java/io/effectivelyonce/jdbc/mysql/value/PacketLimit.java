@@ -25,11 +25,11 @@ public record PacketLimit(long bytes) {
     }
 
     /**
-     * Divides rows, in their order, into parts that each fit into a statement.
+     * Divides rows, in their order, into parts that each fit into a statement, and have at most this many rows.
      *
      * @throws RecordException if a row doesn't fit alone
      */
-    public <T> List<List<T>> split(List<T> rows, ToLongFunction<T> size) {
+    public <T> List<List<T>> split(List<T> rows, int mostRows, ToLongFunction<T> size) {
         long room = bytes - Math.min(TEXT, bytes / 2);
         List<List<T>> parts = new ArrayList<>();
         long used = 0;
@@ -40,7 +40,9 @@ public record PacketLimit(long bytes) {
                         + " bytes in a statement, and the server's max_allowed_packet leaves " + room
                         + "; raise it and restart the task, or send smaller records");
             }
-            if (parts.isEmpty() || used + needed > Math.min(room, PREFERRED)) {
+            if (parts.isEmpty()
+                    || parts.get(parts.size() - 1).size() == mostRows
+                    || used + needed > Math.min(room, PREFERRED)) {
                 parts.add(new ArrayList<>());
                 used = 0;
             }
