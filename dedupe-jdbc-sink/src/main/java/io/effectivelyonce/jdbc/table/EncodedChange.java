@@ -37,10 +37,15 @@ public record EncodedChange(
      * @throws RecordException if a value can't be encoded
      */
     static EncodedChange of(int index, RowChange change, TableDefinition definition, NamedValueEncoder encoder) {
-        List<String> names = new ArrayList<>(change.others().size());
-        List<String> textValues = new ArrayList<>(change.others().size());
+        return of(index, change, change.others(), definition, encoder);
+    }
+
+    private static EncodedChange of(
+            int index, RowChange change, List<ColumnValue> others, TableDefinition definition, NamedValueEncoder encoder) {
+        List<String> names = new ArrayList<>(others.size());
+        List<String> textValues = new ArrayList<>(others.size());
         List<String> kept = new ArrayList<>(0);
-        for (ColumnValue column : change.others()) {
+        for (ColumnValue column : others) {
             if (!column.value().present()) {
                 kept.add(column.name());
             } else if (definition.writable(column.name())) {
@@ -69,19 +74,7 @@ public record EncodedChange(
 
     /** Encodes only the key. */
     public static EncodedChange keyOf(RowChange change, TableDefinition definition, NamedValueEncoder encoder) {
-        return new EncodedChange(
-                0,
-                definition,
-                change.deletion(),
-                change.version(),
-                change.key().stream().map(ColumnValue::name).toList(),
-                change.key().stream()
-                        .map(column -> text(column, definition, encoder))
-                        .toList(),
-                List.of(),
-                List.of(),
-                List.of(),
-                change.moved());
+        return of(0, change, List.of(), definition, encoder);
     }
 
     private static String text(ColumnValue column, TableDefinition definition, NamedValueEncoder encoder) {
