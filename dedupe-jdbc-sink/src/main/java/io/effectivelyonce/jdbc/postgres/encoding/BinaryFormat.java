@@ -7,9 +7,10 @@ import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.util.HexFormat;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * Converts text to PostgreSQL's binary format, which the server reads faster. There is a constant for each type whose binary
@@ -214,32 +215,16 @@ public enum BinaryFormat {
 
     private static final int NULL = -1;
 
-    private static final Map<String, BinaryFormat> BY_TYPE = Map.ofEntries(
-            Map.entry("text", TEXT),
-            Map.entry("varchar", TEXT),
-            Map.entry("bpchar", TEXT),
-            Map.entry("json", TEXT),
-            Map.entry("jsonb", JSONB),
-            Map.entry("bytea", BYTEA),
-            Map.entry("bool", BOOL),
-            Map.entry("int2", INT2),
-            Map.entry("int4", INT4),
-            Map.entry("int8", INT8),
-            Map.entry("float4", FLOAT4),
-            Map.entry("float8", FLOAT8),
-            Map.entry("numeric", NUMERIC),
-            Map.entry("uuid", UUID),
-            Map.entry("date", DATE),
-            Map.entry("timestamp", TIMESTAMP),
-            Map.entry("timestamptz", TIMESTAMPTZ));
-
     /**
      * The binary format of a type; empty if its values have to be sent as text.
      *
      * @param type the name of a built-in type in the server's catalog
      */
     public static Optional<BinaryFormat> of(String type) {
-        return Optional.ofNullable(BY_TYPE.get(type));
+        String name = List.of("varchar", "bpchar", "json").contains(type) ? "text" : type;
+        return Stream.of(values())
+                .filter(format -> format.name().equalsIgnoreCase(name))
+                .findFirst();
     }
 
     /** Appends length and bytes. Returns false or throws if the text doesn't have the usual format. */
