@@ -28,7 +28,7 @@ public final class StoredClaims implements EventTable {
     private final OnDemandConnection database;
     private final ClaimsTable table;
     private final Optional<OffsetsTable> offsets;
-    private final TransactionStart.Factory transactions;
+    private final OnDemandConnection.Work<TransactionStart> transactions;
     private boolean exists;
 
     /** The configuration has claims, and stores no offsets. The offsets table shows whether a missing claims table was lost. */
@@ -37,7 +37,7 @@ public final class StoredClaims implements EventTable {
             OnDemandConnection database,
             ClaimsTable table,
             Optional<OffsetsTable> offsets,
-            TransactionStart.Factory transactions) {
+            OnDemandConnection.Work<TransactionStart> transactions) {
         this.config = config;
         this.claims = config.claims().orElseThrow();
         this.database = database;
@@ -84,7 +84,7 @@ public final class StoredClaims implements EventTable {
             if (!prepared) {
                 table.prepare(connection, false, OffsetsTable.traces(connection, offsets));
             }
-            TransactionStart begin = transactions.on(connection);
+            TransactionStart begin = transactions.run(connection);
             connection.setAutoCommit(false);
             begin.createPartitions(day.stream().toList());
             begin.claim(Optional.empty(), Map.of(event, day), true);

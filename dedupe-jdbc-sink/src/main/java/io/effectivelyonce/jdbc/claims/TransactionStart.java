@@ -3,7 +3,6 @@ package io.effectivelyonce.jdbc.claims;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
 import io.effectivelyonce.sink.event.EventId;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.Collection;
@@ -25,12 +24,6 @@ public interface TransactionStart {
      * @param cutoff the retention cutoff: claims of earlier days may be gone
      */
     record ClaimedIds(Optional<Set<EventId>> fresh, Optional<LocalDate> cutoff) {}
-
-    /** Creates one for a connection. */
-    @FunctionalInterface
-    interface Factory {
-        TransactionStart on(Connection connection) throws SQLException;
-    }
 
     /** Begins a transaction without claims. */
     void begin(Optional<OffsetUpdates> offsets, boolean alone) throws DatabaseException;
