@@ -5,6 +5,7 @@ import io.effectivelyonce.jdbc.encoding.NamedValueEncoder;
 import io.effectivelyonce.jdbc.sharing.TransactionPerEvent;
 import io.effectivelyonce.sink.RecordException.Reaction;
 import io.effectivelyonce.sink.selector.Selector;
+import io.effectivelyonce.sink.selector.SelectorRoot;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -91,6 +92,10 @@ public record TableConfig(
     public boolean remembersDeleted() {
         return guard.isPresent()
                 && deletes.filter(deletion -> deletion.flag().isEmpty()).isPresent();
+    }
+
+    public boolean offsetsAreVersions() {
+        return guard.isPresent() && guard.get().from().root() == SelectorRoot.OFFSET;
     }
 
     public boolean keyed() {

@@ -89,11 +89,7 @@ public final class RowChangeConverter {
     }
 
     private boolean isFollowed(SinkRecord record) {
-        return record.value() instanceof Struct
-                && (config.guard()
-                                .filter(guard -> guard.from().root() == SelectorRoot.OFFSET)
-                                .isPresent()
-                        || isOfDebezium(record));
+        return record.value() instanceof Struct && (config.offsetsAreVersions() || isOfDebezium(record));
     }
 
     /**
@@ -198,10 +194,8 @@ public final class RowChangeConverter {
 
     /** A field of the value may contain the version that the producer sends, but never the offset. */
     private boolean isOverwritten(String column) {
-        return config.guard()
-                .filter(guard -> guard.from().root() == SelectorRoot.OFFSET
-                        && guard.column().equals(column))
-                .isPresent();
+        return config.offsetsAreVersions()
+                && config.guard().orElseThrow().column().equals(column);
     }
 
     private SelectedValue available(SinkRecord record, String name, SelectedValue value) {

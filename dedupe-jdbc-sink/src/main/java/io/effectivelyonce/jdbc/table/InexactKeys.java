@@ -3,7 +3,6 @@ package io.effectivelyonce.jdbc.table;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.row.ColumnValue;
 import io.effectivelyonce.jdbc.row.RowChange;
-import io.effectivelyonce.sink.selector.SelectorRoot;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -52,11 +51,6 @@ final class InexactKeys {
 
     private boolean mayBeCopy(RowChange change) {
         TableConfig config = access.config();
-        return config.keyed()
-                && (change.followed()
-                        || config.deletes().isPresent()
-                        || config.guard()
-                                .filter(guard -> guard.from().root() == SelectorRoot.OFFSET)
-                                .isPresent());
+        return config.keyed() && (change.followed() || config.deletes().isPresent() || config.offsetsAreVersions());
     }
 }

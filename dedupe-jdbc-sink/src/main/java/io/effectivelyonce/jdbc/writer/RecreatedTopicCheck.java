@@ -10,7 +10,6 @@ import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.WriteResult;
 import io.effectivelyonce.sink.replay.ReusedOffsets;
-import io.effectivelyonce.sink.selector.SelectorRoot;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -27,8 +26,8 @@ final class RecreatedTopicCheck {
 
     RecreatedTopicCheck(JdbcSinkConfig config, TaskMetrics metrics) {
         Optional<String> clearVersions = config.table()
+                .filter(TableConfig::offsetsAreVersions)
                 .flatMap(TableConfig::guard)
-                .filter(guard -> guard.from().root() == SelectorRoot.OFFSET)
                 .map(guard -> ", set the column " + guard.column()
                         + " to null in all rows, remove the rows of their table from " + guard.table());
         boolean idsAreOffsets = config.claims().isPresent() && config.eventId().isOfCoordinates();

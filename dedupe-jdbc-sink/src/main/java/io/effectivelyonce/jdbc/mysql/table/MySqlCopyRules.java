@@ -9,7 +9,6 @@ import io.effectivelyonce.jdbc.config.TableModeOptions;
 import io.effectivelyonce.jdbc.table.TableValidator;
 import io.effectivelyonce.mysql.MySqlCatalog;
 import io.effectivelyonce.mysql.MySqlGrants;
-import io.effectivelyonce.sink.selector.SelectorRoot;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -33,7 +32,7 @@ public final class MySqlCopyRules {
     public static Optional<String> apply(Connection connection, TableConfig config) throws SQLException {
         if (config.replica()) {
             Sql.execute(connection, "SET SESSION foreign_key_checks = 0");
-        } else if (config.deletes().isEmpty() && !hasOffsetsAsVersions(config)) {
+        } else if (config.deletes().isEmpty() && !config.offsetsAreVersions()) {
             return Optional.empty();
         }
         boolean cascades = !config.replica() && config.deletes().isPresent();
@@ -61,12 +60,6 @@ public final class MySqlCopyRules {
             warnings.add(unseen(hidden, MYSQL.grantee(connection)));
         }
         return warnings.stream().reduce((one, other) -> one + ". " + other);
-    }
-
-    private static boolean hasOffsetsAsVersions(TableConfig config) {
-        return config.guard()
-                .filter(guard -> guard.from().root() == SelectorRoot.OFFSET)
-                .isPresent();
     }
 
     private static String unseen(List<TableName> tables, String user) {
