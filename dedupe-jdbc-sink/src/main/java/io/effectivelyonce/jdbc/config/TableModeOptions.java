@@ -2,7 +2,6 @@ package io.effectivelyonce.jdbc.config;
 
 import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.core.config.OptionGroup;
-import io.effectivelyonce.database.Database;
 import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.database.DriverSettingsValidator;
 import io.effectivelyonce.database.IdentifierSyntax;
@@ -224,7 +223,7 @@ public final class TableModeOptions {
                 tables(config),
                 Set.copyOf(options.getList(FIELDS_WHITELIST)),
                 deletes(options),
-                guard(options, syntax(config)),
+                guard(options, StatementOptions.syntax(config)),
                 options.getBoolean(AUTO_CREATE),
                 options.getBoolean(AUTO_EVOLVE),
                 JdbcSinkConfig.reaction(options.getString(ON_MISSING_ROW)),
@@ -242,11 +241,7 @@ public final class TableModeOptions {
                 config.getOrDefault(QUOTE, "always").trim().equalsIgnoreCase("always"),
                 DriverSettingsValidator.database(
                         config.getOrDefault(DatabaseOptions.URL, ""), config.get(DatabaseOptions.USER)),
-                syntax(config));
-    }
-
-    private static IdentifierSyntax syntax(Map<String, String> config) {
-        return Database.of(config.getOrDefault(DatabaseOptions.URL, "").trim()).identifiers();
+                StatementOptions.syntax(config));
     }
 
     private static Optional<TableConfig.Deletes> deletes(AbstractConfig options) {
