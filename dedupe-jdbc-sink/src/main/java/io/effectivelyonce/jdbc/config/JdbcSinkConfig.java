@@ -143,12 +143,11 @@ public record JdbcSinkConfig(
     }
 
     private static Optional<RetentionConfig> retention(AbstractConfig options) {
-        RetentionConfig.Layout layout =
-                ChoiceValidator.parse(RetentionConfig.Layout.class, options, RetentionOptions.LAYOUT);
+        boolean daily = options.getString(RetentionOptions.LAYOUT).equalsIgnoreCase("daily");
         long keep = options.getLong(RetentionOptions.KEEP);
-        return layout == RetentionConfig.Layout.PLAIN && keep < 0
+        return !daily && keep < 0
                 ? Optional.empty()
-                : Optional.of(new RetentionConfig(layout, RetryConfig.limit(keep)));
+                : Optional.of(new RetentionConfig(daily, RetryConfig.limit(keep)));
     }
 
     private static Optional<OffsetsConfig> offsets(AbstractConfig options, String consumer) {
