@@ -114,10 +114,16 @@ public final class ConnectionProbe {
             encrypted.setSSLParameters(tls.parameters());
             encrypted.startHandshake();
             encrypted.setSoTimeout(REFUSAL_MILLIS);
-            encrypted.getInputStream().read();
+            try {
+                encrypted.getInputStream().read();
+            } catch (SocketTimeoutException e) {
+                // no refusal has come
+            }
             return Optional.empty();
         } catch (SocketTimeoutException e) {
-            return Optional.empty();
+            return Optional.of(new Problem(
+                    option,
+                    "leads to a server that doesn't answer the TLS handshake in time; check that it uses TLS on this port"));
         } catch (SSLException e) {
             return Optional.of(
                     HttpSender.isCausedBy(CertificateException.class, e)

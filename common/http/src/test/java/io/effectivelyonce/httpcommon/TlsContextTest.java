@@ -236,6 +236,20 @@ class TlsContextTest {
     }
 
     @Test
+    void aProbeReportsAServerThatIsSilentInTheHandshake() throws Exception {
+        // the system accepts the connection, and nobody reads from it
+        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            ConnectionProbe probe = new ConnectionProbe(
+                    new HttpClientConfig(new HttpSettings(OPTIONS, Map.of()), Map.of()), Duration.ofSeconds(1));
+            assertThat(probe.problem(URI.create("https://127.0.0.1:" + silent.getLocalPort()), "url"))
+                    .hasValueSatisfying(problem -> {
+                        assertThat(problem.option()).isEqualTo("url");
+                        assertThat(problem.message()).contains("doesn't answer the TLS handshake");
+                    });
+        }
+    }
+
+    @Test
     void requestsShareATunnelAndEachSideGetsOnlyItsOwnCredentials() throws Exception {
         server.createContext("/echo", exchange -> {
             try (exchange) {
