@@ -7,9 +7,6 @@ import io.effectivelyonce.core.PluginVersion;
 import io.effectivelyonce.core.data.ConnectValues;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -132,7 +129,7 @@ public final class ExactJsonConverter implements Converter, Versioned {
                 throw new DataException(
                         "the record is empty or contains only spaces, which is not JSON; a tombstone must be null");
             }
-            Object read = value(decimals, parser, first);
+            Object read = JsonObjects.value(parser, first, at -> number(decimals, at));
             if (parser.nextToken() != null) {
                 throw new DataException("the record contains more than one JSON value");
             }
@@ -145,33 +142,8 @@ public final class ExactJsonConverter implements Converter, Versioned {
         }
     }
 
-    private static Object value(Decimals decimals, JsonParser json, JsonToken token) throws IOException {
-        return switch (token) {
-            case START_OBJECT -> object(decimals, json);
-            case START_ARRAY -> array(decimals, json);
-            case VALUE_STRING -> json.getText();
-            case VALUE_NUMBER_INT -> whole(decimals, json);
-            case VALUE_NUMBER_FLOAT -> decimal(decimals, json);
-            case VALUE_TRUE -> true;
-            case VALUE_FALSE -> false;
-            default -> null;
-        };
-    }
-
-    private static Map<String, Object> object(Decimals decimals, JsonParser json) throws IOException {
-        Map<String, Object> object = new LinkedHashMap<>();
-        for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
-            object.put(name, value(decimals, json, json.nextToken()));
-        }
-        return object;
-    }
-
-    private static List<Object> array(Decimals decimals, JsonParser json) throws IOException {
-        List<Object> array = new ArrayList<>();
-        for (JsonToken token = json.nextToken(); token != JsonToken.END_ARRAY; token = json.nextToken()) {
-            array.add(value(decimals, json, token));
-        }
-        return array;
+    private static Object number(Decimals decimals, JsonParser json) throws IOException {
+        return json.hasToken(JsonToken.VALUE_NUMBER_INT) ? whole(decimals, json) : decimal(decimals, json);
     }
 
     /** A long, as from Connect's own converter, if the number fits. */

@@ -16,6 +16,11 @@ public final class JsonObjects {
     private static final JsonFactory JSON = new JsonFactory();
     private static final ValueFormat FORMAT = new ValueFormat(true, false, UnavailableValue.NONE);
 
+    /** Reads the number at which a parser stands. */
+    interface NumberReader {
+        Object read(JsonParser json) throws IOException;
+    }
+
     private JsonObjects() {}
 
     /**
@@ -40,19 +45,17 @@ public final class JsonObjects {
         if (json.nextToken() != JsonToken.START_OBJECT) {
             throw new IOException("not a JSON object");
         }
-        Map<String, Object> object = members(json);
+        Map<String, Object> object = members(json, JsonObjects::exact);
         if (json.nextToken() != null) {
             throw new IOException("more data after the JSON object");
         }
         return object;
     }
 
-    private static Map<String, Object> members(JsonParser json) throws IOException {
+    private static Map<String, Object> members(JsonParser json, NumberReader numbers) throws IOException {
         Map<String, Object> members = new LinkedHashMap<>();
-        while (json.nextToken() == JsonToken.FIELD_NAME) {
-            String name = json.currentName();
-            json.nextToken();
-            members.put(name, value(json));
+        for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
+            members.put(name, value(json, json.nextToken(), numbers));
         }
         return members;
     }
@@ -63,7 +66,7 @@ public final class JsonObjects {
             if (json.nextToken() == null) {
                 throw new IOException("no JSON value");
             }
-            Object value = value(json);
+            Object value = value(json, json.currentToken(), JsonObjects::exact);
             if (json.nextToken() != null) {
                 throw new IOException("more data after the JSON value");
             }
@@ -71,13 +74,13 @@ public final class JsonObjects {
         }
     }
 
-    private static Object value(JsonParser json) throws IOException {
-        return switch (json.currentToken()) {
-            case START_OBJECT -> members(json);
-            case START_ARRAY -> elements(json);
+    /** Reads the value that begins with the parser's current token. */
+    static Object value(JsonParser json, JsonToken token, NumberReader numbers) throws IOException {
+        return switch (token) {
+            case START_OBJECT -> members(json, numbers);
+            case START_ARRAY -> elements(json, numbers);
             case VALUE_STRING -> json.getText();
-            case VALUE_NUMBER_INT -> json.getBigIntegerValue();
-            case VALUE_NUMBER_FLOAT -> json.getDecimalValue();
+            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> numbers.read(json);
             case VALUE_TRUE -> true;
             case VALUE_FALSE -> false;
             case VALUE_NULL -> null;
@@ -85,12 +88,16 @@ public final class JsonObjects {
         };
     }
 
-    private static List<Object> elements(JsonParser json) throws IOException {
+    private static List<Object> elements(JsonParser json, NumberReader numbers) throws IOException {
         List<Object> elements = new ArrayList<>();
-        while (json.nextToken() != JsonToken.END_ARRAY) {
-            elements.add(value(json));
+        for (JsonToken token = json.nextToken(); token != JsonToken.END_ARRAY; token = json.nextToken()) {
+            elements.add(value(json, token, numbers));
         }
         return elements;
+    }
+
+    private static Object exact(JsonParser json) throws IOException {
+        return json.hasToken(JsonToken.VALUE_NUMBER_INT) ? json.getBigIntegerValue() : json.getDecimalValue();
     }
 
     public static String text(Object value) {
