@@ -36,22 +36,15 @@ final class DocumentSerializer {
         if (value instanceof Struct || value instanceof Map) {
             ConnectJsonWriter.write(schema, value, format, line.json());
         } else if (value instanceof String text) {
-            line.append(complete(oneLine(text), format));
+            line.append(format.unavailable().requireNotIn(oneLine(text)));
         } else if (value instanceof byte[] bytes) {
-            line.append(complete(oneLine(bytes.clone()), format));
+            line.append(format.unavailable().requireNotIn(oneLine(bytes.clone())));
         } else if (value instanceof ByteBuffer buffer) {
-            line.append(complete(oneLine(ConnectValues.bytes(buffer)), format));
+            line.append(format.unavailable().requireNotIn(oneLine(ConnectValues.bytes(buffer))));
         } else {
             throw new RecordException("the value is of type " + value.getClass().getSimpleName()
                     + "; a document must be a JSON object: a struct, a map, or JSON text");
         }
-    }
-
-    private static byte[] complete(byte[] json, ValueFormat format) {
-        if (format.unavailable().isIn(json)) {
-            throw format.unavailable().fault("");
-        }
-        return json;
     }
 
     /** Encodes text as UTF-8 on one line. */

@@ -76,10 +76,10 @@ final class RequestBody {
     private byte[] value(SinkRecord record) {
         Object value = record.value();
         if (value instanceof String text) {
-            return values.complete(utf8(text));
+            return config.values().unavailable().requireNotIn(utf8(text));
         }
         if (ConnectValues.isBytes(value)) {
-            return values.complete(ConnectValues.bytes(value));
+            return config.values().unavailable().requireNotIn(ConnectValues.bytes(value));
         }
         String json = values.json(record.valueSchema(), value);
         return utf8(config.format() == BodyFormat.FORM ? FormFields.of(json) : json);

@@ -46,18 +46,6 @@ public final class ValueWriter {
         this.eventIds = eventIds;
     }
 
-    /**
-     * Checks text or bytes that are sent unchanged.
-     *
-     * @throws RecordException if they contain the placeholder for a value that the database did not send
-     */
-    public byte[] complete(byte[] text) {
-        if (format.unavailable().isIn(text)) {
-            throw format.unavailable().fault("");
-        }
-        return text;
-    }
-
     /** The value as JSON. */
     public String json(Schema schema, Object value) {
         return json(out -> write(schema, value, out));

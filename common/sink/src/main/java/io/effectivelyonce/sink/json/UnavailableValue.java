@@ -145,6 +145,18 @@ public final class UnavailableValue {
     }
 
     /**
+     * Returns text or bytes that are sent unchanged.
+     *
+     * @throws RecordException if they contain the placeholder
+     */
+    public byte[] requireNotIn(byte[] json) {
+        if (isIn(json)) {
+            throw fault("");
+        }
+        return json;
+    }
+
+    /**
      * The exception for a record with the placeholder.
      *
      * @param where the location in the document; empty if it isn't known
