@@ -19,26 +19,6 @@ import org.apache.kafka.connect.sink.SinkRecord;
 
 /** Creates the body of a request: the record's value, or the result of a template. */
 final class RequestBody {
-    /** The bytes and their content type. */
-    static final class Content {
-        private final byte[] bytes;
-        private final String type;
-
-        /** @param type for the header {@code Content-Type}; empty if there are no bytes */
-        Content(byte[] bytes, String type) {
-            this.bytes = bytes;
-            this.type = type;
-        }
-
-        byte[] bytes() {
-            return bytes;
-        }
-
-        String type() {
-            return type;
-        }
-    }
-
     private static final String JSON = "application/json";
     private static final String FORM = "application/x-www-form-urlencoded";
     private static final String TEXT = "text/plain; charset=utf-8";
@@ -55,17 +35,18 @@ final class RequestBody {
         this.values = values;
     }
 
-    Content of(SinkRecord record, Optional<String> key) {
+    byte[] of(SinkRecord record, Optional<String> key) {
         byte[] body = config.template()
                 .map(template -> utf8(template.render(record, values)))
                 .orElseGet(() -> value(record));
         if (!keyField.isEmpty()) {
             body = withKey(body, key.orElseThrow());
         }
-        return new Content(wrapped(body), type(record));
+        return wrapped(body);
     }
 
-    private String type(SinkRecord record) {
+    /** The value of the header {@code Content-Type}. */
+    String type(SinkRecord record) {
         return switch (config.format()) {
             case JSON -> JSON;
             case FORM -> FORM;

@@ -64,18 +64,18 @@ public final class RequestConverter implements RecordConverter<DeliveryRequest> 
         Optional<String> eventId = identity.eventId(record);
         Optional<String> key = identity.key(eventId);
         boolean empty = deletes || (method.equals(DELETE) && config.template().isEmpty());
-        RequestBody.Content content =
-                empty ? new RequestBody.Content(NO_BODY, "") : render(RequestOptions.BODY, () -> body.of(record, key));
+        byte[] content = empty ? NO_BODY : render(RequestOptions.BODY, () -> body.of(record, key));
+        String type = empty ? "" : body.type(record);
         DeliveryRequest request = new DeliveryRequest(
                 method,
                 render(RequestOptions.URL, () -> config.url().render(record, values)),
-                render(RequestOptions.HEADERS, () -> headers.of(record, content.type(), key)),
-                content.bytes(),
+                render(RequestOptions.HEADERS, () -> headers.of(record, type, key)),
+                content,
                 eventId.orElse(""),
                 key,
                 recordKey(record),
                 render(DeliveryOptions.RECONCILE_URL, () -> outcomeQuery(record)));
-        return new Converted<>(request, content.bytes().length + OVERHEAD);
+        return new Converted<>(request, content.length + OVERHEAD);
     }
 
     private void logFirstTombstone(SinkRecord record) {
