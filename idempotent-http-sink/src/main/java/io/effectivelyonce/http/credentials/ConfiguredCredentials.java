@@ -88,7 +88,7 @@ public final class ConfiguredCredentials {
             String prefix = config.webhookPrefix().get();
             String id = request.idempotencyKey().orElseThrow();
             headers.add(Map.entry(prefix + "timestamp", Long.toString(now)));
-            headers.add(Map.entry(prefix + "signature", signature().of(id, now, request.body())));
+            headers.add(Map.entry(prefix + "signature", signature(id, now, request.body())));
             headers.add(Map.entry(prefix + "id", id));
         }
         if (config.hmac().isPresent()) {
@@ -135,9 +135,9 @@ public final class ConfiguredCredentials {
         return secret;
     }
 
-    private WebhookSignature signature() throws NoCredentialsException {
+    private String signature(String id, long seconds, byte[] body) throws NoCredentialsException {
         try {
-            return WebhookSignature.of(secret(CredentialOptions.WEBHOOK_SECRETS));
+            return Hmac.ofWebhook(secret(CredentialOptions.WEBHOOK_SECRETS), id, seconds, body);
         } catch (IllegalArgumentException e) {
             throw new NoCredentialsException(CredentialOptions.WEBHOOK_SECRETS + " " + e.getMessage());
         }

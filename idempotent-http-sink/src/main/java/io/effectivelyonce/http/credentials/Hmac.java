@@ -1,11 +1,13 @@
 package io.effectivelyonce.http.credentials;
 
 import io.effectivelyonce.http.auth.HmacConfig;
+import io.effectivelyonce.http.auth.WebhookSecrets;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.stream.Collectors;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -22,7 +24,21 @@ final class Hmac {
         return Map.entry(config.header(), config.prefix() + text);
     }
 
-    static byte[] of(SecretKeySpec secret, byte[]... parts) {
+    /**
+     * The signatures of Standard Webhooks 1.0, version {@code v1}: HMAC-SHA256 over id, time and body.
+     *
+     * @param secrets separated by commas; there is a signature for each, so a receiver needs only one of them
+     * @throws IllegalArgumentException if one isn't base64; the message doesn't repeat it
+     */
+    static String ofWebhook(String secrets, String id, long seconds, byte[] body) {
+        byte[] before = (id + "." + seconds + ".").getBytes(StandardCharsets.UTF_8);
+        return WebhookSecrets.parse(secrets).stream()
+                .map(secret -> of(new SecretKeySpec(secret, "HmacSHA256"), before, body))
+                .map(signature -> "v1," + Base64.getEncoder().encodeToString(signature))
+                .collect(Collectors.joining(" "));
+    }
+
+    private static byte[] of(SecretKeySpec secret, byte[]... parts) {
         try {
             Mac mac = Mac.getInstance(secret.getAlgorithm());
             mac.init(secret);

@@ -20,30 +20,31 @@ class WebhookSignatureTest {
     @Test
     void eachSecretGivesThePublishedSignature() {
         assertThat(BODY).hasSize(61);
-        assertThat(WebhookSignature.of(NEW).of(ID, TIME, BODY)).isEqualTo(BY_NEW);
-        assertThat(WebhookSignature.of(OLD).of(ID, TIME, BODY)).isEqualTo(BY_OLD);
-        assertThat(WebhookSignature.of(NEW.substring("whsec_".length())).of(ID, TIME, BODY))
+        assertThat(Hmac.ofWebhook(NEW, ID, TIME, BODY)).isEqualTo(BY_NEW);
+        assertThat(Hmac.ofWebhook(OLD, ID, TIME, BODY)).isEqualTo(BY_OLD);
+        assertThat(Hmac.ofWebhook(NEW.substring("whsec_".length()), ID, TIME, BODY))
                 .isEqualTo(BY_NEW);
     }
 
     @Test
     void whileASecretIsReplacedThereIsASignatureForBoth() {
-        assertThat(WebhookSignature.of(NEW + ", " + OLD).of(ID, TIME, BODY)).isEqualTo(BY_NEW + " " + BY_OLD);
+        assertThat(Hmac.ofWebhook(NEW + ", " + OLD, ID, TIME, BODY)).isEqualTo(BY_NEW + " " + BY_OLD);
     }
 
     @Test
     void anotherTimeAndAnotherBodyGiveAnotherSignature() {
-        assertThat(WebhookSignature.of(NEW).of(ID, TIME + 60, BODY))
+        assertThat(Hmac.ofWebhook(NEW, ID, TIME + 60, BODY))
                 .isEqualTo("v1,Tapjpeqo4Gt225GNkRH9ebuIIoordqiVdG9US1N+hTs=");
-        assertThat(WebhookSignature.of(NEW).of(ID, TIME, new byte[0]))
+        assertThat(Hmac.ofWebhook(NEW, ID, TIME, new byte[0]))
                 .isEqualTo("v1,7UDlG2yCXMFP3J3Cl0fpYRGzV/kk+H/uo/rxgjrCrfc=");
     }
 
     @Test
     void aSecretThatIsNotBase64IsRefusedAndNotShown() {
-        assertThatThrownBy(() -> WebhookSignature.of("whsec_not base64"))
+        assertThatThrownBy(() -> Hmac.ofWebhook("whsec_not base64", ID, TIME, BODY))
                 .hasMessageContaining("not valid base64")
                 .hasMessageNotContaining("not base64");
-        assertThatThrownBy(() -> WebhookSignature.of(NEW + ",")).hasMessageContaining("empty secret");
+        assertThatThrownBy(() -> Hmac.ofWebhook(NEW + ",", ID, TIME, BODY))
+                .hasMessageContaining("empty secret");
     }
 }
