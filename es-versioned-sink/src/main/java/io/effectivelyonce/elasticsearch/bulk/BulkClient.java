@@ -113,21 +113,6 @@ final class BulkClient {
         return reply(transport.postTo(node, path, RequestBody.plain(List.of(BulkProbe.body(index)))), 1, 0);
     }
 
-    /** Whether an operation with the same routing as a document may go to a different shard. */
-    boolean spreadsRouting(String index) {
-        return indices.spreadsRouting(index);
-    }
-
-    /** Whether documents are only created, so that none can be written again. */
-    boolean writesOnce() {
-        return indices.writesOnce();
-    }
-
-    /** Whether an index acknowledges writes before its translog is on disk. */
-    boolean syncsLogLater(String index) {
-        return indices.syncsLogLater(index);
-    }
-
     private BulkReply reply(NodeResponse response, int operations, int bytes) {
         if (response instanceof Response answered) {
             return reply(answered, operations);

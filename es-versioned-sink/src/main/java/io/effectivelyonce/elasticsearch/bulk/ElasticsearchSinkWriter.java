@@ -75,7 +75,7 @@ public final class ElasticsearchSinkWriter extends QueuedSinkWriter<BulkOperatio
                         config.name() + "-bulks-" + number,
                         new BulkWorker(
                                 client,
-                                new ShardSync(client, shards, queue),
+                                new ShardSync(indices, shards, queue),
                                 resultHandler,
                                 queue,
                                 metrics,

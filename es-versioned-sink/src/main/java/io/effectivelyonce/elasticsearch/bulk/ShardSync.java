@@ -2,6 +2,7 @@ package io.effectivelyonce.elasticsearch.bulk;
 
 import io.effectivelyonce.elasticsearch.bulk.SyncResult.Synced;
 import io.effectivelyonce.elasticsearch.bulk.SyncResult.Unavailable;
+import io.effectivelyonce.elasticsearch.index.IndexRegistry;
 import io.effectivelyonce.elasticsearch.queue.OperationQueue;
 import io.effectivelyonce.elasticsearch.queue.QueuedOperation;
 import java.util.ArrayList;
@@ -30,15 +31,15 @@ import java.util.Set;
  * server refuses these requests.
  */
 final class ShardSync {
-    private final BulkClient client;
+    private final IndexRegistry indices;
     private final ShardClient shards;
     private final GlobalCheckpoints checkpoints;
 
     /** The primary terms that were known before the last request was sent. */
     private final Map<Shard, Long> primaryTerms = new HashMap<>();
 
-    ShardSync(BulkClient client, ShardClient shards, OperationQueue queue) {
-        this.client = client;
+    ShardSync(IndexRegistry indices, ShardClient shards, OperationQueue queue) {
+        this.indices = indices;
         this.shards = shards;
         this.checkpoints = new GlobalCheckpoints(shards, queue);
     }
@@ -53,9 +54,9 @@ final class ShardSync {
         Map<Shard, List<QueuedOperation>> byShard = new LinkedHashMap<>();
         results.unsynced().forEach((queued, conflict) -> {
             String index = queued.operation().key().index();
-            if ((queued.isUnacknowledged() && !client.writesOnce())
+            if ((queued.isUnacknowledged() && !indices.writesOnce())
                     || conflict.shard().number().isEmpty()
-                    || client.spreadsRouting(index)) {
+                    || indices.spreadsRouting(index)) {
                 overwrite(List.of(queued), toRepeat);
             } else {
                 byShard.computeIfAbsent(conflict.shard(), absent -> new ArrayList<>())
@@ -64,7 +65,7 @@ final class ShardSync {
         });
         Map<Shard, Long> replicated = new LinkedHashMap<>();
         sync(byShard, results, toRepeat).forEach((shard, synced) -> {
-            if (synced.copies() == 1 || client.syncsLogLater(shard.index())) {
+            if (synced.copies() == 1 || indices.syncsLogLater(shard.index())) {
                 results.synced(byShard.get(shard));
             } else {
                 replicated.put(shard, synced.sequenceNumber());
@@ -73,7 +74,7 @@ final class ShardSync {
         if (!replicated.isEmpty()) {
             Set<Shard> behind = checkpoints.await(replicated);
             for (Shard shard : behind) {
-                if (client.writesOnce() && shards.hasStatistics(shard.index())) {
+                if (indices.writesOnce() && shards.hasStatistics(shard.index())) {
                     results.syncFailed(byShard.get(shard), "the replicas of index " + shard.index() + " are behind");
                 } else {
                     overwrite(byShard.get(shard), toRepeat);
