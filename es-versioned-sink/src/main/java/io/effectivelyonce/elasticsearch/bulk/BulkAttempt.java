@@ -140,29 +140,9 @@ final class BulkAttempt {
             if (sent.size() < part.size()) {
                 parts.addFirst(part.subList(sent.size(), part.size()));
             }
-            reply = client.send(sent);
-            end(work, reply);
+            reply = client.send(sent, work);
         }
         handleReply(sent, reply, repeated);
-    }
-
-    private static void end(InFlightLimit.Work work, BulkReply reply) {
-        if (reply instanceof BulkReply.Accepted accepted) {
-            if (accepted.isOverloaded()) {
-                work.refused();
-            } else {
-                work.succeeded();
-            }
-        } else if (reply instanceof BulkReply.Unavailable unavailable) {
-            switch (unavailable.load()) {
-                case TIMED_OUT -> work.timedOut();
-                case CUT -> work.cut();
-                case TOO_BUSY -> work.refused();
-                case UNKNOWN -> work.close();
-            }
-        } else if (reply instanceof BulkReply.Failed failed && failed.cause() == Cause.CONNECTION_LOST) {
-            work.cut();
-        }
     }
 
     /** Leaves out the operations whose index can't be written to at the moment. */

@@ -1,7 +1,6 @@
 package io.effectivelyonce.elasticsearch.bulk;
 
 import io.effectivelyonce.elasticsearch.bulk.BulkReply.Cause;
-import io.effectivelyonce.elasticsearch.bulk.BulkReply.Load;
 import io.effectivelyonce.elasticsearch.bulk.BulkResponse.Item;
 import io.effectivelyonce.elasticsearch.client.HttpTransport;
 import io.effectivelyonce.elasticsearch.client.NodeResponse;
@@ -14,6 +13,7 @@ import io.effectivelyonce.elasticsearch.queue.QueuedOperation;
 import io.effectivelyonce.httpcommon.HttpResult.Failure;
 import io.effectivelyonce.httpcommon.RequestBody;
 import io.effectivelyonce.sink.PartitionAssignment;
+import io.effectivelyonce.sink.limit.InFlightLimit;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -72,8 +72,8 @@ final class BulkClient {
         indices.recheck(index);
     }
 
-    /** Sends operations whose indices are ready. */
-    BulkReply send(List<QueuedOperation> operations) throws InterruptedException {
+    /** Sends operations whose indices are ready, and tells the limit what the response shows of the server's load. */
+    BulkReply send(List<QueuedOperation> operations, InFlightLimit.Work work) throws InterruptedException {
         DocumentAdapter.Request adapter = documents.newRequest();
         List<byte[]> lines = BulkRequest.body(operations.stream()
                 .map(queued -> adapter.adapt(queued.toSend(), queued.record().record()))
@@ -88,13 +88,13 @@ final class BulkClient {
             if (!assignments.stream().allMatch(PartitionAssignment::isActive)) {
                 return new BulkReply.NotSent("a partition was revoked just before its operations were sent");
             }
-            return send(body, operations.size());
+            return send(body, operations.size(), work);
         } finally {
             inFlight.end(request);
         }
     }
 
-    private BulkReply send(RequestBody body, int operations) throws InterruptedException {
+    private BulkReply send(RequestBody body, int operations, InFlightLimit.Work work) throws InterruptedException {
         long start = System.nanoTime();
         metrics.sending(body.length());
         NodeResponse response = transport.post(path, body);
@@ -105,7 +105,32 @@ final class BulkClient {
             String status = response instanceof Response answered ? Integer.toString(answered.status()) : "none";
             metrics.retried(Map.of(status, operations));
         }
+        end(work, response, reply);
         return reply;
+    }
+
+    /** A lost connection or the answer of a proxy may be that proxy's time-out. */
+    private static void end(InFlightLimit.Work work, NodeResponse response, BulkReply reply) {
+        if (reply instanceof BulkReply.Accepted accepted) {
+            if (accepted.isOverloaded()) {
+                work.refused();
+            } else {
+                work.succeeded();
+            }
+        } else if (response instanceof Response answered) {
+            switch (answered.status()) {
+                case 408, 504 -> work.timedOut();
+                case 429 -> work.refused();
+                case 502, 503 -> work.cut();
+                default -> work.close();
+            }
+        } else if (response instanceof NodeResponse.NoResponse none) {
+            switch (none.failure()) {
+                case TOO_LATE -> work.timedOut();
+                case CUT -> work.cut();
+                case NOT_CONNECTED, UNTRUSTED -> work.close();
+            }
+        }
     }
 
     /** Sends a {@link BulkProbe} to the node where a request failed. Another node's response would say nothing about this one. */
@@ -123,15 +148,7 @@ final class BulkClient {
         }
         return none.failure() == Failure.CUT && bytes >= LARGE_BODY
                 ? new BulkReply.Failed(Cause.CONNECTION_LOST, none.node(), none.message())
-                : new BulkReply.Unavailable(none.message(), load(none.failure()));
-    }
-
-    private static Load load(Failure failure) {
-        return switch (failure) {
-            case TOO_LATE -> Load.TIMED_OUT;
-            case CUT -> Load.CUT;
-            case NOT_CONNECTED, UNTRUSTED -> Load.UNKNOWN;
-        };
+                : new BulkReply.Unavailable(none.message());
     }
 
     private BulkReply reply(Response response, int operations) {
@@ -141,9 +158,7 @@ final class BulkClient {
         }
         String reason = response.node() + ": " + response;
         return switch (status) {
-            case 408, 504 -> new BulkReply.Unavailable(reason, Load.TIMED_OUT);
-            case 429 -> new BulkReply.Unavailable(reason, Load.TOO_BUSY);
-            case 502, 503 -> new BulkReply.Unavailable(reason, Load.CUT);
+            case 408, 429, 502, 503, 504 -> new BulkReply.Unavailable(reason);
             case 400 -> new BulkReply.Failed(Cause.REFUSED, response.node(), reason);
             case 413 -> new BulkReply.Failed(Cause.TOO_LARGE, response.node(), reason);
             case 401 ->
@@ -171,7 +186,6 @@ final class BulkClient {
         } catch (IOException e) {
             // incomplete, or not a bulk response: whether the operations were applied is unknown
         }
-        return new BulkReply.Unavailable(
-                response.node() + ": status 200, but the answer doesn't match the request", Load.UNKNOWN);
+        return new BulkReply.Unavailable(response.node() + ": status 200, but the answer doesn't match the request");
     }
 }

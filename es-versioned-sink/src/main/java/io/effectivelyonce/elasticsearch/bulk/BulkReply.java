@@ -29,12 +29,8 @@ sealed interface BulkReply {
      */
     record Failed(Cause cause, URI node, String reason) implements BulkReply {}
 
-    /**
-     * The server can't process requests at the moment: retry later.
-     *
-     * @param load what this says about the server's load
-     */
-    record Unavailable(String reason, Load load) implements BulkReply {}
+    /** The server can't process requests at the moment: retry later. */
+    record Unavailable(String reason) implements BulkReply {}
 
     /** Nothing was sent because a partition has been revoked. */
     record NotSent(String reason) implements BulkReply {}
@@ -48,15 +44,6 @@ sealed interface BulkReply {
         Misconfigured(String message) {
             this(message, Duration.ZERO);
         }
-    }
-
-    /** Signs that the server has too much work. */
-    enum Load {
-        TIMED_OUT,
-        /** The connection was lost or a proxy has answered, which may be its time-out. */
-        CUT,
-        TOO_BUSY,
-        UNKNOWN
     }
 
     /** Failures that a single operation may cause. */
