@@ -10,9 +10,6 @@ import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkConfig;
 import io.effectivelyonce.elasticsearch.config.IndexNames;
 import io.effectivelyonce.elasticsearch.index.IndexValidator;
 import io.effectivelyonce.httpcommon.HttpResult.Failure;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -123,14 +120,6 @@ final class ClusterValidator {
     /** The root path of a node returns its version number, unless the user isn't allowed to read it. */
     private static boolean isOtherServer(NodeResponse.Response response) {
         return response.status() == 404
-                || (response.status() == 200 && !text(response).contains("\"number\""));
-    }
-
-    private static String text(NodeResponse.Response response) {
-        try (InputStream body = response.body()) {
-            return new String(body.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException("the response is in memory", e);
-        }
+                || (response.status() == 200 && !new String(response.body(), StandardCharsets.UTF_8).contains("\"number\""));
     }
 }

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -54,7 +53,7 @@ final class BulkResponse {
      *
      * @throws IOException if this isn't a bulk response
      */
-    static List<Item> items(InputStream body) throws IOException {
+    static List<Item> items(byte[] body) throws IOException {
         try (JsonParser json = JSON.createParser(body)) {
             boolean allSucceeded = false;
             require(json.nextToken() == JsonToken.START_OBJECT);

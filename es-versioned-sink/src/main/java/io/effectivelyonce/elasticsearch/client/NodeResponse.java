@@ -2,9 +2,7 @@ package io.effectivelyonce.elasticsearch.client;
 
 import io.effectivelyonce.httpcommon.HttpResult.Failure;
 import io.effectivelyonce.sink.json.JsonObjects;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
 import java.util.Map;
 
@@ -38,8 +36,9 @@ public sealed interface NodeResponse {
             return status;
         }
 
-        public InputStream body() {
-            return new ByteArrayInputStream(body);
+        /** The body; not copied, so don't change it. */
+        public byte[] body() {
+            return body;
         }
 
         /** The body as maps, lists and plain values; empty if it isn't a JSON object. */

@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.effectivelyonce.elasticsearch.bulk.BulkResponse.Item;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +20,7 @@ class BulkResponseTest {
                  {"index":{"_index":"i","_id":"3","error":{"root_cause":[{"type":"x","reason":"y"}],
                    "type":"document_parsing_exception","reason":"quotes 'secret'","caused_by":{"type":"z"}},"status":400}}
                 ]}""";
-        assertThat(BulkResponse.items(stream(full)))
+        assertThat(BulkResponse.items(bytes(full)))
                 .containsExactly(
                         Item.SUCCESS,
                         new Item(404, "", ""),
@@ -49,20 +47,20 @@ class BulkResponseTest {
                 "{\"items\":[{\"index\":{\"status\":200}},"
             })
     void otherResponsesAreNotParsedAsABulkResponse(String body) {
-        assertThatThrownBy(() -> BulkResponse.items(stream(body))).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> BulkResponse.items(bytes(body))).isInstanceOf(IOException.class);
     }
 
     @Test
     void anErrorMayQuoteADocumentOfAnySize() throws IOException {
         String quote = "x".repeat(21_000_000);
         assertThat(BulkResponse.items(
-                        stream("{\"items\":[{\"index\":{\"status\":400,\"error\":{\"type\":\"t\",\"reason\":\"" + quote
+                        bytes("{\"items\":[{\"index\":{\"status\":400,\"error\":{\"type\":\"t\",\"reason\":\"" + quote
                                 + "\"}}}]}")))
                 .singleElement()
                 .satisfies(item -> assertThat(item.reason()).hasSameSizeAs(quote));
     }
 
-    private static InputStream stream(String text) {
-        return new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
     }
 }
