@@ -1,11 +1,13 @@
 package io.effectivelyonce.httpcommon;
 
+import java.io.IOException;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.HexFormat;
+import java.util.List;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
@@ -57,10 +59,10 @@ final class FingerprintTrustManager extends X509ExtendedTrustManager {
             for (X509Certificate certificate : chain) {
                 byte[] seen = MessageDigest.getInstance("SHA-256").digest(certificate.getEncoded());
                 if (MessageDigest.isEqual(sha256, seen)) {
-                    return TlsContext.trusting(certificate);
+                    return TlsContext.trusting(KeyStoreLoader.storeOf(List.of(certificate)));
                 }
             }
-        } catch (GeneralSecurityException e) {
+        } catch (IOException | GeneralSecurityException e) {
             throw new CertificateException("the certificate with the fingerprint can't be an authority", e);
         }
         throw new CertificateException("none of the certificates that the server sends has the fingerprint in " + option

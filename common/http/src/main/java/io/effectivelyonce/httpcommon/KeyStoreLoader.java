@@ -87,14 +87,18 @@ final class KeyStoreLoader {
             if (certificates.isEmpty()) {
                 throw settings.invalid(setting, "contains no block 'BEGIN CERTIFICATE'");
             }
-            KeyStore store = empty();
-            for (int i = 0; i < certificates.size(); i++) {
-                store.setCertificateEntry("trusted-" + i, certificates.get(i));
-            }
-            return store;
+            return storeOf(certificates);
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
             throw settings.invalid(setting, "contains something that is not a certificate in PEM format");
         }
+    }
+
+    static KeyStore storeOf(List<Certificate> trusted) throws IOException, GeneralSecurityException {
+        KeyStore store = empty();
+        for (int i = 0; i < trusted.size(); i++) {
+            store.setCertificateEntry("trusted-" + i, trusted.get(i));
+        }
+        return store;
     }
 
     private Keys key(HttpSetting setting, String key, String chain, String password) {

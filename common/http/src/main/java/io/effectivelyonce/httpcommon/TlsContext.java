@@ -1,9 +1,7 @@
 package io.effectivelyonce.httpcommon;
 
-import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
-import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.KeyManager;
@@ -48,18 +46,7 @@ record TlsContext(SSLContext context, SSLParameters parameters) {
         }
     }
 
-    static X509ExtendedTrustManager trusting(X509Certificate authority) throws GeneralSecurityException {
-        KeyStore store = KeyStore.getInstance("PKCS12");
-        try {
-            store.load(null, null);
-        } catch (IOException e) {
-            throw new GeneralSecurityException(e);
-        }
-        store.setCertificateEntry("authority", authority);
-        return trusting(store);
-    }
-
-    private static X509ExtendedTrustManager trusting(KeyStore store) throws GeneralSecurityException {
+    static X509ExtendedTrustManager trusting(KeyStore store) throws GeneralSecurityException {
         TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         factory.init(store);
         for (TrustManager manager : factory.getTrustManagers()) {
