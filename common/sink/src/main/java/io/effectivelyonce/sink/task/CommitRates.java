@@ -6,7 +6,6 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.LongSupplier;
 import org.apache.kafka.common.TopicPartition;
 
 /** How fast the committed offset of each partition rises, over about the last minute. */
@@ -15,12 +14,7 @@ final class CommitRates {
 
     private record Sample(long offset, long nanos) {}
 
-    private final LongSupplier clock;
     private final Map<TopicPartition, Deque<Sample>> samples = new HashMap<>();
-
-    CommitRates(LongSupplier nanos) {
-        this.clock = nanos;
-    }
 
     /** Gives the first commit something to compare with. */
     void delivered(TopicPartition partition, long offset) {
@@ -35,7 +29,7 @@ final class CommitRates {
 
     /** Offsets a second; 0 if the partition has neither moved nor pending records. */
     double committed(TopicPartition partition, long offset, boolean pending) {
-        Sample now = new Sample(offset, clock.getAsLong());
+        Sample now = new Sample(offset, System.nanoTime());
         Deque<Sample> earlier = samples.computeIfAbsent(partition, absent -> new ArrayDeque<>());
         if (!earlier.isEmpty()
                 && (offset < earlier.getLast().offset()

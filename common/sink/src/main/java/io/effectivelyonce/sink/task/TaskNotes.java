@@ -18,7 +18,7 @@ final class TaskNotes {
     private final OutcomeMetrics outcomes;
     private final WaitingMetrics waiting;
     private final LostRecords lost;
-    private final CommitRates rates = new CommitRates(System::nanoTime);
+    private final CommitRates rates = new CommitRates();
     private final Instant started = Instant.now();
 
     TaskNotes(OutcomeMetrics outcomes, WaitingMetrics waiting, LostRecords lost) {
