@@ -15,8 +15,10 @@ public interface Statements {
      */
     void run(List<StatementRun> inEventOrder, BatchOrder order, boolean alone) throws DatabaseException;
 
-    /** Encodes the row that an execution inserts, if that saves {@link #run} time. Any thread may call it. */
-    default void preEncode(StatementRun run) {}
+    /** Encodes the row that an execution inserts, if that saves {@link #run} time, and returns the bytes that this takes. Any thread may call it. */
+    default int preEncode(StatementRun run) {
+        return 0;
+    }
 
     /** What keeps events from being written together; empty if nothing is known to. */
     default Optional<SharedState> sharedState() {

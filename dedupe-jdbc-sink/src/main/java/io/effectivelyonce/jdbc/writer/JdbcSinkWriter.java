@@ -9,6 +9,7 @@ import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.dialect.SessionSource;
 import io.effectivelyonce.jdbc.offsets.JdbcOffsetStore;
 import io.effectivelyonce.jdbc.statement.ExplanationLog;
+import io.effectivelyonce.jdbc.statement.StatementRun;
 import io.effectivelyonce.jdbc.statement.Statements;
 import io.effectivelyonce.sink.ErrorTolerance;
 import io.effectivelyonce.sink.Limits;
@@ -39,7 +40,7 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
     /** Leaves room for the poll that reaches the limit, within the 64 MB that a task may hold. */
     private static final long BYTES_HELD = 56L << 20;
 
-    /** The bytes of the largest record whose rows are encoded in advance. The limit of bytes doesn't count those rows. */
+    /** Only records up to this size get rows encoded in advance, and only until those take a quarter of it: BYTES_HELD doesn't count them. */
     private static final int SMALL = 4096;
 
     private final JdbcSinkConfig config;
@@ -143,9 +144,12 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
     private void add(BatchQueue queue, List<PendingRecord<JdbcEvent>> records) {
         Statements current = statements.get(queue);
         if (current != null && queue.hasBacklog()) {
-            records.stream()
-                    .filter(record -> record.bytes() <= SMALL)
-                    .forEach(record -> record.event().runs().forEach(current::preEncode));
+            for (PendingRecord<JdbcEvent> record : records) {
+                int room = record.bytes() <= SMALL ? SMALL / 4 : 0;
+                for (StatementRun run : record.event().runs()) {
+                    room -= room > 0 ? current.preEncode(run) : 0;
+                }
+            }
         }
         queue.add(records);
     }

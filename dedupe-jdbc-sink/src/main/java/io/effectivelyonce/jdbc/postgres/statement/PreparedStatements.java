@@ -14,6 +14,7 @@ import io.effectivelyonce.jdbc.sql.TableStatement;
 import io.effectivelyonce.jdbc.statement.StatementExplanation;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import io.effectivelyonce.jdbc.statement.Statements;
+import java.nio.ByteBuffer;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -122,16 +123,16 @@ public final class PreparedStatements implements Statements {
     }
 
     @Override
-    public void preEncode(StatementRun run) {
+    public int preEncode(StatementRun run) {
         StatementExecutor executor = executor(run.statement());
         try {
-            executor.plan()
-                    .copy()
-                    .flatMap(TextCopy::binary)
-                    .flatMap(copy -> copy.encode(executor.encoder().of(run.arguments())))
-                    .ifPresent(row -> run.preEncoded().set(new StatementRun.PreEncodedRow(executor.encoder(), row)));
+            Optional<ByteBuffer> row = executor.plan().copy().flatMap(TextCopy::binary)
+                    .flatMap(copy -> copy.encode(executor.encoder().of(run.arguments())));
+            row.ifPresent(bytes -> run.preEncoded().set(new StatementRun.PreEncodedRow(executor.encoder(), bytes)));
+            return row.map(ByteBuffer::capacity).orElse(0);
         } catch (RuntimeException invalid) {
             // a duplicate needs no row, and for a new event the writer finds the error again
+            return 0;
         }
     }
 
