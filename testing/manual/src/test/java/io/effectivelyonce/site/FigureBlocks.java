@@ -6,7 +6,6 @@ import java.math.MathContext;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -21,30 +20,27 @@ final class FigureBlocks {
     private static final Pattern FIGURE = Pattern.compile("\\{([a-z-]+)(/[^}]+)}");
 
     private final Map<String, String> templates;
-    private final Function<String, Optional<JsonNode>> reports;
+    private final Function<String, JsonNode> reports;
 
-    FigureBlocks(String template, Function<String, Optional<JsonNode>> reports) {
+    FigureBlocks(String template, Function<String, JsonNode> reports) {
         this.templates = BLOCK.matcher(template)
                 .results()
                 .collect(Collectors.toMap(block -> block.group(1), block -> block.group()));
         this.reports = reports;
     }
 
-    /** The page with each of its blocks written from the reports. A block stays as it is if one of its reports isn't recorded. */
+    /** The page with each of its blocks written from the reports. */
     String renew(String page) {
         return BLOCK.matcher(page).replaceAll(block -> {
             String template =
                     Objects.requireNonNull(templates.get(block.group(1)), "The template lacks " + block.group(1));
-            boolean recorded = FIGURE.matcher(template)
-                    .results()
-                    .allMatch(figure -> reports.apply(figure.group(1)).isPresent());
-            return Matcher.quoteReplacement(recorded ? filled(template) : block.group());
+            return Matcher.quoteReplacement(filled(template));
         });
     }
 
     private String filled(String template) {
         return FIGURE.matcher(template).replaceAll(figure -> {
-            JsonNode value = reports.apply(figure.group(1)).orElseThrow().at(figure.group(2));
+            JsonNode value = reports.apply(figure.group(1)).at(figure.group(2));
             if (!value.isValueNode()) {
                 throw new IllegalArgumentException("The recorded run has no " + figure.group());
             }

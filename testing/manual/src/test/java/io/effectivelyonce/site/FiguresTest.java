@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import org.commonmark.ext.gfm.tables.TableBlock;
 import org.commonmark.node.Image;
@@ -54,10 +53,10 @@ class FiguresTest {
                 .hasContent(content);
     }
 
-    private static Optional<JsonNode> report(String name) {
+    private static JsonNode report(String name) {
         Path file = DOCS.resolve("operating/figures/" + name + ".json");
         try {
-            return Files.exists(file) ? Optional.of(new ObjectMapper().readTree(file.toFile())) : Optional.empty();
+            return new ObjectMapper().readTree(file.toFile());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
