@@ -54,8 +54,8 @@ class KafkasConvertersTest {
 
     private static URL[] jars(String worker) throws IOException {
         List<URL> jars = new ArrayList<>();
-        try (Stream<Path> files =
-                Files.list(Path.of(System.getProperty("project.root"), "testing/local-stack/parts", worker, "target/lib"))) {
+        try (Stream<Path> files = Files.list(
+                Path.of(System.getProperty("project.root"), "testing/local-stack/parts", worker, "target/lib"))) {
             for (Path jar : files.toList()) {
                 jars.add(jar.toUri().toURL());
             }

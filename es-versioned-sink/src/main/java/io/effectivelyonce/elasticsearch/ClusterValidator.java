@@ -120,6 +120,7 @@ final class ClusterValidator {
     /** The root path of a node returns its version number, unless the user isn't allowed to read it. */
     private static boolean isOtherServer(NodeResponse.Response response) {
         return response.status() == 404
-                || (response.status() == 200 && !new String(response.body(), StandardCharsets.UTF_8).contains("\"number\""));
+                || (response.status() == 200
+                        && !new String(response.body(), StandardCharsets.UTF_8).contains("\"number\""));
     }
 }

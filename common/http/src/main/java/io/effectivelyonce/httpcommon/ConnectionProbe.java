@@ -121,9 +121,10 @@ public final class ConnectionProbe {
             }
             return Optional.empty();
         } catch (SocketTimeoutException e) {
-            return Optional.of(new Problem(
-                    option,
-                    "leads to a server that doesn't answer the TLS handshake in time; check that it uses TLS on this port"));
+            return Optional.of(
+                    new Problem(
+                            option,
+                            "leads to a server that doesn't answer the TLS handshake in time; check that it uses TLS on this port"));
         } catch (SSLException e) {
             return Optional.of(
                     HttpSender.isCausedBy(CertificateException.class, e)

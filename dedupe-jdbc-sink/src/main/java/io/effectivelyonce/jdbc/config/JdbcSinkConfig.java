@@ -145,9 +145,7 @@ public record JdbcSinkConfig(
     private static Optional<RetentionConfig> retention(AbstractConfig options) {
         boolean daily = options.getString(RetentionOptions.LAYOUT).equalsIgnoreCase("daily");
         long keep = options.getLong(RetentionOptions.KEEP);
-        return !daily && keep < 0
-                ? Optional.empty()
-                : Optional.of(new RetentionConfig(daily, RetryConfig.limit(keep)));
+        return !daily && keep < 0 ? Optional.empty() : Optional.of(new RetentionConfig(daily, RetryConfig.limit(keep)));
     }
 
     private static Optional<OffsetsConfig> offsets(AbstractConfig options, String consumer) {

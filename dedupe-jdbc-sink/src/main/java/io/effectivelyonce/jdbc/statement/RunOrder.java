@@ -27,6 +27,8 @@ public final class RunOrder {
     /** Cuts the executions wherever the statement changes. */
     public static List<List<StatementRun>> adjacent(List<StatementRun> runs) {
         return DistinctKeyBatches.inOrder(
-                runs, (one, next) -> one.statement().position() == next.statement().position(), run -> null);
+                runs,
+                (one, next) -> one.statement().position() == next.statement().position(),
+                run -> null);
     }
 }

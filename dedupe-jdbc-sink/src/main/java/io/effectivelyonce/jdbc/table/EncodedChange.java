@@ -41,7 +41,11 @@ public record EncodedChange(
     }
 
     private static EncodedChange of(
-            int index, RowChange change, List<ColumnValue> others, TableDefinition definition, NamedValueEncoder encoder) {
+            int index,
+            RowChange change,
+            List<ColumnValue> others,
+            TableDefinition definition,
+            NamedValueEncoder encoder) {
         List<String> names = new ArrayList<>(others.size());
         List<String> textValues = new ArrayList<>(others.size());
         List<String> kept = new ArrayList<>(0);

@@ -44,7 +44,6 @@ class WebhookSignatureTest {
         assertThatThrownBy(() -> Hmac.ofWebhook("whsec_not base64", ID, TIME, BODY))
                 .hasMessageContaining("not valid base64")
                 .hasMessageNotContaining("not base64");
-        assertThatThrownBy(() -> Hmac.ofWebhook(NEW + ",", ID, TIME, BODY))
-                .hasMessageContaining("empty secret");
+        assertThatThrownBy(() -> Hmac.ofWebhook(NEW + ",", ID, TIME, BODY)).hasMessageContaining("empty secret");
     }
 }

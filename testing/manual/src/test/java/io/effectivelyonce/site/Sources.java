@@ -21,7 +21,14 @@ final class Sources {
 
     private static final List<String> MODULES = Stream.concat(
                     ShippedModules.all().stream(),
-                    Stream.of("local-stack", "local-stack/tests", "benchmarks", "command", "compatibility", "end-to-end", "manual")
+                    Stream.of(
+                                    "local-stack",
+                                    "local-stack/tests",
+                                    "benchmarks",
+                                    "command",
+                                    "compatibility",
+                                    "end-to-end",
+                                    "manual")
                             .map(module -> "testing/" + module))
             .toList();
 

@@ -95,7 +95,9 @@ final class ClaimRows {
     }
 
     private List<String> fromIds(Collection<EventId> ids) {
-        return packets.split(ids.stream().map(ClaimRows::literal).toList(), IDS_AT_ONCE, id -> id.length() + 1L).stream()
+        return packets
+                .split(ids.stream().map(ClaimRows::literal).toList(), IDS_AT_ONCE, id -> id.length() + 1L)
+                .stream()
                 .map(part -> from() + " AND event_id IN (" + String.join(",", part) + ")")
                 .toList();
     }

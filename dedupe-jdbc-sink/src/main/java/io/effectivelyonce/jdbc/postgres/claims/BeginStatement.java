@@ -202,7 +202,8 @@ public final class BeginStatement implements TransactionStart {
     @Override
     public Set<EventId> findClaimed(Map<EventId, Optional<LocalDate>> ids) throws SQLException {
         String lookUp = new PostgresClaimsTable(claims.orElseThrow()).lookUp();
-        return new HashSet<>(Sql.query(connection, lookUp, this::id, arguments(ids).toArray()));
+        return new HashSet<>(
+                Sql.query(connection, lookUp, this::id, arguments(ids).toArray()));
     }
 
     private EventId id(ResultSet row) throws SQLException {

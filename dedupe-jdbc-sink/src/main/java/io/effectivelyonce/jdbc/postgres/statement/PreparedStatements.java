@@ -126,7 +126,9 @@ public final class PreparedStatements implements Statements {
     public int preEncode(StatementRun run) {
         StatementExecutor executor = executor(run.statement());
         try {
-            Optional<ByteBuffer> row = executor.plan().copy().flatMap(TextCopy::binary)
+            Optional<ByteBuffer> row = executor.plan()
+                    .copy()
+                    .flatMap(TextCopy::binary)
                     .flatMap(copy -> copy.encode(executor.encoder().of(run.arguments())));
             row.ifPresent(bytes -> run.preEncoded().set(new StatementRun.PreEncodedRow(executor.encoder(), bytes)));
             return row.map(ByteBuffer::capacity).orElse(0);
