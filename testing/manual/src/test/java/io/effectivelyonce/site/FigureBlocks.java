@@ -44,7 +44,7 @@ final class FigureBlocks {
             if (!value.isValueNode()) {
                 throw new IllegalArgumentException("The recorded run has no " + figure.group());
             }
-            return Matcher.quoteReplacement(value.isNumber() ? rounded(value.asDouble()) : value.asText());
+            return Matcher.quoteReplacement(value.isFloatingPointNumber() ? rounded(value.asDouble()) : value.asText());
         });
     }
 
