@@ -1,6 +1,5 @@
 package io.effectivelyonce.jdbc.statement;
 
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,7 +15,7 @@ public interface RowToInsert {
     }
 
     /** The row in binary format, if it was encoded in advance. */
-    default Optional<ByteBuffer> preEncoded() {
+    default Optional<byte[]> preEncoded() {
         return Optional.empty();
     }
 }

@@ -8,7 +8,6 @@ import io.effectivelyonce.jdbc.statement.RowToInsert;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.selector.SelectedValue;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +34,9 @@ record ArgumentEncoder(StatementConfig statement, List<PostgresType> types) {
 
     /** The row that an execution writes. It is encoded when it is sent. */
     RowToInsert row(StatementRun run) {
+        // looked up now, since after sorting each step to the bytes would miss the CPU cache
+        StatementRun.PreEncodedRow row = run.preEncoded().get();
+        byte[] bytes = row != null && row.encoder() == this ? row.bytes().array() : null;
         return new RowToInsert() {
             @Override
             public List<String> textValues() {
@@ -47,10 +49,8 @@ record ArgumentEncoder(StatementConfig statement, List<PostgresType> types) {
             }
 
             @Override
-            public Optional<ByteBuffer> preEncoded() {
-                return Optional.ofNullable(run.preEncoded().get())
-                        .filter(row -> row.encoder() == ArgumentEncoder.this)
-                        .map(StatementRun.PreEncodedRow::bytes);
+            public Optional<byte[]> preEncoded() {
+                return Optional.ofNullable(bytes);
             }
         };
     }

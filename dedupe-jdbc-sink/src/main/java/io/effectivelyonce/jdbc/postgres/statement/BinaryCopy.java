@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -105,8 +106,8 @@ final class BinaryCopy {
 
     /** Appends a row, or nothing if one of its values has to be sent as text. */
     private boolean append(RowToInsert row, GrowableBuffer buffer) {
-        Optional<ByteBuffer> bytes = row.preEncoded();
-        bytes.ifPresent(all -> buffer.put(all.array(), 0, all.limit()));
+        Optional<byte[]> bytes = row.preEncoded();
+        bytes.ifPresent(buffer::put);
         return bytes.isPresent() || encode(row.textValues(), buffer);
     }
 
@@ -114,7 +115,7 @@ final class BinaryCopy {
     Optional<ByteBuffer> encode(List<String> textValues) {
         GrowableBuffer buffer = new GrowableBuffer(ROW);
         return encode(textValues, buffer)
-                ? Optional.of(ByteBuffer.wrap(buffer.array(), 0, buffer.size()))
+                ? Optional.of(ByteBuffer.wrap(Arrays.copyOf(buffer.array(), buffer.size())))
                 : Optional.empty();
     }
 
