@@ -3,6 +3,7 @@ package io.effectivelyonce.jdbc.guarantees;
 import io.effectivelyonce.jdbc.statement.OptimisticWrites;
 import io.effectivelyonce.localstack.PostgresExtension;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -44,6 +45,7 @@ class PostgresGuaranteesIT extends AbstractGuaranteesIT {
         }
 
         @Test
+        @Tag("slow")
         void aCrashChangesNothingDuringAFailedCopyOrABacklogOfNewerVersions() throws Exception {
             crashAtEachPoint(new BacklogOfRows(OptimisticWrites.BACKLOG));
         }

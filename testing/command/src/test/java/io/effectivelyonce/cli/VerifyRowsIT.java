@@ -62,7 +62,9 @@ class VerifyRowsIT extends AbstractVerifyIT {
         run("verify " + configFile() + " --rows").exits(1).prints("can't be compared", "when.in");
     }
 
+    /** The build has MariaDB in {@link VerifyTablesIT}. */
     @Test
+    @Tag("slow")
     void theSameHoldsForATableInMariaDb() throws Exception {
         Prerequisites.require(MySqlVersion.MARIADB.isAvailable(), MySqlVersion.MARIADB.missing());
         try (LocalStack own = LocalStack.in(folder).mysql(MySqlVersion.MARIADB).start()) {
