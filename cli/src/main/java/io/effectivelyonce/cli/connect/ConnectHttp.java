@@ -21,7 +21,10 @@ import javax.net.ssl.SSLException;
 /** Sends requests to Connect's REST API, and repeats them while the workers rebalance. */
 public final class ConnectHttp {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Duration CONNECTING = Duration.ofSeconds(5);
+
+    /** Includes the TLS handshake, which can take a new JVM on a busy machine more than five seconds. */
+    private static final Duration CONNECTING = Duration.ofSeconds(20);
+
     private static final Duration READING = Duration.ofSeconds(30);
     private static final Duration CHANGING = Duration.ofMinutes(2);
     private static final Pattern PASSING = Pattern.compile("(?i)rebalanc|timed out|haven't stopped completely");
