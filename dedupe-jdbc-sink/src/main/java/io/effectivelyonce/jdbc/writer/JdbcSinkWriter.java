@@ -22,7 +22,7 @@ import io.effectivelyonce.sink.limit.InFlightLimit;
 import io.effectivelyonce.sink.replay.TooOldRecords;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -131,7 +131,7 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
             add(queues.get(0), records);
             return;
         }
-        Map<BatchQueue, List<PendingRecord<JdbcEvent>>> byQueue = new HashMap<>();
+        Map<BatchQueue, List<PendingRecord<JdbcEvent>>> byQueue = new LinkedHashMap<>();
         for (PendingRecord<JdbcEvent> record : records) {
             BatchQueue queue =
                     queues.get(KeyPartitioner.writerFor(record.record().key(), queues.size()));

@@ -70,6 +70,7 @@ class SimulationTest {
                 .containsKeys(
                         "runs a statement",
                         "runs combined statements",
+                        "gets a row that is encoded in advance",
                         "writes rows",
                         "claims optimistically",
                         "copies rows optimistically",
