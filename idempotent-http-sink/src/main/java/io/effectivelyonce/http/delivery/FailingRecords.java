@@ -36,9 +36,9 @@ final class FailingRecords {
      * @throws ConnectException if the time for retries is over
      */
     void add(Delivery delivery, AttemptResult result, String advice, long now) {
+        metrics.again(result.cause()); // first, so that no wait is shown without its cause
         since.putIfAbsent(delivery, System.currentTimeMillis());
         show();
-        metrics.again(result.cause());
         if (warning.isDue(result.cause())) {
             LOG.warn(
                     "A request will be tried again ({}; {} failing in all): {}. {}; nothing is lost{}.",

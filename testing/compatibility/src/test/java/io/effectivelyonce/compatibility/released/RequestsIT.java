@@ -1,7 +1,6 @@
 package io.effectivelyonce.compatibility.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -78,16 +77,11 @@ class RequestsIT {
                 SinkTaskHarness task = plugin.sink().start(Map.of("http.api.url", receiver.url()))) {
             task.put(PackagedSink.orders(1)).awaitWaiting();
 
-            // the cause can be known a moment after the wait has begun
-            await().pollInSameThread()
-                    .untilAsserted(() -> assertThat(task.poll()
-                                    .task()
-                                    .preCommit(task.currentOffsets())
-                                    .values())
-                            .map(OffsetAndMetadata::metadata)
-                            .singleElement()
-                            .asString()
-                            .matches("eo1 WAITING THROTTLED \\d+ \\d+( .*)?"));
+            assertThat(task.task().preCommit(task.currentOffsets()).values())
+                    .map(OffsetAndMetadata::metadata)
+                    .singleElement()
+                    .asString()
+                    .matches("eo1 WAITING THROTTLED \\d+ \\d+( .*)?");
         }
     }
 
