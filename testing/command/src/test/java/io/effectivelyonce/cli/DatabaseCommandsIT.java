@@ -10,7 +10,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-class DatabaseCommandsIT extends AbstractCommandIT {
+class DatabaseCommandsIT extends AbstractOffsetsIT {
     @Test
     @Tag("slow")
     void deadLettersAreRedrivenCorrectedOrDismissedAndAReplayRepeatsNone() throws Exception {
@@ -106,6 +106,25 @@ class DatabaseCommandsIT extends AbstractCommandIT {
         awaitStatus("idle");
 
         assertThat(amounts()).containsExactly("1", "2", "2");
+    }
+
+    @Test
+    void aReplayToBeforeTheSinkBeganIsRefusedUnlessTheSinkIgnoresThoseRecords() throws Exception {
+        jdbcSink();
+        pay(1, 2);
+        commit(1);
+        deploy();
+        awaitOffset(2);
+        run("replay NAME --from beginning --execute").exits(1).prints("verdict: unsafe", "stop the task");
+
+        set("behavior.on.too.old=skip");
+        connect().stop(name);
+        deploy();
+        run("replay NAME --from beginning --execute").exits(0).prints("verdict: safe", "as they are too old");
+        connect().resume(name);
+        awaitOffset(2);
+
+        assertThat(amounts()).containsExactly("2");
     }
 
     @Test
