@@ -5,7 +5,8 @@ import java.util.List;
 
 /**
  * The versions that a run tests: the oldest and newest worker and the newest server. {@code -Dcompatibility.lines} takes {@code all}, or
- * one version such as {@code worker-3.9} or {@code postgres-13}, which is tried with the newest of the other kind.
+ * one version such as {@code worker-3.9} or {@code postgres-13}, which is tried with the newest of the other kind. The newest worker always
+ * runs, because tests compare the others with it.
  */
 public final class VersionMatrix {
     private static final String LINES = System.getProperty("compatibility.lines", "");
@@ -25,7 +26,10 @@ public final class VersionMatrix {
         if (LINES.isEmpty()) {
             return List.of(WorkerVersion.V3_7, WorkerVersion.V4_4);
         }
-        return ALL ? List.of(WorkerVersion.values()) : List.of(named("worker-", WorkerVersion.V4_4));
+        return List.copyOf(
+                ALL
+                        ? EnumSet.allOf(WorkerVersion.class)
+                        : EnumSet.of(named("worker-", WorkerVersion.V4_4), WorkerVersion.V4_4));
     }
 
     /** For tests that every build runs, on the worker of all its other tests. */
