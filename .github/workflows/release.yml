@@ -49,4 +49,6 @@ jobs:
       - name: Attach the archives, their checksums and the driver's source to the tag
         env:
           GH_TOKEN: ${{ github.token }}
-        run: gh release create "$GITHUB_REF_NAME" --verify-tag --notes-file CHANGELOG.md archives/*/target/* target/third-party/*
+        run: |
+          awk '/^## / { section++; next } section == 1' CHANGELOG.md >target/notes.md
+          gh release create "$GITHUB_REF_NAME" --verify-tag --notes-file target/notes.md archives/*/target/* target/third-party/*
