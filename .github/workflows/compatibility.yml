@@ -3,6 +3,11 @@ name: Compatibility
 on:
   workflow_dispatch:
   workflow_call:
+    inputs:
+      seed:
+        description: The seed of all random tests, instead of their own.
+        type: string
+        default: ""
 
 permissions:
   contents: read
@@ -34,8 +39,9 @@ jobs:
           fetch-depth: 0
           persist-credentials: false
       - uses: ./.github/actions/setup
-      - run: bin/compatibility "$PART"
+      - run: bin/compatibility "$PART" ${SEED:+"-Dseed=$SEED"}
         env:
+          SEED: ${{ inputs.seed }}
           PART: ${{ matrix.part }}
       - name: Keep the reports and the servers' logs
         if: failure()

@@ -20,6 +20,8 @@ jobs:
 
   compatibility:
     uses: ./.github/workflows/compatibility.yml
+    with:
+      seed: ${{ github.run_id }}
 
   chaos:
     runs-on: ubuntu-24.04

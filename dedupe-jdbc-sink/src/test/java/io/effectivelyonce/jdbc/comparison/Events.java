@@ -15,7 +15,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 /** Seeded events whose keys are spelt in several ways. {@code -Dseed} gives others. */
 public final class Events {
 
-    static final long SEED = Long.getLong("seed", 8);
+    static final long SEED = Long.getLong("seed", 22);
 
     private static final int FEW_KEYS = 12;
 

@@ -13,10 +13,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Random logs, cut into random polls, with crashes at random places, against a model that applies each event once in order. */
 abstract class AbstractRandomEventsIT extends SuitePart {
@@ -43,9 +44,13 @@ abstract class AbstractRandomEventsIT extends SuitePart {
 
     record Poll(int size, Interruption after) {}
 
+    static LongStream seeds() {
+        return new SplittableRandom(Long.getLong("seed", 22)).longs(12);
+    }
+
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
-    void theResultIsAsIfEachEventWereAppliedOnceInOrder(int seed) {
+    @MethodSource("seeds")
+    void theResultIsAsIfEachEventWereAppliedOnceInOrder(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         List<Payment> log = Stream.generate(() ->
                         new Payment(random.nextInt(1, 61), random.nextInt(10) == 0 ? HOPELESS : random.nextInt(1, 100)))

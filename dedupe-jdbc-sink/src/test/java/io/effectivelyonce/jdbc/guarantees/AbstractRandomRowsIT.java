@@ -260,7 +260,7 @@ abstract class AbstractRandomRowsIT extends TableModePart {
 
     @Test
     void theRowsAreAsIfEachEventWereAppliedOnceInOrder() {
-        new Random(22).longs(10).forEach(this::compareWithModel);
+        new Random(Long.getLong("seed", 22)).longs(10).forEach(this::compareWithModel);
     }
 
     private void compareWithModel(long seed) {

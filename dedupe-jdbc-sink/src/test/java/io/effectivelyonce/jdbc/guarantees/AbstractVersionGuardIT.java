@@ -261,7 +261,7 @@ abstract class AbstractVersionGuardIT extends TableModePart {
     @ValueSource(strings = {"hard", "soft"})
     void tasksAtTheSameTimeInAnyOrderEndWithTheHighestVersionOfEachRow(String deleteMode) {
         db.run(ORDERS);
-        long seed = System.nanoTime();
+        long seed = Long.getLong("seed", 22);
         Random random = new Random(seed);
         List<SinkRecord> log = new ArrayList<>();
         Map<Integer, String> expected = new TreeMap<>();

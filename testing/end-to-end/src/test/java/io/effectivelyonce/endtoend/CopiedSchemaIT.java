@@ -30,12 +30,12 @@ import org.junit.jupiter.api.function.Executable;
 
 /**
  * Follows a database into two copies of its own schema and into indices, with the connectors of connect-configs. The role of one copy may
- * set session_replication_role. {@code -Dcopy.rows} and {@code -Dcopy.seed} change the run, which prints its times and the worker's memory.
+ * set session_replication_role. {@code -Dcopy.rows} and {@code -Dseed} change the run, which prints its times and the worker's memory.
  */
 @ExtendWith(SharedPipeline.class)
 class CopiedSchemaIT {
     private static final int ROWS = Integer.getInteger("copy.rows", 3_000);
-    private static final long SEED = Long.getLong("copy.seed", 1);
+    private static final long SEED = Long.getLong("seed", 22);
     private static final int CHANGES = Math.min(ROWS / 50, 1_000);
     private static final int PAGE = 10_000;
     private static final String SOURCE = "library_source";

@@ -2,6 +2,7 @@ package io.effectivelyonce.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.reporting.ConsoleReport;
 import java.io.IOException;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -15,5 +16,14 @@ class PropertySeedsTest {
         assertThat(Sources.of("test"))
                 .isNotEmpty()
                 .allSatisfy((name, source) -> assertThat(source).as(name).doesNotContainPattern(WITHOUT_SEED));
+    }
+
+    @Test
+    void everySeedIsTheOneThatAFailurePrints() throws IOException {
+        Pattern another =
+                Pattern.compile("(seed = \"|getLong\\(\"seed\", )(?!" + ConsoleReport.DEFAULT_SEED + "\\b)\\d");
+
+        assertThat(Sources.of("test"))
+                .allSatisfy((name, source) -> assertThat(source).as(name).doesNotContainPattern(another));
     }
 }

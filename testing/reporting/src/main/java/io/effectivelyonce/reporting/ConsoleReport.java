@@ -13,6 +13,9 @@ import org.junit.platform.launcher.TestIdentifier;
 
 /** Prints a line of progress about once a minute, and for each failure its seed and the command that repeats it. */
 public final class ConsoleReport implements TestExecutionListener {
+    /** The seed that random tests have without {@code -Dseed}. */
+    public static final String DEFAULT_SEED = "22";
+
     private static final Duration INTERVAL = Duration.ofMinutes(1);
 
     private final String module;
@@ -28,7 +31,7 @@ public final class ConsoleReport implements TestExecutionListener {
      * A report for the tests of one module.
      *
      * @param module its folder in the checkout
-     * @param seed the value of {@code -Dseed}, or null if each test has its own
+     * @param seed the value of {@code -Dseed}, or null without one
      */
     public ConsoleReport(String module, String seed, Clock clock, Consumer<String> console) {
         this.module = module;
@@ -70,11 +73,11 @@ public final class ConsoleReport implements TestExecutionListener {
     private void printFailure(TestIdentifier test) {
         String name = className(test);
         boolean integration = name.endsWith("IT");
-        console.accept("FAILED %s %s, with %s. Logs: %s/target/%s-reports"
+        console.accept("FAILED %s %s, with seed %s. Logs: %s/target/%s-reports"
                 .formatted(
                         name,
                         test.getDisplayName(),
-                        seed == null ? "the seed in its source" : "seed " + seed,
+                        seed == null ? DEFAULT_SEED : seed,
                         module,
                         integration ? "failsafe" : "surefire"));
         console.accept("  repeat: ./mvnw -pl %s -am -D%s='%s'%s verify"

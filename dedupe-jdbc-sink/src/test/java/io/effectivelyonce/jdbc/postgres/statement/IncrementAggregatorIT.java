@@ -20,13 +20,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Adding a sum has the same result as adding one value after the other. */
 class IncrementAggregatorIT {
@@ -111,8 +112,12 @@ class IncrementAggregatorIT {
         return new End(postgres.rows("SELECT sku, reserved, worth FROM stock ORDER BY sku"), letters);
     }
 
+    static LongStream seeds() {
+        return new Random(Long.getLong("seed", 22)).longs(4);
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4})
+    @MethodSource("seeds")
     void valuesThatAreRefusedOneByOneAreRefusedTogether(long seed) {
         Random random = new Random(seed);
         List<SinkRecord> log = new ArrayList<>();
