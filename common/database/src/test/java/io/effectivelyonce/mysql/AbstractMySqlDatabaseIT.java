@@ -37,7 +37,6 @@ import org.apache.kafka.common.config.types.Password;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -448,7 +447,6 @@ abstract class AbstractMySqlDatabaseIT {
     }
 
     @Test
-    @Tag("slow")
     void waitsAreLimitedAndASilentSessionLosesItsLocks() throws SQLException {
         String update = "UPDATE items SET amount = 0 WHERE id = 1";
         try (Connection silent = connect();

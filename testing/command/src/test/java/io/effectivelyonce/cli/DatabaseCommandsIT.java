@@ -152,7 +152,6 @@ class DatabaseCommandsIT extends AbstractOffsetsIT {
     }
 
     @Test
-    @Tag("slow")
     void aReplayIsRefusedIfItWouldRepeatWhatWasAppliedAfterItsCheck() throws Exception {
         jdbcSink();
         set("dedupe.mode=none", "when.from=key", "when.in=k2");

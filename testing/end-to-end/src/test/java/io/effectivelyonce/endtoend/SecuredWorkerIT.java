@@ -43,7 +43,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ExtendWith(SharedPipeline.class)
 @Execution(ExecutionMode.CONCURRENT)
 @ResourceLock("SecuredWorker")
-@Tag("slow")
 class SecuredWorkerIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
 
@@ -145,6 +144,7 @@ class SecuredWorkerIT {
     }
 
     @Test
+    @Tag("slow")
     void anUpgradeAndTheWayBackApplyEveryEventOnce() throws Exception {
         Map<String, String> older = sink();
         older.put("connector.plugin.version", "[" + OlderPlugin.VERSION + "]");
@@ -166,6 +166,7 @@ class SecuredWorkerIT {
     }
 
     @Test
+    @Tag("slow")
     void theOffsetsOfStrimzisResourceCauseAReplayWithoutEffects() throws Exception {
         register(sink());
         send(1);

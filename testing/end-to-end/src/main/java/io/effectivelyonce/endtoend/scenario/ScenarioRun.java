@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.Admin;
 
 /** Plays scenarios and their controls. Several run at a time, because they mostly wait. */
@@ -29,9 +30,13 @@ public final class ScenarioRun {
         this.log = log;
     }
 
-    /** Plays each kind once, on servers that are running. */
-    public List<ScenarioResult> few(LocalStack stack) {
-        return play(stack, Scenarios.few(Duration.ofSeconds(2)));
+    /** Plays each kind with such a title once, on servers that are running. */
+    public List<ScenarioResult> few(LocalStack stack, Predicate<String> title) {
+        return play(
+                stack,
+                Scenarios.few(Duration.ofSeconds(2)).stream()
+                        .filter(scenario -> title.test(scenario.title()))
+                        .toList());
     }
 
     /** Plays all, on new servers in this folder. */
