@@ -117,7 +117,8 @@ class RunbookCommandsIT extends AbstractCommandIT {
                 .replaceAll("^effectively-once | +#.*", "")
                 .replaceAll("sink-\\w+|products", "NAME")
                 .replace("order-17", "k701")
-                .replace("outbox.event.order:0:41", "NAME:0:1")
+                .replace("orders:0:1", "NAME:0:1")
+                .replace("orders:0:4", "NAME:0:2")
                 .replace("ID", "NAME-k701");
     }
 }
