@@ -2,7 +2,6 @@ package io.effectivelyonce.jdbc.sharing;
 
 import io.effectivelyonce.database.IdentifierSyntax;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -30,12 +29,15 @@ final class SharedTime {
             "curtime");
 
     /** Next to these, a difference of microseconds doesn't matter. */
-    private static final Set<String> COARSE =
-            Set.of("date", "date_trunc", "date_bin", "time_bucket", "date_format", "interval");
+    private static final Set<String> COARSE = Set.of("date", "date_trunc", "date_bin", "time_bucket", "date_format");
 
     private static final Set<String> SORTING = Set.of("by", "distinct", "max", "min");
 
     private final Reach reach;
+
+    /** Whether it follows the time plus an interval. That is far from the time itself, but equals the same sum of another event. */
+    private final boolean shifted;
+
     private final List<Scope> scopes = new ArrayList<>();
 
     /** The columns that get the time, by table. */
@@ -47,8 +49,9 @@ final class SharedTime {
     /** A text, with the names that hold the time in it. */
     private record Scope(SqlText text, List<Clause> clauses, List<Insert> inserts, Set<String> names) {}
 
-    private SharedTime(Reach reach) {
+    private SharedTime(Reach reach, boolean shifted) {
         this.reach = reach;
+        this.shifted = shifted;
         reach.tables().forEach(table -> columns.put(table.name(), new HashSet<>()));
         reach.texts().stream()
                 .filter(text -> text.kind() != SqlText.Kind.DEFAULT)
@@ -58,7 +61,10 @@ final class SharedTime {
 
     /** Where two such times meet; empty if they don't. */
     static Optional<String> compared(Reach reach) {
-        SharedTime time = new SharedTime(reach);
+        return compared(new SharedTime(reach, false)).or(() -> compared(new SharedTime(reach, true)));
+    }
+
+    private static Optional<String> compared(SharedTime time) {
         boolean more = true;
         while (more) {
             more = false;
@@ -158,22 +164,30 @@ final class SharedTime {
     }
 
     private boolean isTime(List<String> words, Set<String> names) {
-        return Collections.disjoint(words, COARSE)
-                && IntStream.range(0, words.size()).anyMatch(i -> isClock(words, i) || holdsTime(words, i, names));
+        boolean shifts = words.contains("interval");
+        return IntStream.range(0, words.size()).noneMatch(i -> isCoarse(words, i))
+                && IntStream.range(0, words.size())
+                        .anyMatch(i -> isClock(words, i) ? shifts == shifted : !shifts && holdsTime(words, i, names));
+    }
+
+    /** A call or a cast, since a column may have such a name too. */
+    private static boolean isCoarse(List<String> words, int i) {
+        return COARSE.contains(words.get(i))
+                && ((i > 0 && words.get(i - 1).matches("::|as"))
+                        || (i + 1 < words.size() && words.get(i + 1).equals("(")));
     }
 
     /** On MySQL, a time without a precision has whole seconds, which single events share too. */
     private boolean isClock(List<String> words, int i) {
         List<String> next = words.subList(i + 1, Math.min(words.size(), i + 3));
-        return functions.contains(words.get(i))
-                || (CLOCKS.contains(words.get(i))
-                        && (reach.syntax() == IdentifierSyntax.POSTGRES
-                                || String.join("", next).matches("\\([1-6]")));
+        return CLOCKS.contains(words.get(i))
+                && (reach.syntax() == IdentifierSyntax.POSTGRES
+                        || String.join("", next).matches("\\([1-6]"));
     }
 
-    private static boolean holdsTime(List<String> words, int i, Set<String> names) {
+    private boolean holdsTime(List<String> words, int i, Set<String> names) {
         String next = String.join(" ", words.subList(i + 1, Math.min(words.size(), i + 4)));
-        return names.contains(words.get(i)) && !next.matches("is (not )?null.*");
+        return functions.contains(words.get(i)) || (names.contains(words.get(i)) && !next.matches("is (not )?null.*"));
     }
 
     private Optional<String> comparison(Scope scope) {
