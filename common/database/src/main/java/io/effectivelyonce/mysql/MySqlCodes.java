@@ -283,13 +283,11 @@ final class MySqlCodes {
                 && LAST_NUMBER.matcher(String.valueOf(thrown.getMessage())).find()) {
             return AUTO_INCREMENT;
         }
-        if (row(number).isPresent()) {
-            return number;
-        }
-        if (state.startsWith("45")) {
+        // a user's number may happen to be that of an outage; only the one that the manual offers asks for a wait
+        if (state.startsWith("45") && number != LOCK_TIMEOUT) {
             return SIGNAL;
         }
-        return state.startsWith("08") ? NO_CONNECTION : number;
+        return row(number).isEmpty() && state.startsWith("08") ? NO_CONNECTION : number;
     }
 
     private static int ofDriver(SQLException thrown, String state) {
