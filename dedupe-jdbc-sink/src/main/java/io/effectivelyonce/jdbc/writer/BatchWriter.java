@@ -231,7 +231,8 @@ final class BatchWriter {
             case SPLIT -> split(records);
             case REJECT -> reject(records.get(0), failure);
             case KEEP -> keep(records, (Refusal) failure, history);
-            case TRY_FOLLOWERS -> recover(records, failure, history.with(tryFollowers(records.get(0))));
+            case TRY_FOLLOWERS ->
+                recover(records, failure, history.with(tryFollowers(records.get(0), (Refusal) failure, history)));
             case PAUSE -> {
                 pause(records, ((Refusal) failure).error());
                 pauses += history.records() > 0 ? 1 : 0;
@@ -266,6 +267,7 @@ final class BatchWriter {
                                 : FailurePolicy.asInvalid(((Refusal) failure).error()))
                 .withResponseUpTo(task.config().errorLength());
         task.results().put(List.of(new WriteResult.Rejected<>(record, error)));
+        pauses = 0;
         if (task.tolerance().stopsAt(error)) {
             // Later records would overtake this one. The task fails at it, unless it loses the partition first and goes
             // on.
@@ -284,11 +286,15 @@ final class BatchWriter {
         }
     }
 
-    private Followers tryFollowers(PendingRecord<JdbcEvent> failed) {
+    private Followers tryFollowers(PendingRecord<JdbcEvent> failed, Refusal failure, History history) {
         // a new session reads the tables again, because they may have been altered
         sessions.drop();
+        boolean tolerated = !task.tolerance().stopsAt(FailurePolicy.asInvalid(failure.error()));
         Followers followers = FollowerTrial.of(
-                failed, Stream.concat(parts.stream().flatMap(List::stream), queue.waiting().stream()), this::rehearse);
+                failed,
+                Stream.concat(parts.stream().flatMap(List::stream), queue.waiting().stream()),
+                FailurePolicy.triesOthers(history, tolerated),
+                this::rehearse);
         suspect = followers == Followers.WRITTEN ? failed : null;
         return followers;
     }

@@ -21,6 +21,9 @@ final class FailurePolicy {
     /** After this many pauses in a row, the batch itself may be the cause, as if it keeps meeting a deadlock or a locked row. */
     private static final int PAUSES_BEFORE_SPLIT = 3;
 
+    /** About two minutes with the default pauses. */
+    private static final int PAUSES_BEFORE_OTHERS = 12;
+
     enum Action {
         /** Write the same records again at once. */
         REPEAT,
@@ -30,7 +33,7 @@ final class FailurePolicy {
         REJECT,
         /** Set aside the records that wait for a row, and write the others. If none may wait, ask again. */
         KEEP,
-        /** Try the next records and undo them. Then ask again. */
+        /** Try the next records and undo them. Then ask again. {@link #triesOthers} says which. */
         TRY_FOLLOWERS,
         /** Wait, and write the same records again. */
         PAUSE,
@@ -56,7 +59,7 @@ final class FailurePolicy {
      *
      * @param records how many the transaction had; none if it had only offsets or never began
      * @param worked whether the same operation has worked before, so that the configuration can't have been wrong
-     * @param pauses how often the writer has paused since its last commit or split
+     * @param pauses how often the writer has paused since its last commit, split or rejection
      * @param mayWait false once it is known that none of the records may wait for a row
      */
     record History(int records, boolean worked, int pauses, boolean mayWait, Followers followers) {
@@ -141,6 +144,14 @@ final class FailurePolicy {
             case REFUSED -> mayPass(error, history) ? Action.PAUSE : Action.FAIL;
             case NONE -> Action.PAUSE;
         };
+    }
+
+    /**
+     * Whether records of other tables or statements count as followers, if no others have come. They prove less, but without them one
+     * record of a rare kind could hold up the rest for ever. If a rejection would stop the task, waiting is better.
+     */
+    static boolean triesOthers(History history, boolean toleratesErrors) {
+        return toleratesErrors && history.pauses() >= PAUSES_BEFORE_OTHERS;
     }
 
     /** Whether the configuration may be right, so that waiting can help. */

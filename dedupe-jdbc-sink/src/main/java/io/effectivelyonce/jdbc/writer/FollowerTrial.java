@@ -10,6 +10,7 @@ import io.effectivelyonce.jdbc.writer.TransactionResult.Unavailable;
 import io.effectivelyonce.sink.PendingRecord;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -25,19 +26,24 @@ final class FollowerTrial {
      * Tries the next few records that use the same table or statements.
      *
      * @param following the records after the failed one, in order
+     * @param orOthers whether to try other records if none uses them
      * @param rehearse writes a record and rolls it back
      */
     static Followers of(
             PendingRecord<JdbcEvent> failed,
             Stream<PendingRecord<JdbcEvent>> following,
+            boolean orOthers,
             Function<PendingRecord<JdbcEvent>, TransactionResult> rehearse) {
-        List<PendingRecord<JdbcEvent>> next = following
-                .filter(record -> record.assignment().isActive() && isSimilar(failed.event(), record.event()))
+        List<PendingRecord<JdbcEvent>> all = following
+                .filter(record -> record.assignment().isActive())
                 // a copy of the failed event would fail too, and seem to blame the table
                 .filter(record -> record.event().id().isEmpty()
                         || !record.event().id().equals(failed.event().id()))
-                .limit(MAX_RECORDS)
                 .toList();
+        Predicate<PendingRecord<JdbcEvent>> similar = record -> isSimilar(failed.event(), record.event());
+        boolean any = orOthers && all.stream().noneMatch(similar);
+        List<PendingRecord<JdbcEvent>> next =
+                all.stream().filter(similar.or(record -> any)).limit(MAX_RECORDS).toList();
         int written = 0;
         int refused = 0;
         for (PendingRecord<JdbcEvent> record : next) {

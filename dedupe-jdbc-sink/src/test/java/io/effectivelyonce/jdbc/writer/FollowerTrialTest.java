@@ -62,6 +62,7 @@ class FollowerTrialTest {
         Followers followers = FollowerTrial.of(
                 record("orders", 0),
                 Stream.of(record("orders", 1), record("orders", 2), record("orders", 3)),
+                false,
                 record -> result(record, next.next()));
 
         assertThat(followers).isEqualTo(expected);
@@ -72,8 +73,21 @@ class FollowerTrialTest {
         Followers followers = FollowerTrial.of(
                 record("orders", 0),
                 Stream.of(record("lines", 1), record("orders", 0)),
+                false,
                 record -> result(record, "APPLIED"));
 
         assertThat(followers).isEqualTo(Followers.NONE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"lines, WRITTEN", "orders, REFUSED"})
+    void recordsOfOtherTablesCountOnlyIfTheTableHasNone(String last, Followers expected) {
+        Followers followers = FollowerTrial.of(
+                record("orders", 0),
+                Stream.of(record("lines", 1), record("lines", 2), record(last, 3)),
+                true,
+                record -> result(record, record.record().topic().equals("lines") ? "APPLIED" : "RECORD_OR_TABLE"));
+
+        assertThat(followers).isEqualTo(expected);
     }
 }
