@@ -17,6 +17,7 @@ abstract class AbstractMySqlParametersIT extends SuitePart {
     private static final String TABLE = """
             CREATE TABLE t (id int PRIMARY KEY, n int DEFAULT 1, big bigint DEFAULT 9007199254740993, d decimal(20, 2),
               at datetime DEFAULT '2026-03-04 10:00:00', day date, sku varchar(40) DEFAULT '007', kind enum('2', '1'), uid binary(16), doc longtext);
+            CREATE TABLE weights (n decimal(5, 2));
             CREATE PROCEDURE whole(i int, v int) UPDATE t SET n = v WHERE id = i;
             CREATE PROCEDURE moment(i int, v datetime) UPDATE t SET at = v WHERE id = i;
             CREATE PROCEDURE raw(i int, v blob) UPDATE t SET sku = v WHERE id = i;
@@ -50,6 +51,10 @@ abstract class AbstractMySqlParametersIT extends SuitePart {
             SET kind = coalesce(:v, kind)                                        | 1     | kind | 1
             SET sku = coalesce(:v, sku)                                          | true  | sku  | true
             SET sku = concat('is ', :v)                                          | true  | sku  | is true
+            SET sku = replace(sku, '7', :v)                                      | true  | sku  | 00true
+            SET sku = lpad(:v, 5, '.')                                           | true  | sku  | .true
+            SET sku = left(sku, :v)                                              | 1.5   | sku  | !fraction
+            SET n = :v, d = (SELECT max(n) FROM weights)                         | 1.5   | n    | !fraction
             SET uid = coalesce(:v, uid)         | "3f2504e0-4f89-41d3-9a0c-0305e82c3301" | hex(uid) | 3F2504E04F8941D39A0C0305E82C3301
             SET n = n = 1 && sku <> :v                                           | "abc" | n    | 1
             SET n = (SELECT (count(*)) FROM accounts a WHERE a.trail = :v)       | 0     | n    | 0
@@ -77,6 +82,12 @@ abstract class AbstractMySqlParametersIT extends SuitePart {
             SET at = convert_tz(:v, '+00:00', '+01:00')             | "2026-03-04T10:00:00Z"      | concat(at) | 2026-03-04 11:00:00
             SET at = :v + INTERVAL 1 DAY                            | "2026-03-04T11:00:00+02:00" | concat(at) | 2026-03-05 09:00:00
             SET at = at - INTERVAL :v HOUR                          | 2                           | concat(at) | 2026-03-04 08:00:00
+            SET at = at - INTERVAL :v HOUR                          | 1.5                         | concat(at) | !fraction
+            SET at = at - INTERVAL :v * 60 MINUTE                   | 1.5                         | concat(at) | 2026-03-04 08:30:00
+            SET at = at - INTERVAL :v HOUR_MINUTE                   | "1:30"                      | concat(at) | 2026-03-04 08:30:00
+            SET at = timestampadd(HOUR, :v, at)                     | 1.5                         | concat(at) | !fraction
+            SET at = timestampadd(HOUR, 1, :v)                      | "2026-03-04T11:00:00+02:00" | concat(at) | 2026-03-04 10:00:00
+            SET at = adddate(at, :v)                                | 1.5                         | concat(at) | !fraction
             SET at = date_add(:v, INTERVAL -1 HOUR)                 | "2026-03-04T10:00:00Z"      | concat(at) | 2026-03-04 09:00:00
             SET at = from_unixtime(:v / 1000)                       | 1772611200000               | concat(at) | 2026-03-04 08:00:00
             SET at = str_to_date(:v, '%Y-%m-%dT%H:%i:%sZ')          | "2026-03-04T08:00:00Z"      | concat(at) | 2026-03-04 08:00:00

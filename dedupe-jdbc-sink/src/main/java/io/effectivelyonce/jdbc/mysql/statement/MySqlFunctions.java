@@ -30,9 +30,14 @@ final class MySqlFunctions {
             last_day microsecond minute month monthname quarter second subdate subtime time time_format time_to_sec timediff timestamp
             timestampadd timestampdiff to_days to_seconds unix_timestamp week weekday weekofyear year yearweek""");
 
-    private static final Set<String> OF_TEXT = names("concat concat_ws lcase lower ltrim rtrim trim ucase upper");
-    private static final Set<String> RETURN_TEXT =
-            names("json_unquote left lpad replace right rpad substr substring substring_index");
+    private static final Set<String> OF_TEXT = names("""
+            concat concat_ws lcase left lower lpad ltrim repeat replace reverse right rpad rtrim substr substring substring_index trim ucase
+            upper""");
+
+    /** The arguments of those functions that are whole numbers, as function:index. The server would round a fraction. */
+    private static final Set<String> COUNTS = names("""
+            adddate:1 left:1 lpad:1 repeat:1 right:1 rpad:1 subdate:1 substr:1 substr:2 substring:1 substring:2 substring_index:2""");
+
     private static final Set<String> OF_NUMBERS = names("ceil ceiling floor mod round sum truncate");
     private static final Set<String> OF_DOCUMENTS =
             names("json_contains json_merge json_merge_patch json_merge_preserve json_overlaps");
@@ -49,6 +54,9 @@ final class MySqlFunctions {
 
     /** What a function does with its argument at this index; empty if the function isn't known. */
     static Optional<MySqlParameter> argument(String function, int index) {
+        if (COUNTS.contains(function + ":" + index)) {
+            return Optional.of(ExpressionTypes.COUNT);
+        }
         if (READ_TIME.contains(function)) {
             return Optional.of(TIME);
         }
@@ -80,7 +88,15 @@ final class MySqlFunctions {
         if (RETURN_TIME.contains(function)) {
             return Optional.of(DATETIME);
         }
-        return OF_TEXT.contains(function) || RETURN_TEXT.contains(function) ? Optional.of(TEXT) : Optional.empty();
+        return OF_TEXT.contains(function) || function.equals("json_unquote") ? Optional.of(TEXT) : Optional.empty();
+    }
+
+    /** The amount of an interval. Only seconds may have a fraction, and a unit of several parts takes a text. */
+    static MySqlParameter amountOf(Expression unit) {
+        if (unit.has(0, "MICROSECOND", "MINUTE", "HOUR", "DAY", "WEEK", "MONTH", "QUARTER", "YEAR")) {
+            return ExpressionTypes.COUNT;
+        }
+        return unit.has(0, "SECOND") ? NUMBER : MySqlParameter.UNKNOWN;
     }
 
     /** @param target what follows AS in a CAST */

@@ -150,7 +150,7 @@ final class ParameterTypes {
             for (Expression part : split(tail(clause, 1), ",")) {
                 int equals = part.find("=", ":=");
                 if (clause.has(0, "SET", "UPDATE") && equals < part.size()) {
-                    MySqlType column = catalog.column(part.part(0, equals)).orElse(MySqlType.UNKNOWN);
+                    MySqlType column = catalog.assigned(part.part(0, equals));
                     visit(tail(part, equals + 1), new MySqlParameter(column, Use.DIRECT));
                 } else {
                     visit(part, clause.has(0, "LIMIT", "OFFSET") ? ExpressionTypes.COUNT : UNKNOWN);
@@ -242,7 +242,7 @@ final class ParameterTypes {
         if (summands.size() > 1) {
             visitAll(summands, types.summand(summands, expected));
         } else if (part.has(0, "INTERVAL")) {
-            visit(part.part(1, part.size() - 1), UNKNOWN);
+            visit(part.part(1, part.size() - 1), MySqlFunctions.amountOf(tail(part, part.size() - 1)));
         } else if (MySqlSyntax.factors(part).size() > 1) {
 
             for (Expression each : MySqlSyntax.factors(part)) {
@@ -315,6 +315,10 @@ final class ParameterTypes {
                 visit(call.inside().part(0, end), MySqlFunctions.cast(tail(call.inside(), end + 1)));
             }
             case "extract" -> visit(tail(first, first.find("FROM") + 1), MySqlFunctions.TIME);
+            case "timestampadd" -> {
+                visitAll(arguments.subList(1, arguments.size()), MySqlFunctions.amountOf(first));
+                visit(last, MySqlFunctions.TIME);
+            }
             case "json_table" ->
                 visit(first, MySqlFunctions.argument(call.name(), 0).orElseThrow());
             default -> routine(call, false);

@@ -22,11 +22,13 @@ final class StatementCatalog {
             + " AND ordinal_position > 0 ORDER BY ordinal_position";
 
     private final Connection connection;
+    private final boolean beginsWithTarget;
     private final Map<NamedTable, Map<String, MySqlType>> tables = new LinkedHashMap<>();
     private final Map<String, List<MySqlType>> routines = new TreeMap<>();
 
     StatementCatalog(Connection connection, Expression statement) throws SQLException {
         this.connection = connection;
+        this.beginsWithTarget = statement.has(0, "INSERT", "REPLACE", "UPDATE") && !statement.has(1, "(");
         for (NamedTable table : NamedTable.in(statement)) {
             tables.put(table, MySqlColumns.read(connection, table.name()));
         }
@@ -50,6 +52,16 @@ final class StatementCatalog {
         return candidates.stream().map(MySqlType::family).distinct().count() == 1
                 ? Optional.of(candidates.get(0))
                 : Optional.empty();
+    }
+
+    /** The type of a column that is assigned to. A subquery's table may have a column of that name too. */
+    MySqlType assigned(Expression name) {
+        return tables.values().stream()
+                .limit(beginsWithTarget && name.size() == 1 ? 1 : 0)
+                .flatMap(target -> Optional.ofNullable(target.get(name.tokens().get(0).name())).stream())
+                .findFirst()
+                .or(() -> column(name))
+                .orElse(MySqlType.UNKNOWN);
     }
 
     /** The types of these columns of the table that an INSERT names; without names, of all that it fills. */
