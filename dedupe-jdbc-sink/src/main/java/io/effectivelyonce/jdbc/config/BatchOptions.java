@@ -43,7 +43,7 @@ public final class BatchOptions {
                         + " statement: the first statement for all events, then the second, and so on, each in event"
                         + " order or sorted by its order.by. That needs fewer round trips. It also prevents deadlocks"
                         + " between tasks if every statement that changes rows which events share has an order.by. Use it"
-                        + " only if the effect of a statement doesn't depend on other statements of earlier events, as"
+                        + " only if no statement uses rows that another statement writes for a different event, as"
                         + " when each statement writes to its own tables. It is ignored if a statement reads what another left in the"
                         + " session, as last_insert_id() and currval() do.");
         group.add(

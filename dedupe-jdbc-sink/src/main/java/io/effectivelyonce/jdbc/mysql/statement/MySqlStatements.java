@@ -138,7 +138,7 @@ public final class MySqlStatements implements Statements {
     public List<StatementExplanation> explain(BatchOrder order) {
         List<String> limits = order == BatchOrder.EVENT && byPosition.size() > 1
                 ? List.of(
-                        "In a batch with other statements it takes turns with them, and so gets few rows at a time. If no statement depends on what another wrote for an earlier event, set batch.order=statement.")
+                        "In a batch with other statements it takes turns with them, and so gets few rows at a time; " + BatchOrder.ADVICE)
                 : List.of();
         return byPosition.stream()
                 .map(each -> each.explanation().with(each.takesManyRows() ? limits : List.of()))

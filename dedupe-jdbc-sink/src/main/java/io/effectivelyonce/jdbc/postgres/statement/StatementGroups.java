@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.postgres.statement;
 
+import io.effectivelyonce.jdbc.config.BatchOrder;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -152,7 +153,10 @@ final class StatementGroups {
         int[] groups = groups(each -> true, List.of());
         int group = groups[statement.position()];
         if (sharesKey(groups, group)) {
-            return Optional.empty();
+            return statement
+                    .plan()
+                    .sums()
+                    .map(sums -> "A sum ends where another statement changes its row; " + BatchOrder.ADVICE);
         }
         Stream<Dependency> joined = references.stream()
                 .filter(each ->
@@ -164,6 +168,6 @@ final class StatementGroups {
                 .map(
                         each -> "In a batch with " + (each.one() == statement ? each.other() : each.one())
                                 + " it runs event by event, which is slow, because " + each.reason()
-                                + "; if no statement depends on what another wrote for an earlier event, set batch.order=statement.");
+                                + "; " + BatchOrder.ADVICE);
     }
 }

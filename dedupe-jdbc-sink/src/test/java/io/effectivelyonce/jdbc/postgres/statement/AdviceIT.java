@@ -63,11 +63,24 @@ class AdviceIT {
 
         assertThat(write(INSERT, update))
                 .contains(
-                        "if no statement depends on what another wrote for an earlier event, set batch.order=statement.");
+                        "if no statement uses rows that another statement writes for a different event, set batch.order=statement.");
         assertThat(number(commands)).isEqualTo(EVENTS);
 
         assertThat(write(INSERT, update, "set: batch.order=statement")).doesNotContain("set batch.order");
         assertThat(number(commands)).isOne();
+    }
+
+    @Test
+    void statementsThatTakeTurnsOnARowAreSummedOnlyInTheAdvisedOrder() {
+        String first = "all: update stock set n = n + :q where k = :k";
+        String second = "all: update stock set moves = moves + :q where k = :k";
+        String commands = "SELECT max(cmin::text::int) FROM stock";
+
+        assertThat(write(first, second)).contains("A sum ends where another statement changes its row; if no");
+        assertThat(number(commands)).isGreaterThanOrEqualTo(2 * EVENTS - 1);
+
+        assertThat(write(first, second, "set: batch.order=statement")).doesNotContain("A sum ends");
+        assertThat(number(commands)).isLessThan(EVENTS);
     }
 
     @Test
