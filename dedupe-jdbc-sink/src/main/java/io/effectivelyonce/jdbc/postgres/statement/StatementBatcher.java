@@ -71,16 +71,15 @@ final class StatementBatcher {
     private void runGroup(List<List<StatementRun>> parts) throws SQLException, DatabaseException {
         for (List<StatementRun> same : parts) {
             StatementExecutor executor = statements.executor(same.get(0).statement());
-            if (parts.size() == 1 || same.size() >= FEW) {
+            // a single event runs as it was configured, so that its failure is its own
+            boolean together =
+                    !alone && statements.sharedState().isEmpty() && (parts.size() == 1 || same.size() >= FEW);
+            if (together && executor.plan().combines()) {
+                // they may be sent at once, so the earlier ones go first
                 flush();
                 running = executor;
-                // a single event runs as it was configured, so that its failure is its own
-                boolean oneByOne = alone || statements.sharedState().isPresent();
-                add(executor, oneByOne ? executor.arguments(same) : executor.runCombined(same));
-                flush();
-            } else {
-                add(executor, executor.arguments(same));
             }
+            add(executor, together ? executor.runCombined(same) : executor.arguments(same));
         }
         flush();
     }

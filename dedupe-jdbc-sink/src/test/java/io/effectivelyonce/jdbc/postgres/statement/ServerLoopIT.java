@@ -7,11 +7,15 @@ import io.effectivelyonce.jdbc.comparison.Comparison;
 import io.effectivelyonce.jdbc.comparison.Events;
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -54,6 +58,23 @@ class ServerLoopIT {
     void theResultIsThatOfTheEventsOneByOne(Case given) throws IOException {
         new Comparison(postgres).check(given);
 
+        assertThat(loops()).isPositive();
+    }
+
+    @Test
+    void eventsWithManyLinesShareALoop() throws IOException {
+        Case orders = new Case(List.of(
+                "all: insert into orders values (:n)",
+                "all: update stock set n = (select n + 1) where k = :item.k",
+                "set: statements.s1.for.each=value.lines"));
+        List<Map<String, Integer>> lines = Collections.nCopies(20, Map.of("k", 1));
+        try (SinkTaskHarness task = new Comparison(postgres).start(orders, 10)) {
+            task.write(IntStream.range(0, 10)
+                    .mapToObj(n -> SinkRecords.event(n, SinkRecords.id(n), "A", Map.of("n", n, "lines", lines)))
+                    .toList());
+        }
+
+        assertThat(postgres.rows("SELECT n FROM stock WHERE k = 1")).containsExactly("200");
         assertThat(loops()).isPositive();
     }
 
