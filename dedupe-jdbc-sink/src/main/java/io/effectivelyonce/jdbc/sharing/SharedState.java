@@ -134,6 +134,16 @@ public record SharedState(Need need, String reason) {
                 .flatMap(phrases -> phrases);
     }
 
+    /** Whether the text asks for the number of rows of the previous statement. After a write of its own, a routine reads that one's. */
+    public static boolean readsCount(SqlText text) {
+        return Stream.of("row_count (", "found_rows (")
+                .filter(text::has)
+                .anyMatch(phrase -> text.kind() == SqlText.Kind.STATEMENT
+                        || text.words().subList(0, text.find(phrase)).stream()
+                                .dropWhile(word -> !word.matches("insert|replace|update|delete"))
+                                .noneMatch(";"::equals));
+    }
+
     /** One that is passed to a procedure may be set by it. */
     private static boolean setsVariable(SqlText text) {
         return IntStream.range(0, text.words().size())

@@ -65,13 +65,13 @@ public final class MySqlReach {
         return text(Kind.STATEMENT, place, "", sql);
     }
 
-    /** What the events of a batch would notice. */
-    public static List<SharedState> sharedState(Connection connection, List<SqlText> statements) throws SQLException {
+    /** The statements, and what they lead to. */
+    public static Reach of(Connection connection, List<SqlText> statements) throws SQLException {
         MySqlReach reach = new MySqlReach(connection, statements);
         for (int i = 0; i < reach.texts.size(); i++) {
             reach.follow(reach.texts.get(i));
         }
-        return SharedState.in(new Reach(IdentifierSyntax.MYSQL, reach.texts, reach.tables, reach.found));
+        return new Reach(IdentifierSyntax.MYSQL, reach.texts, reach.tables, reach.found);
     }
 
     private static SqlText text(Kind kind, String place, String owner, String sql) {

@@ -18,10 +18,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -92,11 +90,6 @@ final class MySqlStatement {
 
     boolean takesManyRows() {
         return insert.isPresent();
-    }
-
-    /** Whether it asks for the count of the command before it, so that no other may come between them. */
-    boolean readsCount() {
-        return !Collections.disjoint(new Expression(config.sql().tokens()).calls(), Set.of("row_count", "found_rows"));
     }
 
     private String sqlFor(Object[] row) {

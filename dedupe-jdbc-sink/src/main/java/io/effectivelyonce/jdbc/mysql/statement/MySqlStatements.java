@@ -7,6 +7,7 @@ import io.effectivelyonce.jdbc.config.BatchOrder;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.mysql.value.PacketLimit;
+import io.effectivelyonce.jdbc.sharing.Reach;
 import io.effectivelyonce.jdbc.sharing.SharedState;
 import io.effectivelyonce.jdbc.statement.RunOrder;
 import io.effectivelyonce.jdbc.statement.StatementExplanation;
@@ -33,6 +34,9 @@ public final class MySqlStatements implements Statements {
     private final Messages messages;
     private final Optional<SharedState> shared;
 
+    /** If so, no SHOW WARNINGS may come between two commands. */
+    private final boolean readsCount;
+
     public MySqlStatements(Connection connection, JdbcSinkConfig config, RunningStatements running)
             throws DatabaseException {
         String doing = "looking at the server";
@@ -48,14 +52,14 @@ public final class MySqlStatements implements Statements {
                 byPosition.add(new MySqlStatement(connection, statement));
             }
             doing = "looking at the tables of the statements";
-            this.shared = config.transactionPerEvent()
-                    .forStatements(MySqlReach.sharedState(
-                            connection,
-                            config.statements().stream()
-                                    .map(each -> MySqlReach.statement(
-                                            "statement '" + each + "'",
-                                            each.sql().driverText()))
-                                    .toList()));
+            Reach reach = MySqlReach.of(
+                    connection,
+                    config.statements().stream()
+                            .map(each -> MySqlReach.statement(
+                                    "statement '" + each + "'", each.sql().driverText()))
+                            .toList());
+            this.shared = config.transactionPerEvent().forStatements(SharedState.in(reach));
+            this.readsCount = reach.texts().stream().anyMatch(SharedState::readsCount);
         } catch (SQLException e) {
             throw SqlStateClassifier.beforeAnyRecord(DatabaseKind.MYSQL, doing, e);
         }
@@ -67,7 +71,7 @@ public final class MySqlStatements implements Statements {
             List<Command> commands = commands(
                     RunOrder.arranged(shared.isPresent() ? BatchOrder.EVENT : order, inEventOrder),
                     alone || shared.isPresent());
-            if (alone || byPosition.stream().anyMatch(MySqlStatement::readsCount)) {
+            if (alone || readsCount) {
                 messages.sendEach(commands);
             } else {
                 messages.sendTogether(commands);

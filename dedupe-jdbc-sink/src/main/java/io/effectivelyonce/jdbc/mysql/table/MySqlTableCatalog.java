@@ -163,7 +163,7 @@ final class MySqlTableCatalog implements TableCatalog {
 
     @Override
     public List<SharedState> sharedState(TableName table, String writes, TableConfig config) throws SQLException {
-        return MySqlReach.sharedState(connection, List.of(MySqlReach.statement("table " + table, writes)));
+        return SharedState.in(MySqlReach.of(connection, List.of(MySqlReach.statement("table " + table, writes))));
     }
 
     @Override
