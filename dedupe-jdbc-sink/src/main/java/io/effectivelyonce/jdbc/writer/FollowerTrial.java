@@ -42,8 +42,10 @@ final class FollowerTrial {
                 .toList();
         Predicate<PendingRecord<JdbcEvent>> similar = record -> isSimilar(failed.event(), record.event());
         boolean any = orOthers && all.stream().noneMatch(similar);
-        List<PendingRecord<JdbcEvent>> next =
-                all.stream().filter(similar.or(record -> any)).limit(MAX_RECORDS).toList();
+        List<PendingRecord<JdbcEvent>> next = all.stream()
+                .filter(similar.or(record -> any))
+                .limit(MAX_RECORDS)
+                .toList();
         int written = 0;
         int refused = 0;
         for (PendingRecord<JdbcEvent> record : next) {

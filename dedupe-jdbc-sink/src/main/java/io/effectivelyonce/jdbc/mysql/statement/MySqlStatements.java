@@ -141,8 +141,8 @@ public final class MySqlStatements implements Statements {
     @Override
     public List<StatementExplanation> explain(BatchOrder order) {
         List<String> limits = order == BatchOrder.EVENT && byPosition.size() > 1
-                ? List.of(
-                        "In a batch with other statements it takes turns with them, and so gets few rows at a time; " + BatchOrder.ADVICE)
+                ? List.of("In a batch with other statements it takes turns with them, and so gets few rows at a time; "
+                        + BatchOrder.ADVICE)
                 : List.of();
         return byPosition.stream()
                 .map(each -> each.explanation().with(each.takesManyRows() ? limits : List.of()))

@@ -58,7 +58,8 @@ final class StatementCatalog {
     MySqlType assigned(Expression name) {
         return tables.values().stream()
                 .limit(beginsWithTarget && name.size() == 1 ? 1 : 0)
-                .flatMap(target -> Optional.ofNullable(target.get(name.tokens().get(0).name())).stream())
+                .flatMap(target ->
+                        Optional.ofNullable(target.get(name.tokens().get(0).name())).stream())
                 .findFirst()
                 .or(() -> column(name))
                 .orElse(MySqlType.UNKNOWN);

@@ -165,9 +165,8 @@ final class StatementGroups {
         return Stream.concat(dependencies.stream(), joined)
                 .filter(each -> each.one() == statement || each.other() == statement)
                 .findFirst()
-                .map(
-                        each -> "In a batch with " + (each.one() == statement ? each.other() : each.one())
-                                + " it runs event by event, which is slow, because " + each.reason()
-                                + "; " + BatchOrder.ADVICE);
+                .map(each -> "In a batch with " + (each.one() == statement ? each.other() : each.one())
+                        + " it runs event by event, which is slow, because " + each.reason()
+                        + "; " + BatchOrder.ADVICE);
     }
 }
