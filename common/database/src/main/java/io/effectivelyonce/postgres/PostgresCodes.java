@@ -53,8 +53,6 @@ final class PostgresCodes {
                 failure -> failure.routine().equals("CheckMyDatabase"));
         static final Clue OF_A_PARAMETER = new Clue(
                 "while a parameter is read", failure -> failure.parameter().isPresent());
-        static final Clue BUILT_NAME =
-                new Clue("in a function's EXECUTE, or where a text names a relation", ServerFailure::builtName);
         static final Clue OF_THE_DRIVER =
                 new Clue("from the driver", failure -> failure.routine().isEmpty());
         static final Clue OWN_CLASS = new Clue(
@@ -113,11 +111,6 @@ final class PostgresCodes {
                     Clue.OF_A_PARAMETER,
                     FailureCause.RECORD_OR_TABLE,
                     "the value names something that doesn't exist"),
-            row(
-                    "3F 42P01 42703 42883",
-                    Clue.BUILT_NAME,
-                    FailureCause.RECORD_OR_TABLE,
-                    "a name that is made of a value doesn't exist"),
             row(
                     "26 2D 3D 3F 42 55 F0 XX",
                     Clue.ANYTHING,

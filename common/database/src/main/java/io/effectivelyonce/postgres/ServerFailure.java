@@ -22,7 +22,6 @@ import org.postgresql.util.ServerErrorMessage;
  * @param denied the object for which the role lacks a privilege, such as {@code sequence orders_id_seq}
  * @param inFunction whether a function's own query failed
  * @param calledFunction whether the error arose while a PL/pgSQL function ran
- * @param builtName whether a name may have been made of a value: by a function's EXECUTE, or by reading a text as the name of a relation
  * @param parameter the number of the parameter whose value could not be read
  * @param type the type that the value doesn't fit
  * @param loginRefused whether the driver or a pooler refused the login with a SQLSTATE that usually means a broken connection
@@ -37,7 +36,6 @@ record ServerFailure(
         Optional<String> denied,
         boolean inFunction,
         boolean calledFunction,
-        boolean builtName,
         OptionalInt parameter,
         Optional<String> type,
         boolean loginRefused) {
@@ -80,15 +78,9 @@ record ServerFailure(
                 error.flatMap(ServerFailure::denied),
                 error.map(ServerErrorMessage::getInternalQuery).isPresent(),
                 error.map(ServerErrorMessage::getWhere).orElse("").contains("PL/pgSQL"),
-                error.filter(ServerFailure::builtName).isPresent(),
                 parameter(error.map(ServerErrorMessage::getWhere).orElse("")),
                 error.flatMap(ServerFailure::type),
                 loginRefused(state(cause), error));
-    }
-
-    private static boolean builtName(ServerErrorMessage error) {
-        return String.valueOf(error.getWhere()).contains("EXECUTE")
-                || "RangeVarGetRelidExtended".equals(error.getRoutine());
     }
 
     private static Optional<String> denied(ServerErrorMessage error) {

@@ -34,8 +34,6 @@ class FailureTableTest {
         "99999, '',                     UNKNOWN",
         "55000, RCheckMyDatabase,       UNAVAILABLE",
         "42P01, Wportal parameter $1,   RECORD_OR_TABLE",
-        "42P01, Wline 1 at EXECUTE,     RECORD_OR_TABLE",
-        "42P01, RparserOpenTable,       MISCONFIGURED",
         "2F005, '',                     RECORD_OR_TABLE",
         "22P02, Rstring_to_uuid,        INVALID_DATA",
         "42601, Rtsquery_yyerror,       INVALID_DATA",

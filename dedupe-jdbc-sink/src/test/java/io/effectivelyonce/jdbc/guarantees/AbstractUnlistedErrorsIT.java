@@ -37,15 +37,11 @@ abstract class AbstractUnlistedErrorsIT extends SuitePart {
     private List<Case> ofPostgres() {
         db.run("""
                 CREATE FUNCTION choose(v int) RETURNS void LANGUAGE plpgsql AS $$ BEGIN CASE v WHEN 1 THEN NULL; END CASE; END $$;
-                CREATE FUNCTION half(v int) RETURNS int LANGUAGE plpgsql AS $$ BEGIN IF v = 1 THEN RETURN 1; END IF; END $$;
-                CREATE FUNCTION visit(v text) RETURNS void LANGUAGE plpgsql AS $$ BEGIN EXECUTE format('SELECT FROM %I', v); END $$;
-                CREATE SEQUENCE seq_a""");
+                CREATE FUNCTION half(v int) RETURNS int LANGUAGE plpgsql AS $$ BEGIN IF v = 1 THEN RETURN 1; END IF; END $$""");
         return List.of(
                 new Case("SELECT choose(:v)", 1, 2),
                 new Case("SELECT half(:v)", 1, 2),
                 new Case("SELECT :v::numeric::int", "1", "NaN"),
-                new Case("SELECT visit(:v)", "accounts", "private"),
-                new Case("SELECT nextval('seq_' || :v)", "a", "private"),
                 new Case("SELECT :v::regclass", "accounts", "private"));
     }
 
