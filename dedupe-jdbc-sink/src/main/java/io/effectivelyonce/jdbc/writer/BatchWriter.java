@@ -232,7 +232,7 @@ final class BatchWriter {
             case REJECT -> reject(records.get(0), failure);
             case KEEP -> keep(records, (Refusal) failure, history);
             case TRY_FOLLOWERS ->
-                recover(records, failure, history.with(tryFollowers(records.get(0), (Refusal) failure, history)));
+                recover(records, failure, history.with(tryFollowers(records.get(0), (Refusal) failure)));
             case PAUSE -> {
                 pause(records, ((Refusal) failure).error());
                 pauses += history.records() > 0 ? 1 : 0;
@@ -267,7 +267,6 @@ final class BatchWriter {
                                 : FailurePolicy.asInvalid(((Refusal) failure).error()))
                 .withResponseUpTo(task.config().errorLength());
         task.results().put(List.of(new WriteResult.Rejected<>(record, error)));
-        pauses = 0;
         if (task.tolerance().stopsAt(error)) {
             // Later records would overtake this one. The task fails at it, unless it loses the partition first and goes
             // on.
@@ -286,14 +285,14 @@ final class BatchWriter {
         }
     }
 
-    private Followers tryFollowers(PendingRecord<JdbcEvent> failed, Refusal failure, History history) {
+    private Followers tryFollowers(PendingRecord<JdbcEvent> failed, Refusal failure) {
         // a new session reads the tables again, because they may have been altered
         sessions.drop();
         boolean tolerated = !task.tolerance().stopsAt(FailurePolicy.asInvalid(failure.error()));
         Followers followers = FollowerTrial.of(
                 failed,
                 Stream.concat(parts.stream().flatMap(List::stream), queue.waiting().stream()),
-                FailurePolicy.triesOthers(history, tolerated),
+                FailurePolicy.triesOthers(outage.duration(), tolerated),
                 this::rehearse);
         suspect = followers == Followers.WRITTEN ? failed : null;
         return followers;

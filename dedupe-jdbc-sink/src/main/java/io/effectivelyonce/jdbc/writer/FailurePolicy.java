@@ -12,6 +12,7 @@ import io.effectivelyonce.jdbc.writer.TransactionResult.Unavailable;
 import io.effectivelyonce.jdbc.writer.TransactionResult.WaitsForRow;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.limit.InFlightLimit;
+import java.time.Duration;
 
 /**
  * What happens after any failure. A table of codes for each database gives the {@link FailureCause}, {@link #classify} says whose fault it
@@ -21,8 +22,7 @@ final class FailurePolicy {
     /** After this many pauses in a row, the batch itself may be the cause, as if it keeps meeting a deadlock or a locked row. */
     private static final int PAUSES_BEFORE_SPLIT = 3;
 
-    /** About two minutes with the default pauses. */
-    private static final int PAUSES_BEFORE_OTHERS = 12;
+    private static final Duration WAIT_FOR_FOLLOWERS = Duration.ofMinutes(2);
 
     enum Action {
         /** Write the same records again at once. */
@@ -59,7 +59,7 @@ final class FailurePolicy {
      *
      * @param records how many the transaction had; none if it had only offsets or never began
      * @param worked whether the same operation has worked before, so that the configuration can't have been wrong
-     * @param pauses how often the writer has paused since its last commit, split or rejection
+     * @param pauses how often the writer has paused since its last commit or split
      * @param mayWait false once it is known that none of the records may wait for a row
      */
     record History(int records, boolean worked, int pauses, boolean mayWait, Followers followers) {
@@ -147,11 +147,11 @@ final class FailurePolicy {
     }
 
     /**
-     * Whether records of other tables or statements count as followers, if no others have come. They prove less, but without them one
+     * Whether records of other tables or statements count as followers, if none of the same has come. They prove less, but without them one
      * record of a rare kind could hold up the rest for ever. If a rejection would stop the task, waiting is better.
      */
-    static boolean triesOthers(History history, boolean toleratesErrors) {
-        return toleratesErrors && history.pauses() >= PAUSES_BEFORE_OTHERS;
+    static boolean triesOthers(Duration waited, boolean toleratesErrors) {
+        return toleratesErrors && waited.compareTo(WAIT_FOR_FOLLOWERS) >= 0;
     }
 
     /** Whether the configuration may be right, so that waiting can help. */

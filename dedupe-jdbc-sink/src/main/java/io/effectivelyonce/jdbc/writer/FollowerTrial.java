@@ -43,7 +43,7 @@ final class FollowerTrial {
         Predicate<PendingRecord<JdbcEvent>> similar = record -> isSimilar(failed.event(), record.event());
         boolean any = orOthers && all.stream().noneMatch(similar);
         List<PendingRecord<JdbcEvent>> next = all.stream()
-                .filter(similar.or(record -> any))
+                .filter(similar.or(record -> any && !isDeletion(record.event())))
                 .limit(MAX_RECORDS)
                 .toList();
         int written = 0;
@@ -71,12 +71,16 @@ final class FollowerTrial {
         return refused > 0 ? Followers.REFUSED : Followers.NONE;
     }
 
+    /** A table that refuses every new row still takes deletions. */
+    private static boolean isDeletion(JdbcEvent event) {
+        return event.row().filter(RowChange::deletion).isPresent();
+    }
+
     private static boolean isSimilar(JdbcEvent event, JdbcEvent other) {
         return event.row().isPresent()
                 ? other.row()
                         .filter(row -> row.sameTable(event.row().get()))
-                        // a table that refuses every new row still takes deletions
-                        .filter(row -> !row.deletion() || event.row().get().deletion())
+                        .filter(row -> !isDeletion(other) || isDeletion(event))
                         .isPresent()
                 : other.runs().stream()
                         .map(StatementRun::statement)

@@ -3,12 +3,10 @@ package io.effectivelyonce.jdbc.guarantees;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
-import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -80,25 +78,6 @@ abstract class AbstractUnlistedErrorsIT extends SuitePart {
                                 .containsPattern("(error|SQLSTATE) \\w+ \\(.+\\)")
                                 .doesNotContain("private"));
             }
-        }
-    }
-
-    @Test
-    void aBadValueIsRejectedEvenIfOnlyEventsOfOtherStatementsFollow() {
-        try (SinkTaskHarness task = once(server.pick("SELECT :v::regclass", "SELECT 'a' REGEXP :v"))
-                .set("statements", "one,other")
-                .set("statements.one.when.in", "Paid")
-                .set("statements.other.when.in", "Shipped")
-                .set("statements.other.sql", "SELECT 1")
-                .set("retry.backoff.ms", "1")
-                .set("retry.backoff.max.ms", "1")
-                .start()) {
-            task.write(
-                    events(server.pick("missing", "(")).get(0),
-                    SinkRecords.event(1, SinkRecords.id(1), "Shipped", Map.of()));
-
-            assertThat(task.deadLetters()).hasSize(1);
-            assertThat(task.count(Outcome.APPLIED)).isOne();
         }
     }
 

@@ -21,6 +21,7 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +32,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * What the writer does after each kind of failure, as the database sees it. The task gets the records a, b, c and d.
@@ -42,6 +44,7 @@ class VerdictsTest {
 
     private final SimulatedScheduler scheduler = new SimulatedScheduler(1);
     private final List<String> history = new ArrayList<>();
+    private final Map<String, String> options = new HashMap<>();
     private long lastStep;
     private Optional<FailureCause> cause = Optional.empty();
     private String refused = "";
@@ -56,6 +59,24 @@ class VerdictsTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"all, dead, '..., rejects a'", "none, '', ..."})
+    void aRecordThatOnlyOtherStatementsFollowIsRejectedInTheEndIfErrorsAreTolerated(
+            String tolerance, String queue, String end) {
+        options.putAll(Map.of(
+                "errors.tolerance", tolerance,
+                "errors.deadletterqueue.topic.name", queue,
+                "when.from", "key",
+                "statements", "one,other",
+                "statements.one.when.in", "a",
+                "statements.other.when.in", "b,c,d",
+                "statements.other.sql", "INSERT INTO other VALUES (:name)"));
+
+        assertThat(historyOf(FailureCause.RECORD_OR_TABLE, "a", false))
+                .contains("a! pause connect a! pause connect a!")
+                .endsWith(end);
+    }
+
     @Test
     void aDuplicateKeyMayWaitOnlyIfRecordsReplaceTheirOwnRows() {
         DatabaseException duplicate = new DatabaseException(FailureCause.DUPLICATE_KEY, "23505", "refused");
@@ -65,7 +86,7 @@ class VerdictsTest {
 
     /** @param refuses the records that the database refuses, or {@code connect} */
     private String historyOf(FailureCause failure, String refuses, boolean worked) {
-        Map<String, String> props = Map.of(
+        Map<String, String> props = new HashMap<>(Map.of(
                 "name", "verdicts",
                 "connection.url", "jdbc:postgresql:unused",
                 "dedupe.mode", "none",
@@ -74,7 +95,8 @@ class VerdictsTest {
                 "errors.deadletterqueue.topic.name", "dead",
                 "foreign.key.wait.ms", "20",
                 "statements", "one",
-                "statements.one.sql", "INSERT INTO t VALUES (:name)");
+                "statements.one.sql", "INSERT INTO t VALUES (:name)"));
+        props.putAll(options);
         FakeSinkTaskContext context = new FakeSinkTaskContext(props).assign(List.of(SinkRecords.PARTITION));
         StringBuilder end = new StringBuilder();
         scheduler.run(() -> {
