@@ -20,6 +20,7 @@ final class MySqlCodes {
     static final int DUPLICATE = 1062;
     static final int PACKET_TOO_LARGE = 1153;
     static final int LOCK_TIMEOUT = 1205;
+    static final int DEADLOCK = 1213;
     static final int NOT_SUPPORTED = 1235;
     static final int READ_ONLY = 1290;
     static final int INTERRUPTED = 1317;
@@ -97,7 +98,7 @@ final class MySqlCodes {
             // procedure builds
             new Row(List.of(1064), FailureCause.RECORD_OR_TABLE, "syntax error", ""),
             new Row(
-                    List.of(1213, 1614),
+                    List.of(DEADLOCK, 1614),
                     FailureCause.DEADLOCK,
                     "deadlock",
                     "if this continues, see the other session in SHOW ENGINE INNODB STATUS"),
@@ -283,8 +284,8 @@ final class MySqlCodes {
                 && LAST_NUMBER.matcher(String.valueOf(thrown.getMessage())).find()) {
             return AUTO_INCREMENT;
         }
-        // a user's number may happen to be that of an outage; only the one that the manual offers asks for a wait
-        if (state.startsWith("45") && number != LOCK_TIMEOUT) {
+        // a user's number may happen to be that of an outage; only those of locks ask for another attempt
+        if (state.startsWith("45") && number != LOCK_TIMEOUT && number != DEADLOCK) {
             return SIGNAL;
         }
         return row(number).isEmpty() && state.startsWith("08") ? NO_CONNECTION : number;

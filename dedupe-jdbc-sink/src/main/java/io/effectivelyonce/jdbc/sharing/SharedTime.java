@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Follows {@code now()} into variables and columns. Events that are written together get the same time. That is harmless while it is only
@@ -35,8 +36,7 @@ final class SharedTime {
 
     private final Reach reach;
 
-    /** Whether it follows the time plus an interval. That is far from the time itself, but equals the same sum of another event. */
-    private final boolean shifted;
+    private final Shift shift;
 
     private final List<Scope> scopes = new ArrayList<>();
 
@@ -46,12 +46,26 @@ final class SharedTime {
     /** The functions that return it. */
     private final Set<String> functions = new HashSet<>();
 
+    /** The time plus an interval is far from the time itself, but may equal such a sum of another event. Each kind is followed by itself. */
+    private enum Shift {
+        NONE,
+        LATER,
+        EARLIER;
+
+        static Shift in(List<String> words) {
+            if (!words.contains("interval")) {
+                return NONE;
+            }
+            return words.stream().anyMatch(word -> word.matches("-|date_sub|subdate")) ? EARLIER : LATER;
+        }
+    }
+
     /** A text, with the names that hold the time in it. */
     private record Scope(SqlText text, List<Clause> clauses, List<Insert> inserts, Set<String> names) {}
 
-    private SharedTime(Reach reach, boolean shifted) {
+    private SharedTime(Reach reach, Shift shift) {
         this.reach = reach;
-        this.shifted = shifted;
+        this.shift = shift;
         reach.tables().forEach(table -> columns.put(table.name(), new HashSet<>()));
         reach.texts().stream()
                 .filter(text -> text.kind() != SqlText.Kind.DEFAULT)
@@ -61,7 +75,9 @@ final class SharedTime {
 
     /** Where two such times meet; empty if they don't. */
     static Optional<String> compared(Reach reach) {
-        return compared(new SharedTime(reach, false)).or(() -> compared(new SharedTime(reach, true)));
+        return Stream.of(Shift.values())
+                .flatMap(shift -> compared(new SharedTime(reach, shift)).stream())
+                .findFirst();
     }
 
     private static Optional<String> compared(SharedTime time) {
@@ -164,10 +180,11 @@ final class SharedTime {
     }
 
     private boolean isTime(List<String> words, Set<String> names) {
-        boolean shifts = words.contains("interval");
+        Shift own = Shift.in(words);
         return IntStream.range(0, words.size()).noneMatch(i -> isCoarse(words, i))
                 && IntStream.range(0, words.size())
-                        .anyMatch(i -> isClock(words, i) ? shifts == shifted : !shifts && holdsTime(words, i, names));
+                        .anyMatch(i ->
+                                isClock(words, i) ? own == shift : own == Shift.NONE && holdsTime(words, i, names));
     }
 
     /** A call or a cast, since a column may have such a name too. */

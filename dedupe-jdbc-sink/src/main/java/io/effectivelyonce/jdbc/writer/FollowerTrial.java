@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.writer;
 
+import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import io.effectivelyonce.jdbc.writer.FailurePolicy.Followers;
 import io.effectivelyonce.jdbc.writer.TransactionResult.Committed;

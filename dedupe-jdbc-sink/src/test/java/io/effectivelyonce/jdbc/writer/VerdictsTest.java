@@ -66,7 +66,8 @@ class VerdictsTest {
         options.putAll(Map.of(
                 "errors.tolerance", tolerance,
                 "errors.deadletterqueue.topic.name", queue,
-                "when.from", "key",
+                "statements.one.when.from", "key",
+                "statements.other.when.from", "key",
                 "statements", "one,other",
                 "statements.one.when.in", "a",
                 "statements.other.when.in", "b,c,d",

@@ -316,8 +316,9 @@ final class ParameterTypes {
             }
             case "extract" -> visit(tail(first, first.find("FROM") + 1), MySqlFunctions.TIME);
             case "timestampadd" -> {
-                visitAll(arguments.subList(1, arguments.size()), MySqlFunctions.amountOf(first));
-                visit(last, MySqlFunctions.TIME);
+                for (int i = 1; i < arguments.size(); i++) {
+                    visit(arguments.get(i), i == 1 ? MySqlFunctions.amountOf(first) : MySqlFunctions.TIME);
+                }
             }
             case "json_table" ->
                 visit(first, MySqlFunctions.argument(call.name(), 0).orElseThrow());
