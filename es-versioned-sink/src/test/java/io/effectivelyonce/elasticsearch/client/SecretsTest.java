@@ -41,8 +41,7 @@ class SecretsTest {
                 FakeElasticsearch server = new FakeElasticsearch(bulk -> answer(requests.incrementAndGet()))) {
             Map<String, String> config = config(key, server);
             try (SinkTaskHarness task = TestConfigs.start(server.url(), config)) {
-                task.put(topic.product("p1", 1));
-                assertThat(task.awaitFailure().toString())
+                assertThat(task.awaitFailureAt(topic.product("p1", 1)).toString())
                         .contains("status 403")
                         .doesNotContain(SECRET, ENCODED);
             }

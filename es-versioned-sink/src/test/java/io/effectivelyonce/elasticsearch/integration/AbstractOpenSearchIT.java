@@ -26,8 +26,7 @@ abstract class AbstractOpenSearchIT extends AbstractServerVersionIT {
                         .asBoolean())
                 .isTrue();
         try (SinkTaskHarness task = start(Map.of())) {
-            task.put(topic.product("p1", 7));
-            assertThat(task.awaitFailure()).hasMessageContaining("data stream");
+            assertThat(task.awaitFailureAt(topic.product("p1", 7))).hasMessageContaining("data stream");
         }
         assertThat(server.ask("PUT", "/_data_stream/" + topic.name(), "")
                         .path("acknowledged")
@@ -35,8 +34,7 @@ abstract class AbstractOpenSearchIT extends AbstractServerVersionIT {
                 .isTrue();
         assertThat(problems(Map.of()).get("index.name.format").toString()).contains("is a data stream");
         try (SinkTaskHarness task = start(Map.of())) {
-            task.put(topic.product("p1", 7));
-            assertThat(task.awaitFailure()).hasMessageContaining("is a data stream");
+            assertThat(task.awaitFailureAt(topic.product("p1", 7))).hasMessageContaining("is a data stream");
         }
     }
 

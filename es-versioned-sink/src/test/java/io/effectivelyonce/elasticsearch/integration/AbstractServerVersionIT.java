@@ -187,7 +187,7 @@ abstract class AbstractServerVersionIT {
                 .contains(topic.name(), "'offset'", "'header.version'", "behavior.on.version.source.change");
         Map<String, String> named = Map.of("index.name.format", "${header.index}");
         try (SinkTaskHarness task = start(named)) {
-            task.put(bound(topic.product("p1", 7))).awaitFailure();
+            task.awaitFailureAt(bound(topic.product("p1", 7)));
             assertThat(task.deadLetters()).isEmpty();
         }
         assertThat(server.versionOf(topic.name(), "p1")).isZero();
@@ -209,8 +209,7 @@ abstract class AbstractServerVersionIT {
         server.ask("PUT", "/" + alias + "-2", "{\"aliases\":{\"" + alias + "\":{}}}");
         assertThat(problems(Map.of()).get("index.name.format").toString()).contains("alias of 2 indices");
         try (SinkTaskHarness task = start(Map.of("index.name.format", "${header.index}"))) {
-            task.put(bound(topic.product("p1", 7)));
-            assertThat(task.awaitFailure()).hasMessageContaining("alias of 2 indices");
+            assertThat(task.awaitFailureAt(bound(topic.product("p1", 7)))).hasMessageContaining("alias of 2 indices");
         }
         assertThat(server.count(alias)).isZero();
     }
@@ -228,8 +227,7 @@ abstract class AbstractServerVersionIT {
                 .isTrue();
         assertThat(problems(Map.of()).get("index.name.format").toString()).contains("alias of 2 indices");
         try (SinkTaskHarness task = start(Map.of())) {
-            task.put(topic.product("p1", 6));
-            assertThat(task.awaitFailure()).hasMessageContaining("alias of 2 indices");
+            assertThat(task.awaitFailureAt(topic.product("p1", 6))).hasMessageContaining("alias of 2 indices");
             assertThat(task.deadLetters()).isEmpty();
         }
         assertThat(server.count(alias + "-000002")).isZero();

@@ -184,8 +184,7 @@ class DocumentsIT {
                 "{\"settings\":{\"index.mode\":\"time_series\",\"index.routing_path\":[\"host\"]},\"mappings\":{\"properties\":"
                         + "{\"host\":{\"type\":\"keyword\",\"time_series_dimension\":true}}}}");
         try (SinkTaskHarness task = TestConfigs.start(server.url(), Map.of())) {
-            task.put(topic.product("p1", 1));
-            assertThat(task.awaitFailure()).hasMessageContaining("time_series mode");
+            assertThat(task.awaitFailureAt(topic.product("p1", 1))).hasMessageContaining("time_series mode");
             assertThat(task.deadLetters()).isEmpty();
         }
     }

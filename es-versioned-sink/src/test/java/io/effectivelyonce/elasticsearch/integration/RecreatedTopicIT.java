@@ -41,7 +41,7 @@ class RecreatedTopicIT {
         }
         for (int first : List.of(0, 100)) {
             try (SinkTaskHarness task = start()) {
-                assertThat(task.put(records(first, 200, NEW)).awaitFailure())
+                assertThat(task.awaitFailureAt(records(first, 200, NEW)))
                         .hasMessageContainingAll("recreated", "index.name.format", "behavior.on.too.old");
                 assertThat(task.committable(new TopicPartition(topic, 0))).isEqualTo(first);
             }

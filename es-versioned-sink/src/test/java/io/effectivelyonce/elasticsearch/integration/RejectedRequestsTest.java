@@ -83,8 +83,7 @@ class RejectedRequestsTest {
     void beforeTheFirstSuccessAServerThatRefusesEverythingIsAConfigurationError() throws IOException {
         try (FakeElasticsearch server = new FakeElasticsearch(bulk -> error(400));
                 SinkTaskHarness task = start(server)) {
-            task.put(products("p1", "p2", "p3", "p4"));
-            assertThat(task.awaitFailure()).hasMessageContaining("connection.url");
+            assertThat(task.awaitFailureAt(products("p1", "p2", "p3", "p4"))).hasMessageContaining("connection.url");
             assertThat(task.deadLetters()).isEmpty();
         }
     }
@@ -106,8 +105,7 @@ class RejectedRequestsTest {
     void refusedCredentialsStopTheTaskBeforeTheFirstSuccess() throws IOException {
         try (FakeElasticsearch server = new FakeElasticsearch(bulk -> error(401));
                 SinkTaskHarness task = TestConfigs.start(server.url(), Map.of("retry.timeout.ms", "300"))) {
-            task.put(products("p1"));
-            assertThat(task.awaitFailure())
+            assertThat(task.awaitFailureAt(products("p1")))
                     .hasMessageContaining("status 401")
                     .hasMessageContaining("connection.username");
         }
@@ -170,8 +168,7 @@ class RejectedRequestsTest {
     void aMissingIndexThatIsNotCreatedStopsTheTaskBeforeTheFirstSuccess() throws IOException {
         try (FakeElasticsearch server = new FakeElasticsearch(bulk -> FakeElasticsearch.items(bulk, sent -> 404));
                 SinkTaskHarness task = start(server)) {
-            task.put(products("p1"));
-            assertThat(task.awaitFailure()).hasMessageContaining("auto_create_index");
+            assertThat(task.awaitFailureAt(products("p1"))).hasMessageContaining("auto_create_index");
         }
     }
 
@@ -206,8 +203,7 @@ class RejectedRequestsTest {
     void theRetryTimeoutFailsTheTaskAndTheErrorNamesTheOption() throws IOException {
         try (FakeElasticsearch server = new FakeElasticsearch(bulk -> error(503));
                 SinkTaskHarness task = TestConfigs.start(server.url(), Map.of("retry.timeout.ms", "200"))) {
-            task.put(products("p1"));
-            assertThat(task.awaitFailure())
+            assertThat(task.awaitFailureAt(products("p1")))
                     .hasMessageContaining("retry.timeout.ms")
                     .hasMessageContaining("status 503");
         }

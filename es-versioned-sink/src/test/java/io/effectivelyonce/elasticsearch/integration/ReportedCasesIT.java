@@ -81,8 +81,7 @@ class ReportedCasesIT {
             task.write(byOffset);
         }
         try (SinkTaskHarness task = TestConfigs.start(server.url(), Map.of())) {
-            task.put(smaller);
-            assertThat(task.awaitFailure()).hasMessageContaining("'offset'").hasMessageContaining("'header.version'");
+            assertThat(task.awaitFailureAt(smaller)).hasMessageContaining("'offset'").hasMessageContaining("'header.version'");
         }
         Map<String, String> forced = Map.of("behavior.on.version.source.change", "accept");
         try (LogCapture log = new LogCapture();

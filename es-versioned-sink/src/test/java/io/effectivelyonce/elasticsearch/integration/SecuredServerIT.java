@@ -143,8 +143,7 @@ class SecuredServerIT {
                 "connection.username", "admin", "connection.password", "wrong-password", "retry.timeout.ms", "300"));
         assertThat(problems(wrong)).containsOnlyKeys("connection.username");
         try (SinkTaskHarness task = start(wrong)) {
-            task.put(topic.product("p1", 1));
-            assertThat(task.awaitFailure())
+            assertThat(task.awaitFailureAt(topic.product("p1", 1)))
                     .hasMessageContaining("connection.username")
                     .hasMessageNotContaining("wrong-password");
             assertThat(task.deadLetters()).isEmpty();
@@ -161,8 +160,7 @@ class SecuredServerIT {
                 .asString()
                 .contains("lacks privileges", "write on '" + topic.name() + "'", "create_index");
         try (SinkTaskHarness task = start(reader)) {
-            task.put(topic.product("p1", 1));
-            assertThat(task.awaitFailure()).hasMessageContaining("privilege").hasMessageContaining("403");
+            assertThat(task.awaitFailureAt(topic.product("p1", 1))).hasMessageContaining("privilege").hasMessageContaining("403");
             assertThat(task.deadLetters()).isEmpty();
         }
         user("blind", "\"write\",\"create_index\"");

@@ -49,8 +49,7 @@ class SecurityIT {
                 .asString()
                 .contains("not trusted", front.url());
         try (SinkTaskHarness task = TestConfigs.start(front.url(), Map.of())) {
-            task.put(topic.product("p1", 1));
-            ConnectException why = task.awaitFailure();
+            ConnectException why = task.awaitFailureAt(topic.product("p1", 1));
             assertThat(why).hasMessageContaining("not trusted").hasMessageContaining("elastic.https.ssl.truststore");
         }
         assertThat(server.ask("GET", "/" + topic.name(), "").path("status").asInt())
@@ -153,8 +152,7 @@ class SecurityIT {
             Map<String, String> impatient = new HashMap<>(wrong);
             impatient.put("retry.timeout.ms", "300");
             try (SinkTaskHarness task = TestConfigs.start(guarded.url(), impatient)) {
-                task.put(topic.product("p1", 1));
-                assertThat(task.awaitFailure())
+                assertThat(task.awaitFailureAt(topic.product("p1", 1)))
                         .hasMessageContaining("credentials are refused")
                         .hasMessageNotContaining("d3Jvbmc=");
             }

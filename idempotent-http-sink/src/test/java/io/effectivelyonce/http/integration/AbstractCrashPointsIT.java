@@ -129,7 +129,7 @@ abstract class AbstractCrashPointsIT {
             table.endLeases();
             for (int restart = 0; restart < 2; restart++) {
                 try (SinkTaskHarness successor = successor(receiver, "fail")) {
-                    assertThat(successor.put(records).awaitFailure())
+                    assertThat(successor.awaitFailureAt(records))
                             .hasMessageContaining("partition 0, offset 0")
                             .hasMessageContaining("it is unknown whether the request was processed");
                 }

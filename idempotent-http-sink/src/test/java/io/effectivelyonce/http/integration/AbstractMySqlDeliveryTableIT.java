@@ -145,7 +145,7 @@ abstract class AbstractMySqlDeliveryTableIT extends AbstractDeliveryTableIT {
             database.run("ALTER TABLE deliveries " + change);
 
             try (SinkTaskHarness task = TestConfigs.start(receiver.url(), table.options("fail"))) {
-                assertThat(task.put(mails.mails(1)).awaitFailure()).hasMessageContaining(reason);
+                assertThat(task.awaitFailureAt(mails.mails(1))).hasMessageContaining(reason);
             }
         }
     }

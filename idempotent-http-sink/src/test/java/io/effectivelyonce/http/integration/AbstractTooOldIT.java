@@ -107,7 +107,7 @@ abstract class AbstractTooOldIT {
 
         for (Map<String, String> options : List.of(retention, Map.<String, String>of())) {
             try (SinkTaskHarness replay = withTable(options)) {
-                assertThat(replay.put(old).awaitFailure())
+                assertThat(replay.awaitFailureAt(old))
                         .hasMessageContainingAll("delivery.retention.ms", "behavior.on.too.old=apply");
             }
         }
@@ -150,7 +150,7 @@ abstract class AbstractTooOldIT {
         send(options, first);
         SinkRecord second = SinkRecords.timestamped(first.timestamp() + 1, first);
         try (SinkTaskHarness task = withTable(options)) {
-            assertThat(task.put(second).awaitFailure()).hasMessageContainingAll("recreated", "delete the rows");
+            assertThat(task.awaitFailureAt(second)).hasMessageContainingAll("recreated", "delete the rows");
         }
 
         // rows of the first format have no timestamp of the record

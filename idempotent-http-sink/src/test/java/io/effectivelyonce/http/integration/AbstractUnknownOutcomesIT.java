@@ -75,7 +75,7 @@ abstract class AbstractUnknownOutcomesIT {
     void aStatusThatMayFollowTheWorkIsUnknownAndIsNamed(int status) {
         receiver.treating(mail -> Reply.done(status));
         try (SinkTaskHarness task = start("fail", Map.of())) {
-            assertThat(task.put(mails.mails(1)).awaitFailure())
+            assertThat(task.awaitFailureAt(mails.mails(1)))
                     .hasMessageContainingAll("it is unknown", "status " + status);
             assertThat(task.count("unknown-total", "fail")).isEqualTo(1);
         }

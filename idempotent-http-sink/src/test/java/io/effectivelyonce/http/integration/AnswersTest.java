@@ -67,7 +67,7 @@ class AnswersTest {
                 Receiver receiver = Receiver.start()
                         .treating(mail -> Reply.refused(302).with("Location", elsewhere.url() + "?token=secret"));
                 SinkTaskHarness task = TestConfigs.start(receiver.url(), Map.of("retry.timeout.ms", "300"))) {
-            assertThat(task.put(mails.mails(1)).awaitFailure())
+            assertThat(task.awaitFailureAt(mails.mails(1)))
                     .hasMessageContaining("status 302, a redirect")
                     .hasMessageNotContaining("secret");
             assertThat(elsewhere.arrivals()).isEmpty();

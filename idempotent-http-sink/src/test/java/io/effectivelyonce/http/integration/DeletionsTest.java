@@ -98,7 +98,7 @@ class DeletionsTest {
         options.put("retry.timeout.ms", "100");
         try (Receiver receiver = receiver();
                 SinkTaskHarness task = TestConfigs.start(receiver.url() + "/${key}", options)) {
-            assertThat(task.put(products.mail("a", null)).awaitFailure())
+            assertThat(task.awaitFailureAt(products.mail("a", null)))
                     .hasMessageContaining("Sending requests has failed")
                     .hasMessageContaining("response.rules=success:404,410");
         }

@@ -131,7 +131,7 @@ class OutagesTest {
         try (Receiver receiver =
                         Receiver.start().treating(mail -> Reply.refused(500).saying("secret words"));
                 SinkTaskHarness task = TestConfigs.start(receiver.url(), Map.of("retry.timeout.ms", "500"))) {
-            assertThat(task.put(mails.mails(3)).awaitFailure())
+            assertThat(task.awaitFailureAt(mails.mails(3)))
                     .hasMessageContaining("Sending requests has failed for")
                     .hasMessageContaining("retry.timeout.ms")
                     .hasMessageContaining("status 500")

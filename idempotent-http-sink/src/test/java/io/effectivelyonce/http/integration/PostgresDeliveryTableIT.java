@@ -56,7 +56,7 @@ class PostgresDeliveryTableIT extends AbstractDeliveryTableIT {
                     "delivery.table.create",
                     "false"));
             try (SinkTaskHarness task = TestConfigs.start(receiver.url(), options)) {
-                assertThat(task.put(mails.mails(1)).awaitFailure()).hasMessageContaining("add it with: ALTER TABLE");
+                assertThat(task.awaitFailureAt(mails.mails(1))).hasMessageContaining("add it with: ALTER TABLE");
             }
             options.remove("delivery.table.create");
             try (SinkTaskHarness task = TestConfigs.start(receiver.url(), options)) {

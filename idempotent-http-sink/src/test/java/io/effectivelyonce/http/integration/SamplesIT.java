@@ -86,7 +86,7 @@ class SamplesIT {
             task.write(orders);
             SinkRecord history = SinkRecords.timestamped(
                     Instant.now().minus(Duration.ofDays(30)).toEpochMilli(), order(12));
-            assertThat(task.put(history).awaitFailure()).hasMessageContaining("behavior.on.too.old");
+            assertThat(task.awaitFailureAt(history)).hasMessageContaining("behavior.on.too.old");
         }
         assertThat(receiver.done()).hasSize(11).doesNotHaveDuplicates();
         assertThat(postgres.rows("SELECT 1 FROM deliveries WHERE response ->> 'id' = 'x1'"))
@@ -103,7 +103,7 @@ class SamplesIT {
         receiver.forgetKeys();
         postgres.run("UPDATE deliveries SET in_doubt_since = in_doubt_since - interval '1 day'");
         try (SinkTaskHarness replay = start(STRIPE, "payments")) {
-            assertThat(replay.put(payment).awaitFailure()).hasMessageContaining("it is unknown");
+            assertThat(replay.awaitFailureAt(payment)).hasMessageContaining("it is unknown");
         }
         assertThat(receiver.done()).hasSize(1);
     }

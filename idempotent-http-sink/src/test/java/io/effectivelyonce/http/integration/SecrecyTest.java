@@ -36,7 +36,7 @@ class SecrecyTest {
                 SinkTaskHarness task = TestConfigs.start(
                         receiver.url() + "?token=" + SECRET,
                         options(Map.of("retry.timeout.ms", "1", "response.error.max.length", "100")))) {
-            assertThat(task.put(List.of(mails.mail(SECRET, SECRET))).awaitFailure())
+            assertThat(task.awaitFailureAt(List.of(mails.mail(SECRET, SECRET))))
                     .hasMessageNotContaining(SECRET)
                     .hasMessageContaining("Sending requests has failed");
             assertThat(log.text()).contains("A request will be tried again").doesNotContain(SECRET);

@@ -112,7 +112,7 @@ class UnhelpfulReceiversIT {
     void aTaskThatStopsAtAReceiverThatDoesntTellTheOutcomeSaysSo() throws IOException {
         HttpServer server = startServerThatDoesntTell(new CopyOnWriteArrayList<>());
         try (SinkTaskHarness task = startReconciling(server, "1")) {
-            assertThat(task.put(mails.mails(1)).awaitFailure())
+            assertThat(task.awaitFailureAt(mails.mails(1)))
                     .hasMessageContaining("reconcile.url responds with status 403")
                     .hasMessageContaining("retry.timeout.ms");
         } finally {

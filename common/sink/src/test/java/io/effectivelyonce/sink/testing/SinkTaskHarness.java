@@ -208,6 +208,20 @@ public final class SinkTaskHarness extends SinkTaskResults implements AutoClosea
         return await().until(this::failureOfAPoll, Optional::isPresent).orElseThrow();
     }
 
+    /** Delivers these records, and returns the exception with which the task fails. A quick writer lets it fail during the delivery. */
+    public ConnectException awaitFailureAt(Collection<SinkRecord> records) {
+        try {
+            put(records);
+        } catch (ConnectException e) {
+            return e;
+        }
+        return awaitFailure();
+    }
+
+    public ConnectException awaitFailureAt(SinkRecord record) {
+        return awaitFailureAt(List.of(record));
+    }
+
     private Optional<ConnectException> failureOfAPoll() {
         try {
             poll();
