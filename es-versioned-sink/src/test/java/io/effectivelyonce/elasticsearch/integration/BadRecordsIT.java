@@ -91,7 +91,9 @@ class BadRecordsIT {
         Map<String, String> strict =
                 Map.of("errors.tolerance", "none", "batch.size", "1", "max.in.flight.requests", "1");
         try (SinkTaskHarness task = TestConfigs.start(server.url(), strict)) {
-            assertThat(task.awaitFailureAt(records)).hasMessageContaining("offset 1").hasMessageContaining("errors.tolerance");
+            assertThat(task.awaitFailureAt(records))
+                    .hasMessageContaining("offset 1")
+                    .hasMessageContaining("errors.tolerance");
             assertThat(task.preCommit()).containsEntry(new TopicPartition(topic.name(), 0), new OffsetAndMetadata(1));
         }
         assertThat(server.count(topic.name())).isEqualTo(1);

@@ -81,7 +81,9 @@ class ReportedCasesIT {
             task.write(byOffset);
         }
         try (SinkTaskHarness task = TestConfigs.start(server.url(), Map.of())) {
-            assertThat(task.awaitFailureAt(smaller)).hasMessageContaining("'offset'").hasMessageContaining("'header.version'");
+            assertThat(task.awaitFailureAt(smaller))
+                    .hasMessageContaining("'offset'")
+                    .hasMessageContaining("'header.version'");
         }
         Map<String, String> forced = Map.of("behavior.on.version.source.change", "accept");
         try (LogCapture log = new LogCapture();

@@ -160,7 +160,9 @@ class SecuredServerIT {
                 .asString()
                 .contains("lacks privileges", "write on '" + topic.name() + "'", "create_index");
         try (SinkTaskHarness task = start(reader)) {
-            assertThat(task.awaitFailureAt(topic.product("p1", 1))).hasMessageContaining("privilege").hasMessageContaining("403");
+            assertThat(task.awaitFailureAt(topic.product("p1", 1)))
+                    .hasMessageContaining("privilege")
+                    .hasMessageContaining("403");
             assertThat(task.deadLetters()).isEmpty();
         }
         user("blind", "\"write\",\"create_index\"");
