@@ -230,7 +230,7 @@ abstract class AbstractMySqlStatementsIT extends SuitePart {
     @Test
     void theLogNamesParametersWithoutAColumn() {
         assertThat(LogCapture.during(
-                        () -> write(server.statement("UPDATE accounts SET trail = reverse(:v) WHERE id = :n"), "x")))
+                        () -> write(server.statement("UPDATE accounts SET trail = elt(1, :v) WHERE id = :n"), "x")))
                 .contains("No column gives a type to :value.v, so");
     }
 }
