@@ -52,7 +52,7 @@ abstract class Runbook {
     void clear() throws SQLException {
         shop.close();
         for (String name : pipeline.rest().connectors()) {
-            if (!name.equals(Connector.SOURCE_OUTBOX.title())) {
+            if (!name.equals(Connector.SOURCE_OUTBOX.title()) && !name.startsWith(UpgradeIT.PREFIX)) {
                 pipeline.rest().delete(name);
             }
         }

@@ -38,6 +38,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Execution(ExecutionMode.CONCURRENT)
 @ResourceLock("SpareCluster")
 class UpgradeIT {
+    /** Of its connectors, some of which run on the pipeline's worker while other tests use it. */
+    static final String PREFIX = "upgrade-";
+
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final Duration BETWEEN_EVENTS = Duration.ofMillis(50);
 
@@ -73,14 +76,14 @@ class UpgradeIT {
 
     @Test
     void anUpgradeFromTheLastReleaseAndAReplayLeaveOneEffectOfEachEvent() throws Exception {
-        upgradeAndReplay(Release.LAST, "upgrade-last");
+        upgradeAndReplay(Release.LAST, PREFIX + "last");
     }
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "LAST")
     @Tag("slow")
     void soDoesAnUpgradeFromAnOlderRelease(Release release) throws Exception {
-        upgradeAndReplay(release, "upgrade-" + release.name().toLowerCase(Locale.ROOT));
+        upgradeAndReplay(release, PREFIX + release.name().toLowerCase(Locale.ROOT));
     }
 
     @Test
