@@ -44,8 +44,9 @@ record FailOverShopDatabase(int rows) implements Fault {
         String strike = UUID.randomUUID().toString();
         try (Standby standby = environment.pipeline().stack().postgres().startStandby("shop-standby")) {
             run.load().pause();
-            standby.fallBehind();
+            // an order whose mark is lost would be published again, which the audit of the topics doesn't allow
             LIMIT.await(() -> isDrained(environment), () -> "the outbox of the shop is not published");
+            standby.fallBehind();
             // keeps the next batch unmarked, and is lost with it
             shop.run("alter table outbox add constraint unmarked check (published_at is null) not valid");
             shop.run(INSERT.formatted(strike, "lost", rows));
