@@ -23,8 +23,11 @@ public final class Servers implements AutoCloseable {
 
     private Servers(Path root, Path folder) {
         try {
-            LocalStackBuilder plan =
-                    LocalStack.in(folder.resolve("main")).postgres().kafka().elasticsearch();
+            LocalStackBuilder plan = LocalStack.in(folder.resolve("main"))
+                    // the connectors of all workers run at once
+                    .postgres(settings -> settings.set("max_connections", 500))
+                    .kafka()
+                    .elasticsearch();
             for (WorkerVersion line : VersionMatrix.workers()) {
                 plan.connect(worker -> equip(worker, line, root));
             }
