@@ -24,10 +24,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Guarantee 1 if the node of the primary is lost: a record whose offset was committed is on the replica. */
+@Tag("compatibility")
 class KilledPrimaryIT {
     private final SinkRecords topic = SinkRecords.newTopic();
     private final SinkRecords replayed = SinkRecords.newTopic();
