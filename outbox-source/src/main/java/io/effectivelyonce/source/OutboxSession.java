@@ -79,11 +79,23 @@ final class OutboxSession implements AutoCloseable {
             state.write(connection, note, List.of());
         }
         connection.commit();
+        logAdvice(firstTask);
+    }
+
+    /** The queries behind the advice may be slow or forbidden, which must not keep the task from publishing. */
+    private void logAdvice(boolean firstTask) throws SQLException {
         begin();
-        Advice advice = new Advice(outbox, config);
-        advice.plan(connection).ifPresent(firstTask ? LOG::warn : LOG::info);
-        advice.warnings(connection).forEach(LOG::warn);
-        connection.commit();
+        try {
+            Advice advice = new Advice(outbox, config);
+            advice.plan(connection).ifPresent(firstTask ? LOG::warn : LOG::info);
+            advice.warnings(connection).forEach(LOG::warn);
+        } catch (SQLException | RuntimeException e) {
+            LOG.warn(
+                    "The task could not check the outbox for missing indexes and unsafe columns ({}), and publishes all the same."
+                            + " Validate the connector's configuration to see why.",
+                    e.getClass().getName());
+        }
+        connection.rollback();
     }
 
     private void describe() throws SQLException {

@@ -22,6 +22,7 @@ public final class TaskMetrics implements AutoCloseable {
     private final MetricsExporter shown;
     private WaitingMetrics waiting;
     private boolean closed;
+    private boolean exportFailed;
 
     private TaskMetrics(MetricsExporter shown) {
         this.shown = shown;
@@ -75,15 +76,28 @@ public final class TaskMetrics implements AutoCloseable {
 
     /** Adds a metric for one value of its tag. */
     public synchronized void show(Metric metric, String label, Supplier<? extends Number> value) {
-        if (!closed) {
-            shown.add(metric, label, value);
-        }
+        export(() -> shown.add(metric, label, value));
     }
 
     /** Adds the metrics whose names were still in use by an earlier run of the same task, if that has ended. To be called regularly. */
     public synchronized void showWaiting() {
-        if (!closed) {
-            shown.addWaiting();
+        export(shown::addWaiting);
+    }
+
+    /** The worker passes each metric on to its reporters, which may throw. A missing metric must not stop the task. */
+    private void export(Runnable registration) {
+        if (closed) {
+            return;
+        }
+        try {
+            registration.run();
+        } catch (RuntimeException e) {
+            if (!exportFailed) {
+                LOG.warn(
+                        "Some metrics of the task are missing, because the worker has refused them. Check its metric.reporters.",
+                        e);
+            }
+            exportFailed = true;
         }
     }
 

@@ -5,13 +5,17 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.effectivelyonce.sink.testing.FakePluginMetrics;
 import io.effectivelyonce.sink.testing.FakeSinkTaskContext;
+import io.effectivelyonce.sink.testing.LogCapture;
 import java.lang.management.ManagementFactory;
+import java.lang.reflect.Proxy;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
 import org.apache.kafka.common.MetricName;
+import org.apache.kafka.common.metrics.PluginMetrics;
+import org.apache.kafka.connect.sink.SinkTaskContext;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -31,6 +35,26 @@ class TaskMetricsTest {
 
     private static TaskMetrics onOlderWorker(Error missing) {
         return TaskMetrics.of(new FakeSinkTaskContext(NAMED).withoutPluginMetrics(missing));
+    }
+
+    @Test
+    void aMetricThatTheWorkerRefusesIsLoggedAndStopsNothing() {
+        SinkTaskContext refusing =
+                refusingEverything(SinkTaskContext.class, refusingEverything(PluginMetrics.class, null));
+        TaggedCounter retries = new TaggedCounter(RETRIES, TaskMetrics.of(refusing));
+
+        assertThat(LogCapture.during(() -> retries.add("40P01"))).contains("Some metrics of the task are missing");
+    }
+
+    /** An object whose methods all throw, except that {@code pluginMetrics} returns the given metrics. */
+    private static <T> T refusingEverything(Class<T> type, PluginMetrics metrics) {
+        return type.cast(
+                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (self, method, arguments) -> {
+                    if (method.getName().equals("pluginMetrics")) {
+                        return metrics;
+                    }
+                    throw new IllegalStateException("a reporter has failed");
+                }));
     }
 
     @Test
