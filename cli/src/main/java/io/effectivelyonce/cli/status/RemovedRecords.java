@@ -51,10 +51,15 @@ public final class RemovedRecords {
                                 part -> heldRecords(part, range)));
                 long next = Math.max(
                         commit.offset(), noted.map(TaskNote.Reading::passed).orElse(0L));
-                losses.add(
-                        new OffsetRange(range.partition(), next, range.from()),
-                        sink.connector().hasNoLiveTask(),
-                        part -> heldRecords(part, range));
+                boolean notRunning = sink.connector().hasNoLiveTask();
+                // The offset 0 is also how an operator asks for a replay. Only a note shows that a task has stopped
+                // there.
+                if (next > 0 || (notRunning && noted.isPresent())) {
+                    losses.add(
+                            new OffsetRange(range.partition(), next, range.from()),
+                            notRunning,
+                            part -> heldRecords(part, range));
+                }
             }
         }
     }

@@ -76,6 +76,24 @@ class RetentionStatusIT extends AbstractOffsetsIT {
     }
 
     @Test
+    void aReplayToOffsetZeroOfRecordsThatWereAppliedAndRemovedIsNoLoss() throws Exception {
+        jdbcSink();
+        pay(1, 2, 3, 4);
+        deploy();
+        await().atMost(LIMIT).until(() -> committed() == 4);
+        connect().stop(name);
+        removeBefore(name, 3);
+        await().atMost(LIMIT).ignoreExceptions().untilAsserted(() -> commit(0));
+        run("status NAME").hides("Kafka removed");
+
+        connect().resume(name);
+        await().atMost(LIMIT).until(() -> committed() == 4);
+
+        assertThat(note()).doesNotContain("lost");
+        run("status NAME").exits(0).hides("lost");
+    }
+
+    @Test
     void aSingleRemovedRecordIsALossWhereNobodyUsesTransactions() throws Exception {
         jdbcSink();
         pay(1, 2);

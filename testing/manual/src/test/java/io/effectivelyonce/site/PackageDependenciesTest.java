@@ -16,6 +16,8 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.effectivelyonce.localstack.ShippedModules;
 import java.sql.SQLException;
 import java.util.Map;
+import org.apache.kafka.connect.errors.RetriableException;
+import org.apache.kafka.connect.sink.SinkTaskContext;
 import org.junit.jupiter.api.Test;
 
 /** Tests the rules for the packages of the shipped modules. */
@@ -83,6 +85,27 @@ class PackageDependenciesTest {
                         ".*\\.(SqlStateHints|BatchWriter|FailurePolicy|WriterMetrics|DeliveryTableThread|OutboxPoller)")
                 .should()
                 .accessTargetWhere(target(nameMatching("sqlState")))
+                .check(SHIPPED);
+    }
+
+    /** Connect would keep the batch, drop it at a rebalance, and later commit its offsets. */
+    @Test
+    void noPluginThrowsARetriableException() {
+        noClasses()
+                .should()
+                .callConstructorWhere(targetOwner(assignableTo(RetriableException.class)))
+                .check(SHIPPED);
+    }
+
+    /** Metrics, notes, warnings and the detection of lost records only observe. */
+    @Test
+    void onlyTheDeliveryPathPausesOrRewindsAPartition() {
+        noClasses()
+                .that()
+                .haveNameNotMatching(".*\\.(Backpressure|CommittableOffsets)")
+                .should()
+                .accessTargetWhere(target(nameMatching("pause|resume|offset"))
+                        .and(targetOwner(assignableTo(SinkTaskContext.class))))
                 .check(SHIPPED);
     }
 

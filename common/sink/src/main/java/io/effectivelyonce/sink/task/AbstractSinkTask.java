@@ -34,8 +34,7 @@ public abstract class AbstractSinkTask<E> extends SinkTask {
     private final SinkOptions options;
     private final Set<TopicPartition> opened = new HashSet<>();
     private StartedSinkTask<E> started;
-    private LostRecords lost;
-    private Optional<TaskNotes> notes = Optional.empty();
+    private ReadMonitor monitor;
 
     protected AbstractSinkTask(SinkOptions options) {
         this.options = options;
@@ -56,32 +55,31 @@ public abstract class AbstractSinkTask<E> extends SinkTask {
     public final void start(Map<String, String> configured) {
         Map<String, String> props = options.normalize(configured);
         options.logWarnings(props);
-        OutcomeMetrics outcomes = new OutcomeMetrics();
-        TaskMetrics metrics = TaskMetrics.of(context);
-        startWith(props, metrics, outcomes, RedriveOptions.isEnabled(props));
-        if (Boolean.parseBoolean(props.getOrDefault(TaskNote.OPTION, "true"))) {
-            notes = Optional.of(new TaskNotes(outcomes, metrics.waiting(), lost));
-        }
+        startWith(props, TaskMetrics.of(context), new OutcomeMetrics(), RedriveOptions.isEnabled(props));
     }
 
     final StartedSinkTask<E> startWith(
             Map<String, String> props, TaskMetrics metrics, OutcomeMetrics outcomes, boolean readsDeadLetters) {
         ErrorTolerance tolerance = ErrorTolerance.of(props, context);
         outcomes.showIn(metrics);
-        lost = new LostRecords(context, new ConsumerLead(props), metrics);
+        LostRecords lost = new LostRecords(context, new ConsumerLead(props), metrics);
         Parts<E> parts = startParts(props, tolerance, metrics);
         RecordConverter<E> converter = EventFilter.around(props, parts.converter());
         if (readsDeadLetters) {
             converter = new DeadLetterConverter<>(converter);
         }
         started = new StartedSinkTask<>(context, converter, parts.writer(), tolerance, parts.limits(), outcomes);
+        boolean withNotes = Boolean.parseBoolean(props.getOrDefault(TaskNote.OPTION, "true"));
+        monitor = new ReadMonitor(
+                lost, withNotes ? Optional.of(new TaskNotes(outcomes, metrics.waiting(), lost)) : Optional.empty());
+        monitor.started();
         return started;
     }
 
     @Override
     public final void open(Collection<TopicPartition> partitions) {
         opened.addAll(partitions);
-        lost.open(partitions);
+        monitor.opened(partitions);
         started.open(partitions);
     }
 
@@ -99,27 +97,23 @@ public abstract class AbstractSinkTask<E> extends SinkTask {
     public final void put(Collection<SinkRecord> records) {
         openForgotten();
         refreshIfRefused(() -> options.normalize(context.configs()));
-        Map<TopicPartition, OffsetSpan> batch = OffsetSpan.of(records);
-        lost.check(batch);
-        notes.ifPresent(task -> task.delivered(batch));
-        started.put(records);
-        if (records.isEmpty() && !started.hasPending()) {
-            lost.idle();
+        try {
+            started.put(records);
+        } finally {
+            // A task that stops at one of these records still commits, and so moves past a gap before them.
+            monitor.delivered(records, started.hasPending());
         }
     }
 
     @Override
     public final Map<TopicPartition, OffsetAndMetadata> preCommit(Map<TopicPartition, OffsetAndMetadata> delivered) {
-        lost.committing(delivered);
-        Map<TopicPartition, OffsetAndMetadata> safe = started.preCommit(delivered);
-        return notes.map(task -> task.addTo(safe, delivered)).orElse(safe);
+        return monitor.withNotes(started.preCommit(delivered), delivered);
     }
 
     @Override
     public final void close(Collection<TopicPartition> partitions) {
         partitions.forEach(opened::remove);
-        lost.close(partitions);
-        notes.ifPresent(task -> task.close(partitions));
+        monitor.closed(partitions);
         started.close(partitions);
     }
 

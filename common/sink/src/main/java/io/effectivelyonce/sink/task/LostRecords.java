@@ -13,7 +13,6 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.sink.SinkTaskContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,8 +21,8 @@ import org.slf4j.LoggerFactory;
  * Notices records that Kafka has removed before the task got them. The consumer goes on at the partition's new beginning, and Connect
  * doesn't tell the task.
  *
- * <p>Compaction, transactions and transforms leave gaps too. So a gap is a loss only if the partition now begins after its start. Used only
- * by the task thread.
+ * <p>Compaction, transactions and transforms leave gaps too. So a gap is a loss only if the partition now begins after its start. Where the
+ * task doesn't know how far the sink had read, it says so and counts nothing. Used only by the task thread.
  */
 public final class LostRecords {
     public static final Metric METRIC = Metric.of(
@@ -34,13 +33,12 @@ public final class LostRecords {
     private static final Logger LOG = LoggerFactory.getLogger(LostRecords.class);
     private static final long UNKNOWN = -1;
 
-    /** A batch may have a transaction's marker before and after it. */
-    private static final int MARKERS_AROUND = 2;
+    /** Shorter than the three requests after which a consumer whose offset was removed gets its first records. */
+    private static final int SHORT_POLL_MS = 2;
 
-    /** Connect passes its positions only while no earlier commit is under way. */
-    private static final int ATTEMPTS = 3;
+    /** About a minute of short polls, which is longer than a group waits for a member that has crashed. */
+    private static final int MAX_SHORT_POLLS = 30_000;
 
-    private static final int RETRY_MS = 100;
     private static final int MOST_NOTED = 3;
 
     private static final class Position {
@@ -52,21 +50,12 @@ public final class LostRecords {
         long beginning = UNKNOWN;
     }
 
-    /** Asks Connect to deliver a batch again, which it logs. */
-    private static final class PositionsNeeded extends RetriableException {
-        PositionsNeeded() {
-            super("This is no failure. The task gets the oldest records that Kafka has, and asks for its committed"
-                    + " offsets to see whether older ones were removed unread");
-            setStackTrace(new StackTraceElement[0]);
-        }
-    }
-
     private final SinkTaskContext context;
     private final Function<TopicPartition, OptionalLong> lead;
     private final Map<TopicPartition, Position> positions = new HashMap<>();
     private final Map<TopicPartition, List<TaskNote.Gap>> gaps = new HashMap<>();
     private final LongAdder count = new LongAdder();
-    private int attempts;
+    private int shortPolls;
 
     LostRecords(SinkTaskContext context, Function<TopicPartition, OptionalLong> lead, TaskMetrics metrics) {
         this.context = context;
@@ -74,9 +63,21 @@ public final class LostRecords {
         metrics.show(METRIC, count::sum);
     }
 
+    /**
+     * Connect shows a partition's committed offset only to a {@code preCommit} that comes before the partition's first record. So the poll
+     * that assigns the partition has to return before that record arrives. A shorter poll delays no record.
+     */
+    void keepPollsShortWhileUnassigned() {
+        if (positions.isEmpty() && shortPolls < MAX_SHORT_POLLS) {
+            shortPolls++;
+            context.timeout(SHORT_POLL_MS);
+        }
+    }
+
     void open(Collection<TopicPartition> partitions) {
         partitions.forEach(partition -> positions.put(partition, new Position()));
-        attempts = 0;
+        shortPolls = 0;
+        context.requestCommit();
     }
 
     void close(Collection<TopicPartition> partitions) {
@@ -94,19 +95,8 @@ public final class LostRecords {
         });
     }
 
-    /**
-     * To be called before the task takes any record of a batch.
-     *
-     * @throws RetriableException if the batch starts at the beginning of a partition whose committed offset the task doesn't know yet. Only
-     *     a commit before the first delivery shows that offset.
-     */
+    /** To be called with each batch that Connect delivers. */
     void check(Map<TopicPartition, OffsetSpan> batch) {
-        if (attempts < ATTEMPTS && batch.entrySet().stream().anyMatch(this::needsPosition)) {
-            attempts++;
-            context.requestCommit();
-            context.timeout(RETRY_MS);
-            throw new PositionsNeeded();
-        }
         batch.forEach((partition, span) -> {
             Position position = positions.get(partition);
             if (position != null) {
@@ -115,26 +105,31 @@ public final class LostRecords {
         });
     }
 
-    private boolean needsPosition(Map.Entry<TopicPartition, OffsetSpan> delivered) {
-        Position position = positions.get(delivered.getKey());
-        if (position == null || position.next != UNKNOWN) {
-            return false;
-        }
-        OffsetSpan span = delivered.getValue();
-        long beginning = beginning(delivered.getKey(), span);
-        return beginning > 0 && span.first() - beginning <= MARKERS_AROUND;
-    }
-
     private void check(TopicPartition partition, OffsetSpan span, Position position) {
         if (span.first() != position.next || position.beginning == UNKNOWN) {
             position.beginning = beginning(partition, span);
             long expected = Math.max(position.next, position.passed);
-            if (position.next != UNKNOWN && position.beginning > expected && span.first() > expected) {
+            if (position.next <= 0) {
+                noteUnknownStart(partition, span, position);
+            } else if (position.beginning > expected && span.first() > expected) {
                 report(partition, new TaskNote.Gap(expected, span.first()));
             }
         }
         position.next = span.last() + 1;
         position.passed = UNKNOWN;
+    }
+
+    /** The offset 0 says no more than a missing one, because it is how an operator asks for a replay from the beginning. */
+    private static void noteUnknownStart(TopicPartition partition, OffsetSpan span, Position position) {
+        if (position.beginning > 0 && span.first() <= position.beginning) {
+            LOG.info(
+                    "topic {}, partition {}: the task starts at offset {}, the oldest that Kafka has, and can't tell whether"
+                            + " the sink had read the earlier ones. That is expected for a new sink and for a replay from the"
+                            + " beginning. After a long outage, compare the target with its source.",
+                    partition.topic(),
+                    partition.partition(),
+                    span.first());
+        }
     }
 
     /** Never too high, because the consumer stands after the batch's last record or further on. */
@@ -172,7 +167,8 @@ public final class LostRecords {
         count.add(gap.size());
         LOG.error(
                 "topic {}, partition {}: Kafka removed offsets {} to {} before the task read them, so their records have"
-                        + " had no effect. Publish them again from their source, and raise the topic's retention.",
+                        + " had no effect, unless the sink's offset was set back to before them. Publish them again from"
+                        + " their source, and raise the topic's retention.",
                 partition.topic(),
                 partition.partition(),
                 gap.from(),

@@ -2,16 +2,17 @@ package io.effectivelyonce.sink.task;
 
 import static io.effectivelyonce.sink.testing.SinkRecords.PARTITION;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.sink.testing.FakeSinkTaskContext;
 import io.effectivelyonce.sink.testing.LogCapture;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
-import org.apache.kafka.connect.errors.RetriableException;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -26,8 +27,7 @@ class LostRecordsTest {
     }
 
     @Test
-    void aFirstBatchFromTheBeginningWaitsForTheCommittedOffsetAndShowsTheLoss() {
-        assertThatThrownBy(() -> deliver(5, 7, 5)).isInstanceOf(RetriableException.class);
+    void aTaskAsksForItsCommittedOffsetsAndSeesWhatWasRemovedAfterThem() {
         assertThat(context.commitRequested()).isTrue();
         commit(2);
 
@@ -80,13 +80,49 @@ class LostRecordsTest {
     }
 
     @Test
-    void aTaskThatIsNeverToldItsOffsetsGoesOn() {
-        for (int attempt = 0; attempt < 3; attempt++) {
-            assertThatThrownBy(() -> deliver(5, 7, 5)).isInstanceOf(RetriableException.class);
-        }
-        deliver(5, 7, 5);
+    void aTaskThatIsNotToldItsOffsetSaysThatItCannotTell() {
+        assertThat(LogCapture.during(() -> deliver(5, 7, 5))).contains("can't tell whether");
 
         assertThat(count()).isZero();
+    }
+
+    @Test
+    void aReplayFromOffsetZeroHasLostNothing() {
+        commit(0);
+
+        assertThat(LogCapture.during(() -> deliver(100, 299, 100))).doesNotContain("no effect");
+        assertThat(lost.gaps(PARTITION)).isEmpty();
+        assertThat(count()).isZero();
+    }
+
+    @Test
+    void pollsAreShortOnlyWhileTheTaskHasNoPartition() {
+        lost.keepPollsShortWhileUnassigned();
+        assertThat(context.timeout()).isNegative();
+
+        lost.close(List.of(PARTITION));
+        lost.keepPollsShortWhileUnassigned();
+        assertThat(context.timeout()).isPositive();
+    }
+
+    @Test
+    void aFailureOfTheDetectionNeitherStopsTheTaskNorChangesItsOffsets() {
+        ReadMonitor monitor = new ReadMonitor(
+                new LostRecords(
+                        context,
+                        partition -> {
+                            throw new IllegalStateException("the metric is broken");
+                        },
+                        TaskMetrics.detached()),
+                Optional.empty());
+        monitor.opened(List.of(PARTITION));
+        SinkRecord record = new SinkRecord(PARTITION.topic(), PARTITION.partition(), null, null, null, "value", 5);
+        Map<TopicPartition, OffsetAndMetadata> safe = Map.of(PARTITION, new OffsetAndMetadata(5));
+
+        assertThat(LogCapture.during(() -> monitor.delivered(List.of(record), true)))
+                .contains("stopped looking for lost records");
+        assertThat(monitor.withNotes(safe, Map.of(PARTITION, new OffsetAndMetadata(6))))
+                .isEqualTo(safe);
     }
 
     private void deliver(long first, long last, long beginning) {

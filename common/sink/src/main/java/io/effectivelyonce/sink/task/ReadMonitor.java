@@ -1,0 +1,84 @@
+package io.effectivelyonce.sink.task;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Shows Connect's calls to the parts of a task that only observe: the detection of lost records, and the notes in committed offsets.
+ *
+ * <p>What only observes must never change delivery, so no exception leaves this class. After one, the observers may have missed a call and
+ * could report a loss that never happened. They therefore stay off for as long as the task runs. Used only by the task thread.
+ */
+final class ReadMonitor {
+    private static final Logger LOG = LoggerFactory.getLogger(ReadMonitor.class);
+
+    private final LostRecords lost;
+    private final Optional<TaskNotes> notes;
+    private boolean failed;
+
+    ReadMonitor(LostRecords lost, Optional<TaskNotes> notes) {
+        this.lost = lost;
+        this.notes = notes;
+    }
+
+    void started() {
+        observe(lost::keepPollsShortWhileUnassigned);
+    }
+
+    void opened(Collection<TopicPartition> partitions) {
+        observe(() -> lost.open(partitions));
+    }
+
+    /** To be called when the task has taken the records of a poll, which may be none. */
+    void delivered(Collection<SinkRecord> records, boolean anyPending) {
+        observe(() -> {
+            Map<TopicPartition, OffsetSpan> batch = OffsetSpan.of(records);
+            lost.check(batch);
+            notes.ifPresent(task -> task.delivered(batch));
+            if (records.isEmpty() && !anyPending) {
+                lost.idle();
+            }
+            lost.keepPollsShortWhileUnassigned();
+        });
+    }
+
+    /** Returns the offsets that are safe to commit, with a note in their metadata where there is one. */
+    Map<TopicPartition, OffsetAndMetadata> withNotes(
+            Map<TopicPartition, OffsetAndMetadata> safe, Map<TopicPartition, OffsetAndMetadata> delivered) {
+        Map<TopicPartition, OffsetAndMetadata> noted = new HashMap<>(safe);
+        observe(() -> {
+            lost.committing(delivered);
+            notes.ifPresent(task -> noted.putAll(task.addTo(safe, delivered)));
+        });
+        return noted;
+    }
+
+    void closed(Collection<TopicPartition> partitions) {
+        observe(() -> {
+            lost.close(partitions);
+            notes.ifPresent(task -> task.close(partitions));
+        });
+    }
+
+    private void observe(Runnable observation) {
+        if (failed) {
+            return;
+        }
+        try {
+            observation.run();
+        } catch (RuntimeException e) {
+            failed = true;
+            LOG.warn(
+                    "The task has stopped looking for lost records and noting its state in its offsets, because that failed"
+                            + " unexpectedly. Records are still delivered. Restart the task to turn it on again, and please report this.",
+                    e);
+        }
+    }
+}
