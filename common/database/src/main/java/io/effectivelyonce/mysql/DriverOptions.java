@@ -1,5 +1,6 @@
 package io.effectivelyonce.mysql;
 
+import io.effectivelyonce.database.DisclosingOptions;
 import io.effectivelyonce.database.DriverPlugins;
 import java.util.Collection;
 import java.util.List;
@@ -90,6 +91,10 @@ final class DriverOptions {
      * @param forPlugin whether a plugin may read it if the driver doesn't
      */
     static Optional<String> refusal(MySqlDriver driver, String name, String value, boolean forPlugin) {
+        Optional<String> disclosing = DisclosingOptions.refusal(name, value);
+        if (disclosing.isPresent()) {
+            return disclosing;
+        }
         if (find(name, TlsMode.MODE_OPTIONS).isPresent()) {
             return unless(TlsMode.named(value).isPresent(), "it must be one of " + List.of(TlsMode.values()));
         }

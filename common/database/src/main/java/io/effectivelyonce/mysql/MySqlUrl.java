@@ -30,7 +30,9 @@ record MySqlUrl(boolean forMariaDb, List<String> hosts, String database, Map<Str
 
     static MySqlUrl parse(String url) {
         Matcher parts = URL.matcher(AwsWrapper.unwrapped(url));
-        if (!parts.matches()) {
+        // the wrapper gets the database in a URL, where a decoded question mark would begin unchecked options
+        if (!parts.matches()
+                || (AwsWrapper.isNamedBy(url) && decoded(parts.group(3)).contains("?"))) {
             throw unreadable();
         }
         return new MySqlUrl(

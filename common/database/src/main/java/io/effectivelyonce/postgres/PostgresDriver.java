@@ -2,6 +2,7 @@ package io.effectivelyonce.postgres;
 
 import io.effectivelyonce.database.AwsWrapper;
 import io.effectivelyonce.database.ConnectionConfig;
+import io.effectivelyonce.database.DisclosingOptions;
 import io.effectivelyonce.database.DriverPlugins;
 import io.effectivelyonce.database.WatchedSocketFactory;
 import java.sql.Connection;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.regex.Pattern;
 import org.postgresql.Driver;
 import org.postgresql.PGProperty;
 
@@ -51,6 +53,8 @@ public final class PostgresDriver {
 
     private static final String CONFIGURATION_ERROR = "F0000";
 
+    private static final Pattern SERVICE = Pattern.compile("(?i)[?&]service=");
+
     private PostgresDriver() {}
 
     /**
@@ -71,12 +75,32 @@ public final class PostgresDriver {
 
     /** The properties in a URL, and the defaults for those that it lacks; null if it can't be read. */
     static Properties parse(String url, Properties defaults) {
+        if (SERVICE.matcher(url).find()) {
+            // the driver would replace this property, which is refused, by the contents of a file
+            Properties onlyService = new Properties();
+            PGProperty.SERVICE.set(onlyService, "");
+            return onlyService;
+        }
         return Driver.parseURL(AwsWrapper.unwrapped(url), defaults);
+    }
+
+    /** The options that the CLI takes from Debezium, and those that a config provider has changed, have not been validated. */
+    private static void refuseDisclosure(Properties all) throws SQLException {
+        for (String name : all.stringPropertyNames()) {
+            Optional<String> refusal = DisclosingOptions.refusal(name, all.getProperty(name));
+            if (refusal.isPresent()) {
+                throw new SQLException(name + " is refused: " + refusal.get(), CONFIGURATION_ERROR);
+            }
+        }
     }
 
     static Connection connect(ConnectionConfig config) throws SQLException {
         Properties properties = properties(config);
+        refuseDisclosure(properties);
         Properties all = parse(config.url(), properties);
+        if (all != null) {
+            refuseDisclosure(all);
+        }
         Optional<String> missing = AwsWrapper.isMissingFor(config.url())
                 ? Optional.of(AwsWrapper.MISSING)
                 : Optional.ofNullable(all).flatMap(DriverPlugins::missing);
@@ -109,6 +133,10 @@ public final class PostgresDriver {
 
     /** @param forPlugin whether a plugin may read it if the driver doesn't */
     static Optional<String> refusal(String property, String value, boolean forPlugin) {
+        Optional<String> disclosing = DisclosingOptions.refusal(property, value);
+        if (disclosing.isPresent()) {
+            return disclosing;
+        }
         if (PGProperty.forName(property) == null) {
             return forPlugin
                     ? Optional.empty()

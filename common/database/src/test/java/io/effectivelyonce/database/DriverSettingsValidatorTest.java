@@ -1,8 +1,17 @@
 package io.effectivelyonce.database;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URLEncoder;
+import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -74,6 +83,55 @@ class DriverSettingsValidatorTest {
     })
     void aPluginExcusesOnlyItsOwnProperties(String url, String problem) {
         assertThat(validator.urlProblem(url)).get().asString().contains(problem).doesNotContain("Private");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "mariadb, credentialType, ENV",
+        "mariadb, CREDENTIALTYPE, PROPERTY",
+        "mariadb, userKey, Private",
+        "aws-wrapper:mariadb, pwdKey, Private",
+        "mysql, socketFactory, com.mysql.cj.protocol.NamedPipeSocketFactory",
+        "aws-wrapper:mysql, protocol, PIPE",
+        "aws-wrapper:mysql, path, Private",
+        "mysql, idTokenFile, Private",
+        "postgresql, service, Private",
+        "postgresql, sslfactoryarg, env:Private",
+        "aws-wrapper:postgresql, sslfactoryarg, sys:Private",
+        "postgresql, cloudSqlGoogleCredentialsPath, Private",
+        "aws-wrapper:postgresql, secretsManagerSecretUsernameProperty, Private",
+        "aws-wrapper:postgresql, database, shop?Private"
+    })
+    void optionsThatWouldShowWhatTheWorkerKnowsAreRefusedInValidationAndWhenConnecting(
+            String scheme, String option, String value) throws IOException {
+        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            assertRefused("jdbc:" + scheme + "://127.0.0.1:" + silent.getLocalPort() + "/shop", option, value);
+        }
+    }
+
+    private void assertRefused(String url, String option, String value) {
+        String withOption = url + "?" + option + "=" + URLEncoder.encode(value, UTF_8);
+
+        assertThat(List.of(
+                        validator.urlProblem(withOption).orElseThrow(),
+                        validator.propertyProblem(url, option, value).orElseThrow(),
+                        connectionFailure(withOption, Map.of()),
+                        connectionFailure(url, Map.of(option, value))))
+                .allSatisfy(problem -> assertThat(problem)
+                        .contains(option, "which an error message could show")
+                        .doesNotContain("Private"));
+    }
+
+    private static String connectionFailure(String url, Map<String, String> properties) {
+        ConnectionConfig config = new ConnectionConfig(url, Optional.empty(), Optional.empty(), properties, "test");
+        return assertThrows(SQLException.class, () -> ConnectionFactory.connect(config.within(1)))
+                .getMessage();
+    }
+
+    @Test
+    void theNameOfTheDatabaseCannotCarryOptionsIntoTheWrapper() {
+        assertThat(validator.urlProblem("jdbc:aws-wrapper:mariadb://server/shop%3FcredentialType%3DENV"))
+                .hasValueSatisfying(problem -> assertThat(problem).contains("can't be read"));
     }
 
     @Test
