@@ -169,12 +169,10 @@ final class SqlTable {
     private List<TableRow> select(List<Column> key, List<Column> all, String rest, List<Object> arguments) {
         String sql = "SELECT " + joined(all, this::asText) + " FROM " + name.sql() + " t" + rest;
         return run(connection -> {
-            try (PreparedStatement query = connection.prepareStatement(sql)) {
+            try (PreparedStatement query = Sql.prepare(connection, sql, arguments.toArray())) {
                 for (int i = 0; i < arguments.size(); i++) {
                     if (postgres && arguments.get(i) instanceof String text) {
                         query.setObject(i + 1, text, Types.OTHER); // takes the type of its column
-                    } else {
-                        query.setObject(i + 1, arguments.get(i));
                     }
                 }
                 List<TableRow> rows = new ArrayList<>();

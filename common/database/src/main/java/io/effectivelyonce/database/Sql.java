@@ -42,9 +42,8 @@ public final class Sql {
 
     public static void forEach(Connection connection, String sql, RowUser user, Object... arguments)
             throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+        try (PreparedStatement statement = prepare(connection, sql, arguments)) {
             statement.setFetchSize(ConnectionFactory.ALL_ROWS);
-            bind(statement, arguments);
             ResultSet rows = statement.executeQuery();
             while (rows.next()) {
                 user.use(rows);
@@ -65,8 +64,7 @@ public final class Sql {
 
     /** Returns the number of affected rows. */
     public static int execute(Connection connection, String sql, Object... arguments) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            bind(statement, arguments);
+        try (PreparedStatement statement = prepare(connection, sql, arguments)) {
             statement.execute();
             return statement.getUpdateCount();
         }
@@ -79,6 +77,24 @@ public final class Sql {
         }
     }
 
+    /** A statement with its arguments, which the caller closes. For MySQL they become {@link MySqlLiterals}. */
+    public static PreparedStatement prepare(Connection connection, String sql, Object... arguments)
+            throws SQLException {
+        if (!connection.getMetaData().getDatabaseProductName().equals("PostgreSQL")) {
+            return connection.prepareStatement(MySqlLiterals.inline(sql, arguments));
+        }
+        PreparedStatement statement = connection.prepareStatement(sql);
+        try {
+            bind(statement, arguments);
+            return statement;
+        } catch (SQLException | RuntimeException e) {
+            try (statement) {
+                throw e;
+            }
+        }
+    }
+
+    /** Only for PostgreSQL, whose driver sends the values apart from the statement. */
     public static void bind(PreparedStatement statement, Object... arguments) throws SQLException {
         for (int i = 0; i < arguments.length; i++) {
             statement.setObject(i + 1, arguments[i]);

@@ -78,7 +78,7 @@ final class MySqlConnectionFactory implements ConnectionFactory {
                 .orElse(failures.get(0));
     }
 
-    /** Logs in twice, because the drivers learn the packet limit and how to escape text only while they connect. */
+    /** Logs in twice, because the drivers take the packet limit and the session's variables only while they connect. */
     private Connection open(String host) throws SQLException {
         TlsMode tls = TlsMode.of(options, url.forMariaDb());
         MySqlDriver.Target target = new MySqlDriver.Target(host, url.database(), AwsWrapper.isNamedBy(config.url()));

@@ -29,10 +29,13 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.config.types.Password;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -226,6 +229,26 @@ abstract class AbstractMySqlDatabaseIT {
             String before = MySqlSessions.value(connection, "count(*) FROM parts");
             database.run("INSERT INTO parts VALUES (1)");
             assertThat(MySqlSessions.value(connection, "count(*) FROM parts")).isNotEqualTo(before);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "SET sql_mode = 'NO_BACKSLASH_ESCAPES'", "CALL restores_mode()"})
+    void valuesArriveUnchangedWhateverModeTheDriverBelievesIn(String before) throws SQLException {
+        database.run("SET sql_mode = 'NO_BACKSLASH_ESCAPES'; DROP PROCEDURE IF EXISTS restores_mode;"
+                + " CREATE PROCEDURE restores_mode() SET sql_mode = @@sql_mode");
+        String everyAscii =
+                IntStream.range(0, 128).mapToObj(Character::toString).collect(Collectors.joining());
+        try (Connection connection = connect()) {
+            Sql.run(connection, "SET NAMES utf8mb4 COLLATE utf8mb4_unicode_ci");
+            Sql.run(connection, before.isEmpty() ? "DO 0" : before);
+
+            for (String text : List.of("C:\\new\\table", "\\'); DO 1; -- ?", "\"~😀\0\n\\", "", everyAscii)) {
+                byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+                assertThat(Sql.texts(connection, "SELECT hex(?) /* ? */ UNION ALL SELECT hex(?)", text, bytes))
+                        .containsOnly(HexFormat.of().withUpperCase().formatHex(bytes));
+            }
+            assertThat(Sql.text(connection, "SELECT nullif(?, '?')", "a\\b")).hasValue("a\\b");
         }
     }
 

@@ -69,6 +69,21 @@ abstract class AbstractMySqlStatementsIT extends SuitePart {
     }
 
     @Test
+    void valuesStayTextAfterAProcedureHasChangedTheMode() {
+        db.run(
+                "CREATE TABLE t (n int, v text); SET sql_mode = 'NO_BACKSLASH_ESCAPES';"
+                        + " CREATE PROCEDURE store(n int, v text) BEGIN SET sql_mode = @@sql_mode; INSERT INTO t VALUES (n, v); END");
+        try (SinkTaskHarness task = server.statement("CALL store(:n, :v)").start()) {
+            List<SinkRecord> records = values("first", "C:\\new\\table", "\\'); DELETE FROM t; -- ");
+            task.write(records.subList(0, 1));
+            assertThat(task.write(records.subList(1, 3)).deadLetters()).isEmpty();
+        }
+
+        assertThat(db.rows("SELECT v FROM t ORDER BY n"))
+                .containsExactly("first", "C:\\new\\table", "\\'); DELETE FROM t; -- ");
+    }
+
+    @Test
     void linesGetTheNumberOfTheirOwnOrder() {
         db.run("CREATE TABLE orders (id serial, n int); CREATE TABLE items (order_id int, v int)");
         write(

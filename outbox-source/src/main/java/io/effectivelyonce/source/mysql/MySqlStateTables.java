@@ -3,6 +3,7 @@ package io.effectivelyonce.source.mysql;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
+import io.effectivelyonce.database.MySqlLiterals;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.source.config.SourceConfig;
 import io.effectivelyonce.source.table.OutboxTable;
@@ -43,9 +44,8 @@ final class MySqlStateTables extends StateTables {
     }
 
     @Override
-    protected String literal(Connection connection, String text) throws SQLException {
-        return Sql.query(connection, "SELECT quote(?)", row -> row.getString(1), text)
-                .get(0);
+    protected String literal(Connection connection, String text) {
+        return MySqlLiterals.of(text);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.effectivelyonce.jdbc.mysql.claims;
 
 import io.effectivelyonce.database.IdentifierSyntax;
+import io.effectivelyonce.database.MySqlLiterals;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.claims.ClaimsMigration;
 import io.effectivelyonce.jdbc.config.ClaimsConfig;
@@ -37,7 +38,7 @@ final class MySqlClaimsMigration extends ClaimsMigration {
 
     @Override
     protected String consumerLiteral() {
-        return "'" + config.consumer().replace("\\", "\\\\").replace("'", "''") + "'";
+        return MySqlLiterals.of(config.consumer());
     }
 
     @Override

@@ -49,11 +49,12 @@ public final class MySqlOffsetsTable extends OffsetsTable {
             throws SQLException {
         List<Object> keys = new ArrayList<>(List.of(config.consumer()));
         rows.forEach(row -> Collections.addAll(keys, row.topic(), row.partition()));
-        try (PreparedStatement query = connection.prepareStatement(
+        try (PreparedStatement query = Sql.prepare(
+                connection,
                 "SELECT " + TOPIC + ", `partition`, next_offset, round(" + Micros.of("updated_at")
                         + " / 1000000) FROM " + name.sql() + " WHERE consumer = ? AND (topic, `partition`) IN ("
-                        + Sql.repeated(rows.size(), "(?, ?)") + ")")) {
-            Sql.bind(query, keys.toArray());
+                        + Sql.repeated(rows.size(), "(?, ?)") + ")",
+                keys.toArray())) {
             offsets.read(query.executeQuery());
         }
     }

@@ -8,10 +8,10 @@ import io.effectivelyonce.jdbc.mysql.value.PacketLimit;
 import io.effectivelyonce.jdbc.statement.AffectedRows;
 import io.effectivelyonce.mysql.MySqlSessions;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
+import java.sql.Statement;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -70,7 +70,7 @@ final class Messages {
                 .flatMap(command -> Arrays.stream(command.arguments()))
                 .toArray();
         try {
-            running.run(connection, text(commands), arguments, message -> execute(message, commands));
+            running.run(connection, text(commands), arguments, (message, text) -> execute(message, text, commands));
         } catch (SQLException e) {
             MySqlStatement first = commands.get(0).statement();
             boolean same = commands.stream().allMatch(command -> command.statement() == first);
@@ -88,8 +88,8 @@ final class Messages {
         return text.toString();
     }
 
-    private int execute(PreparedStatement message, List<Command> commands) throws SQLException {
-        boolean rows = message.execute();
+    private int execute(Statement message, String text, List<Command> commands) throws SQLException {
+        boolean rows = message.execute(text);
         for (Command command : commands) {
             int affected = AffectedRows.of(message, rows);
             // a procedure's own results end with a count
@@ -104,7 +104,7 @@ final class Messages {
         return commands.size();
     }
 
-    private void checkWarnings(PreparedStatement message) throws SQLException {
+    private void checkWarnings(Statement message) throws SQLException {
         try (ResultSet warnings = message.getResultSet()) {
             while (warnings.next()) {
                 int code = warnings.getInt(2);

@@ -1,11 +1,10 @@
 package io.effectivelyonce.jdbc.mysql.statement;
 
 import io.effectivelyonce.database.FailureCause;
-import io.effectivelyonce.database.Sql;
+import io.effectivelyonce.database.MySqlLiterals;
 import io.effectivelyonce.jdbc.mysql.value.ServerWarnings;
 import io.effectivelyonce.jdbc.statement.AffectedRows;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
@@ -19,8 +18,8 @@ public final class RunningStatements {
 
     /** Returns the number of rows that the statement has affected or returned. */
     int execute(Connection connection, String sql, Object[] arguments) throws SQLException {
-        return run(connection, sql, arguments, statement -> {
-            int affected = AffectedRows.of(statement, statement.execute());
+        return run(connection, sql, arguments, (statement, text) -> {
+            int affected = AffectedRows.of(statement, statement.execute(text));
             // MariaDB deletes the row 7 for the text 7x, and only warns
             Optional<SQLWarning> misread = ServerWarnings.find(statement, FailureCause.MISREAD_VALUE);
             if (misread.isPresent()) {
@@ -30,17 +29,17 @@ public final class RunningStatements {
         });
     }
 
-    /** Executes a statement whose parameters are set, and counts its rows. */
+    /** Executes a text that contains its values, and counts its rows. */
     public interface Execution {
-        int of(PreparedStatement statement) throws SQLException;
+        int of(Statement statement, String text) throws SQLException;
     }
 
     public int run(Connection connection, String sql, Object[] arguments, Execution execution) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+        try (Statement statement = connection.createStatement()) {
             statement.setQueryTimeout(seconds(connection));
-            Sql.bind(statement, arguments);
+            statement.setEscapeProcessing(false);
             running.put(connection, statement);
-            return execution.of(statement);
+            return execution.of(statement, MySqlLiterals.inline(sql, arguments));
         } finally {
             running.remove(connection);
         }

@@ -4,9 +4,9 @@ import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.mysql.statement.RunningStatements;
 import io.effectivelyonce.jdbc.mysql.value.PacketLimit;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
@@ -32,14 +32,14 @@ final class SqlRunner {
 
     /** Returns the number of rows that were found. */
     int update(BoundSql sql) throws SQLException {
-        return running.run(connection, sql.text(), sql.values().toArray(), PreparedStatement::executeUpdate);
+        return running.run(connection, sql.text(), sql.values().toArray(), Statement::executeUpdate);
     }
 
     /** Returns the number of rows that were read. */
     int query(BoundSql sql, Sql.RowUser reader) throws SQLException {
-        return running.run(connection, sql.text(), sql.values().toArray(), statement -> {
+        return running.run(connection, sql.text(), sql.values().toArray(), (statement, text) -> {
             int count = 0;
-            try (ResultSet rows = statement.executeQuery()) {
+            try (ResultSet rows = statement.executeQuery(text)) {
                 while (rows.next()) {
                     reader.use(rows);
                     count++;

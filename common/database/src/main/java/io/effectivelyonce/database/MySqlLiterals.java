@@ -1,0 +1,122 @@
+package io.effectivelyonce.database;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.util.HexFormat;
+
+/**
+ * Writes values into statements for MySQL and MariaDB, in forms that mean the same in every {@code sql_mode}.
+ *
+ * <p>The drivers can't be left to do it. They escape by the mode that the server last reported, and that report is wrong after a
+ * procedure has changed the mode. So no literal here contains a backslash, the only character that the modes read differently.
+ */
+public final class MySqlLiterals {
+    /** The characters that can stand in for the backslashes of a text that doesn't contain them. */
+    private static final String SUBSTITUTES = "~^|`\1\2\3\4\5\6\7\16\17\20\21\22\23\24\25\26\27\30\31";
+
+    private MySqlLiterals() {}
+
+    /** The statement with a literal for each {@code ?} outside of quotes and comments. */
+    public static String inline(String sql, Object... arguments) {
+        if (arguments.length == 0) {
+            return sql;
+        }
+        StringBuilder text = new StringBuilder(sql.length() + 16 * arguments.length);
+        int from = 0;
+        for (Object argument : arguments) {
+            int placeholder = nextPlaceholder(sql, from);
+            text.append(sql, from, placeholder);
+            if (placeholder > 0 && Character.isLetterOrDigit(sql.charAt(placeholder - 1))) {
+                text.append(' ');
+            }
+            text.append(of(argument));
+            from = placeholder + 1;
+        }
+        return text.append(sql, from, sql.length()).toString();
+    }
+
+    /** The literal for null, a text, bytes, a number, a boolean or a date. */
+    public static String of(Object value) {
+        if (value == null) {
+            return "NULL";
+        }
+        if (value instanceof String text) {
+            return text.indexOf('\\') < 0 ? quoted(text) : withBackslashes(text);
+        }
+        if (value instanceof byte[] bytes) {
+            return "_binary " + hexadecimal(bytes);
+        }
+        if (value instanceof BigDecimal number) {
+            return number.toPlainString();
+        }
+        if (value instanceof Number || value instanceof Boolean) {
+            return value.toString();
+        }
+        if (value instanceof LocalDate) {
+            return quoted(value.toString());
+        }
+        throw new IllegalArgumentException(
+                "MySQL has no literal for a " + value.getClass().getName());
+    }
+
+    private static String quoted(String text) {
+        return "'" + text.replace("'", "''") + "'";
+    }
+
+    /**
+     * The server puts the backslashes back. A hexadecimal literal is only the last resort, because it has twice the size, and because its
+     * collation may not be the connection's, so that the server would refuse to compare it with a literal of the statement.
+     */
+    private static String withBackslashes(String text) {
+        for (int i = 0; i < SUBSTITUTES.length(); i++) {
+            char substitute = SUBSTITUTES.charAt(i);
+            if (text.indexOf(substitute) < 0) {
+                return "replace(" + quoted(text.replace('\\', substitute)) + ",'" + substitute + "',_ascii x'5c')";
+            }
+        }
+        return "_utf8mb4 " + hexadecimal(text.getBytes(UTF_8));
+    }
+
+    private static String hexadecimal(byte[] bytes) {
+        return "x'" + HexFormat.of().formatHex(bytes) + "'";
+    }
+
+    private static int nextPlaceholder(String sql, int from) {
+        int at = from;
+        while (at < sql.length()) {
+            char c = sql.charAt(at);
+            if (c == '?') {
+                return at;
+            }
+            at = switch (c) {
+                case '\'', '"', '`' -> afterQuotes(sql, at);
+                case '#' -> after("\n", sql, at);
+                case '-' -> startsLineComment(sql, at) ? after("\n", sql, at) : at + 1;
+                case '/' -> sql.startsWith("/*", at) ? after("*/", sql, at + 2) : at + 1;
+                default -> at + 1;
+            };
+        }
+        throw new IllegalArgumentException("The statement has fewer placeholders than arguments");
+    }
+
+    private static boolean startsLineComment(String sql, int at) {
+        return sql.startsWith("--", at) && (at + 2 == sql.length() || sql.charAt(at + 2) <= ' ');
+    }
+
+    /** The statement's own strings may have escapes, because a session never begins with NO_BACKSLASH_ESCAPES. */
+    private static int afterQuotes(String sql, int opening) {
+        char quote = sql.charAt(opening);
+        int at = opening + 1;
+        while (at < sql.length() && sql.charAt(at) != quote) {
+            at += sql.charAt(at) == '\\' && quote != '`' ? 2 : 1;
+        }
+        return at + 1;
+    }
+
+    private static int after(String end, String sql, int from) {
+        int found = sql.indexOf(end, from);
+        return found < 0 ? sql.length() : found + end.length();
+    }
+}
