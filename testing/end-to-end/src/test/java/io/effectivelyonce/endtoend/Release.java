@@ -35,9 +35,14 @@ enum Release {
             "20a29de4b27a9dadcd9064aad4d351eca5a85702",
             "0.1.0-SNAPSHOT",
             "sink-common http-common postgres-common outbox-smt dedupe-jdbc-sink es-versioned-sink idempotent-http-sink"),
-    LAST(
+    THIRD(
             "cc7c892539c18767b9cc918f7dfb5c2a8df61f2f",
             "0.2.0",
+            "common/core common/sink common/http common/database outbox-smt outbox-source dedupe-jdbc-sink es-versioned-sink"
+                    + " idempotent-http-sink"),
+    LAST(
+            "5646f170ba6d461007ea2716c26224fc6a8dd768",
+            "0.3.0",
             "common/core common/sink common/http common/database outbox-smt outbox-source dedupe-jdbc-sink es-versioned-sink"
                     + " idempotent-http-sink");
 

@@ -4,17 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.localstack.MySqlExtension;
 import io.effectivelyonce.localstack.database.DatabaseServer;
-import java.io.IOException;
+import java.nio.file.Files;
 import java.util.Map;
 import org.apache.kafka.connect.connector.Connector;
 import org.junit.jupiter.api.Test;
 
 /** What only holds for MySQL and MariaDB. */
 abstract class AbstractMySqlTablesIT extends AbstractTablesIT {
-    private static final ReleasedFile SAMPLES = ReleasedFile.of("cc7c8925/mysql-configs");
 
-    AbstractMySqlTablesIT(MySqlExtension database, String folder) {
-        super(database, folder);
+    AbstractMySqlTablesIT(MySqlExtension database, String kind) {
+        super(database, kind);
     }
 
     @Override
@@ -31,31 +30,47 @@ abstract class AbstractMySqlTablesIT extends AbstractTablesIT {
 
     @Test
     void everyReleasedSampleIsStillValid() throws Exception {
-        database.server()
-                .database("business")
-                .run(SAMPLES.resolve("business.sql").text());
-        database.server()
-                .database("shop")
-                .run(
-                        SAMPLES.resolve("shop.sql").text(),
-                        SAMPLES.resolve("polling-outbox.sql").text());
+        ReleasedFile samples = ReleasedFile.of(release + "/mysql-configs");
+        database.run(
+                "drop database if exists business; drop database if exists shop; create database business; create database shop");
+        database.run("use business;" + samples.resolve("business.sql").text());
+        database.run("use shop;" + samples.resolve("shop.sql").text()
+                + samples.resolve("polling-outbox.sql").text());
+        if (Files.exists(samples.resolve("polling-email-outbox.sql").path())) {
+            database.run("use business;"
+                    + samples.resolve("polling-email-outbox.sql").text());
+        }
 
-        assertValid((Connector) jdbc.sink().connectors().call(), "sink-business.json");
-        assertValid((Connector) http.sink().connectors().call(), "sink-emails.json");
-        assertValid(source.source(), "polling-source-outbox.json");
+        for (ReleasedFile sample : ReleasedFile.in(release + "/mysql-configs")
+                .filter(file -> file.toString().endsWith(".json"))
+                .toList()) {
+            assertValid(sample);
+        }
     }
 
-    private void assertValid(Connector connector, String sample) throws IOException {
+    private Connector connector(String type) throws Exception {
+        if (type.equals(Plugin.SOURCE.type())) {
+            return source.source();
+        }
+        return (Connector) (type.equals(Plugin.HTTP.type()) ? http : jdbc)
+                .sink()
+                .connectors()
+                .call();
+    }
+
+    private void assertValid(ReleasedFile sample) throws Exception {
         DatabaseServer server = database.server();
-        Map<String, String> config = SAMPLES.resolve(sample).config();
-        config.put("name", SAMPLES.resolve(sample).json().path("name").asText());
+        Map<String, String> config = sample.config();
+        config.put("name", sample.json().path("name").asText());
         config.replaceAll((option, value) -> value.replace("${env:MYSQL_HOST}", server.host())
                 .replace("${env:MYSQL_PORT}", Integer.toString(server.port()))
                 .replace("${env:MYSQL_USER}", server.user())
                 .replace("${env:MYSQL_PASSWORD}", server.password()));
         try (RecordingReceiver receiver = new RecordingReceiver(request -> 200)) {
             receiver.standInForTheServiceOf(config);
-            assertThat(PackagedSource.errors(connector, config)).as(sample).isEmpty();
+            assertThat(PackagedSource.errors(connector(config.get("connector.class")), config))
+                    .as(sample.toString())
+                    .isEmpty();
         }
     }
 }

@@ -26,13 +26,18 @@ import org.apache.kafka.connect.source.SourceRecord;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests the plugins with the tables that cc7c8925 left in one kind of database, as a role that may not create or alter tables. The constants
- * say what the release had done by then.
+ * Tests the plugins with the tables that a release left in one kind of database, as a role that may not create or alter tables. The constants
+ * say what each release had done by then.
  */
+@ParameterizedClass
+@ValueSource(strings = {"cc7c8925", "5646f170"})
 abstract class AbstractTablesIT {
     @RegisterExtension
     static final PluginExtension jdbc = new PluginExtension(Plugin.JDBC);
@@ -100,11 +105,16 @@ abstract class AbstractTablesIT {
             "transforms.outbox.binary.id.handling.mode", "text");
 
     final DatabaseExtension database;
-    private final ReleasedFile folder;
+    private final String kind;
 
-    AbstractTablesIT(DatabaseExtension database, String folder) {
+    @Parameter
+    String release;
+
+    private ReleasedFile folder;
+
+    AbstractTablesIT(DatabaseExtension database, String kind) {
         this.database = database;
-        this.folder = ReleasedFile.of("cc7c8925/" + folder);
+        this.kind = kind;
     }
 
     /** The statements that create a role whose name and password are {@code %1$s}, which is also the name of the database. */
@@ -112,6 +122,7 @@ abstract class AbstractTablesIT {
 
     @BeforeEach
     void restore() throws IOException {
+        folder = ReleasedFile.of(release + "/" + kind);
         database.run(folder.resolve("tables.sql").text());
         database.run(restrictedRole().formatted(database.name()));
     }

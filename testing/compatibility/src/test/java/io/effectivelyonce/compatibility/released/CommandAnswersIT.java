@@ -2,6 +2,8 @@ package io.effectivelyonce.compatibility.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.effectivelyonce.compatibility.EventFlow;
 import io.effectivelyonce.compatibility.Servers;
 import io.effectivelyonce.compatibility.SharedServers;
@@ -21,6 +23,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that scripts get the exit codes and the JSON of the release from each subcommand, for sinks on a worker. */
 @ExtendWith(SharedServers.class)
@@ -28,6 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 class CommandAnswersIT {
     @RegisterExtension
     static final PackagedCommand command = new PackagedCommand();
+
+    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Servers servers;
     private final List<OperatedSink> sinks = new ArrayList<>();
@@ -84,6 +90,9 @@ class CommandAnswersIT {
             ask.about("preview NAME --record NAME:0:0");
             ask.about("preview NAME --header id=" + OperatedSink.id(2) + " --key k2 --value-file", "{}");
             ask.about("dead-letters list NAME");
+            ask.about("status NAME");
+            ask.aboutMetrics();
+            ask.about("verify NAME");
             ask.about("dead-letters list NAME --reason 23514 --values");
             ask.about("dead-letters redrive NAME --key k701");
             ask.about("dead-letters redrive NAME --key k701 --execute");
@@ -97,6 +106,10 @@ class CommandAnswersIT {
             ask.about("reapply NAME --key k703");
             ask.about("reapply NAME --key k703 --execute");
             ask.with("reapply NAME --key k703 --repeat NAME:0:4 --execute --applied-before", Instant.now());
+            ask.about("decisions NAME");
+            ask.about("verify NAME --since beginning --rate 1000 --values");
+            ask.about("verify NAME --rows --since 1h");
+            ask.about("acknowledge NAME --execute");
             ask.about("replay NAME --from 1h");
             ask.about("replay NAME --from beginning --execute");
         }
@@ -142,6 +155,8 @@ class CommandAnswersIT {
         try (Questions ask = new Questions(mails)) {
             ask.answers.compare("preview NAME", replace(ask.run("preview NAME"), receiver.url(), "URL"));
             ask.about("unknown list NAME --values");
+            ask.aboutMetrics();
+            ask.about("verify NAME");
             ask.about("trace NAME --key k500");
             ask.about("unknown decide NAME not-done --id " + OperatedSink.id(500));
             ask.about("unknown decide NAME sent --id " + OperatedSink.id(500) + " --execute");
@@ -155,8 +170,39 @@ class CommandAnswersIT {
         try (Questions ask = new Questions(products)) {
             ask.about("preview NAME");
             ask.about("trace NAME --key lamp");
+            ask.about("verify NAME");
             ask.about("move-index NAME --from NAME --to NAME-2");
         }
+    }
+
+    /** The release has copied an index with one document. The old index may be removed only if nothing has written it since. */
+    @ParameterizedTest
+    @CsvSource({"copied-unchanged, 1", "copied-changed, 2"})
+    void aCopyOfTheReleaseKnowsWhetherTheOldIndexHasChanged(String name, int writes) throws Exception {
+        ReleasedFile folder = ReleasedFile.of("5646f170/copy");
+        SearchServer search = new SearchServer(servers.elasticsearch());
+        search.put("/" + name, folder.resolve("old.json").json());
+        JsonNode copy = folder.resolve("new.json").json();
+        // The server gives the restored index a new UUID.
+        copy.withObject("/mappings/_meta")
+                .set(
+                        "effectively_once_copy_of",
+                        search.get("/" + name).path(name).at("/settings/index/uuid"));
+        search.put("/" + name + "-2", copy);
+        search.put("/" + name + "-2/_doc/lamp", folder.resolve("lamp.json").json());
+        for (int write = 0; write < writes; write++) {
+            search.put("/" + name + "/_doc/lamp", folder.resolve("lamp.json").json());
+        }
+        OperatedSink sink = productSink(name, servers.elasticsearch());
+        sink.config.put("index.name.format", name + "-2");
+        sinks.add(sink);
+        sink.start();
+        sink.worker().rest().awaitRunning(name, OperatedSink.LIMIT);
+
+        try (Questions ask = new Questions(sink)) {
+            ask.about("move-index NAME --from NAME --to NAME-2 --remove-old --execute");
+        }
+        assertThat(search.get("/" + name).has(name)).as("the old index is kept").isEqualTo(writes > 1);
     }
 
     /** The shared search server lacks the module for reindexing. */
@@ -178,6 +224,13 @@ class CommandAnswersIT {
     }
 
     private OperatedSink products(EventFlow flow, String name, String url) throws Exception {
+        OperatedSink sink = productSink(name, url);
+        flow.sendProduct(name, "lamp", 5);
+        flow.sendProduct(name, "lamp", 7);
+        return sink;
+    }
+
+    private OperatedSink productSink(String name, String url) {
         OperatedSink sink = new OperatedSink(servers, Plugin.ELASTICSEARCH, name);
         sink.config.putAll(Map.of(
                 "connection.url",
@@ -188,8 +241,6 @@ class CommandAnswersIT {
                 "key",
                 "version.from",
                 "header.version"));
-        flow.sendProduct(name, "lamp", 5);
-        flow.sendProduct(name, "lamp", 7);
         return sink;
     }
 
@@ -225,8 +276,26 @@ class CommandAnswersIT {
             answers.compare(line, run(line + " " + value));
         }
 
+        /** Compares the names and labels of the series that {@code status} writes for Prometheus. */
+        void aboutMetrics() throws Exception {
+            String line = "status NAME --prometheus";
+            PackagedCommand.Answer answer = runForText(line);
+            List<String> series = answer.out()
+                    .lines()
+                    .filter(text -> !text.startsWith("#"))
+                    .map(text -> text.replaceAll("=\"[^\"]*\"| \\S+$", ""))
+                    .distinct()
+                    .toList();
+            answers.compare(
+                    line, new PackagedCommand.Answer(answer.exitCode(), JSON.writeValueAsString(series), answer.err()));
+        }
+
         PackagedCommand.Answer run(String line) throws Exception {
-            return command.run(line.replace("NAME", sink.name) + " --json --connect "
+            return runForText(line + " --json");
+        }
+
+        private PackagedCommand.Answer runForText(String line) throws Exception {
+            return command.run(line.replace("NAME", sink.name) + " --connect "
                     + sink.worker().url() + " --worker-config " + command.workerConfig(servers));
         }
 

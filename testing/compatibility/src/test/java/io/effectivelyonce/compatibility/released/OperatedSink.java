@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
@@ -122,6 +123,15 @@ final class OperatedSink {
             admin.alterConsumerGroupOffsets(
                             "connect-" + connector,
                             Map.of(new TopicPartition(name, 0), new OffsetAndMetadata(offset, note)))
+                    .all()
+                    .get();
+        }
+    }
+
+    /** Removes the records below an offset, as Kafka's retention does. */
+    void removeBefore(long offset) throws ExecutionException, InterruptedException {
+        try (Admin admin = servers.kafka().admin()) {
+            admin.deleteRecords(Map.of(new TopicPartition(name, 0), RecordsToDelete.beforeOffset(offset)))
                     .all()
                     .get();
         }

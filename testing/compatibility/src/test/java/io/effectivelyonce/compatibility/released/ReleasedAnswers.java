@@ -27,6 +27,10 @@ final class ReleasedAnswers implements AutoCloseable {
     private static final Set<String> FREE =
             Set.of("notes", "note", "error", "why", "do", "would", "risk", "replay", "invalid", "at", "since", "time");
 
+    /** Fields that are free only where they hold text: further sentences, and the login name of whoever ran the test. */
+    private static final Set<String> FREE_TEXT =
+            Set.of("next", "decisions", "afterwards", "correction", "rejected", "offsets", "lost", "rate", "by");
+
     private final String file;
     private final ObjectNode answers = JSON.createObjectNode();
     private final List<String> changes = new ArrayList<>();
@@ -40,13 +44,16 @@ final class ReleasedAnswers implements AutoCloseable {
     JsonNode compare(String question, PackagedCommand.Answer answer) throws IOException {
         ObjectNode now = answers.putObject(question).put("exitCode", answer.exitCode());
         now.set("json", JSON.readTree(answer.out()));
-        List<ReleasedFile> releases = ReleasedFile.existingOfEachRelease("command/" + file);
-        List<String> found = new ArrayList<>();
-        for (ReleasedFile release : releases) {
-            JsonNode released = release.json().path(question);
-            found.addAll(released.isMissingNode() ? List.of("no answer is recorded") : differences("", released, now));
+        List<JsonNode> releases = new ArrayList<>();
+        for (ReleasedFile release : ReleasedFile.existingOfEachRelease("command/" + file)) {
+            release.json().optional(question).ifPresent(releases::add);
         }
-        if (releases.isEmpty() || !found.isEmpty()) {
+        List<String> found = new ArrayList<>();
+        releases.forEach(released -> found.addAll(differences("", released, now)));
+        if (releases.isEmpty()) {
+            found.add("no answer is recorded");
+        }
+        if (!found.isEmpty()) {
             changes.add(question + ": " + found + " in " + now + answer.err());
         }
         return now.get("json");
@@ -59,7 +66,7 @@ final class ReleasedAnswers implements AutoCloseable {
             released.forEachEntry((name, value) -> {
                 if (!now.has(name)) {
                     found.add(path + "/" + name + " is missing");
-                } else if (!FREE.contains(name)) {
+                } else if (!FREE.contains(name) && !(value.isTextual() && FREE_TEXT.contains(name))) {
                     found.addAll(differences(path + "/" + name, value, now.get(name)));
                 }
             });

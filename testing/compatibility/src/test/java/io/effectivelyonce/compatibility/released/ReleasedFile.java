@@ -34,7 +34,7 @@ record ReleasedFile(Path path) {
 
     /** The same if there may be none. */
     static List<ReleasedFile> existingOfEachRelease(String name) {
-        return Stream.of(of(name), of("20a29de4/" + name), of("cc7c8925/" + name))
+        return Stream.of(of(name), of("20a29de4/" + name), of("cc7c8925/" + name), of("5646f170/" + name))
                 .filter(file -> Files.exists(file.path()))
                 .toList();
     }

@@ -29,7 +29,8 @@ class SampleConfigurationsIT {
         return Stream.of(
                         ReleasedFile.in("connect-configs"),
                         ReleasedFile.in("20a29de4/connect-configs"),
-                        ReleasedFile.in("cc7c8925/connect-configs"))
+                        ReleasedFile.in("cc7c8925/connect-configs"),
+                        ReleasedFile.in("5646f170/connect-configs"))
                 .flatMap(files -> files)
                 .filter(file -> file.toString().endsWith(".json"));
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.effectivelyonce.compatibility.EventFlow;
 import io.effectivelyonce.compatibility.Servers;
 import io.effectivelyonce.compatibility.SharedServers;
 import java.time.Instant;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Tests the command with what cc7c8925 left in Kafka: dead letters, the decisions about them, and the notes beside committed offsets. */
+/** Tests the command with what the releases left in Kafka: dead letters, decisions, losses, and the notes beside committed offsets. */
 @ExtendWith(SharedServers.class)
 class StoredInKafkaIT {
     @RegisterExtension
@@ -55,6 +56,62 @@ class StoredInKafkaIT {
                     answers.compare("trace of the others", run("trace --key k701 --key k703 --key k704", sink));
                 }
             }
+        }
+    }
+
+    /**
+     * The sink rejected the amounts 701 to 706. With 5646f170, ann re-drove 701, corrected 702, dismissed 703 and 704, and re-drove 706, which
+     * was rejected again.
+     */
+    @Test
+    void decisionsKeepWhoMadeThemAndWhy() throws Exception {
+        OperatedSink sink = OperatedSink.payments(servers, "audited").withQueue();
+        sink.keepForEver(sink.queue() + ".resolved", "compact");
+        sink.database().run(ReleasedFile.of("5646f170/decisions/tables.sql").text());
+        restore(ReleasedFile.of("5646f170/decisions/records.jsonl"));
+        sink.commit(sink.name, 7, "");
+
+        try (ReleasedAnswers answers = new ReleasedAnswers("audited")) {
+            answers.compare("open", run("dead-letters list --all", sink));
+            answers.compare("trace", run("trace --key k701 --key k702 --key k703 --key k705 --key k706", sink));
+            answers.compare("verify", run("verify --since beginning", sink));
+            JsonNode decisions = answers.compare("decisions", run("decisions --values", sink));
+            assertThat(decisions.findValuesAsText("by")).containsOnly("ann");
+            assertThat(decisions.findValuesAsText("note")).containsOnly("ticket-7");
+        }
+    }
+
+    /** Kafka removed the offsets 1 to 4 unread. With 5646f170, ann acknowledged the first two, and the sink has moved on since. */
+    @Test
+    void aLossIsReportedUntilItIsAcknowledged() throws Exception {
+        OperatedSink sink = OperatedSink.payments(servers, "shortened");
+        sink.keepForEver("connect-shortened.resolved", "compact");
+        sink.database().run(ReleasedFile.of("5646f170/losses/tables.sql").text());
+        restore(ReleasedFile.of("5646f170/losses/records.jsonl"));
+        sink.removeBefore(5);
+        sink.commit(sink.name, 6, "");
+
+        try (ReleasedAnswers answers = new ReleasedAnswers("losses")) {
+            answers.compare("status", run("status", sink));
+            answers.compare("decisions", run("decisions", sink));
+            answers.compare("acknowledge", run("acknowledge --execute", sink));
+            answers.compare("status afterwards", run("status", sink));
+        }
+    }
+
+    /** The task has noted that Kafka removed the offsets 1 and 2 before it read them. */
+    @Test
+    void aLossInANoteIsStillRead() throws Exception {
+        OperatedSink sink = OperatedSink.payments(servers, "noted-loss").withTable();
+        try (EventFlow flow = new EventFlow(servers)) {
+            sink.pay(flow, 1, 2, 3, 4);
+        }
+        sink.removeBefore(3);
+        long now = Instant.now().getEpochSecond();
+        sink.commit(sink.name, 4, "eo1 WORKING OTHER " + now + " " + now + " lost=1-3");
+
+        try (ReleasedAnswers answers = new ReleasedAnswers("noted-loss")) {
+            answers.compare("acknowledge", run("acknowledge", sink));
         }
     }
 

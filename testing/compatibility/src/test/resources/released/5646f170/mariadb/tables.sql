@@ -1,0 +1,118 @@
+CREATE TABLE `deleted_rows` (
+  `table_name` varbinary(400) NOT NULL,
+  `key_hash` varbinary(32) NOT NULL,
+  `row_key` text NOT NULL,
+  `version` bigint(20) NOT NULL,
+  `deleted_at` datetime(6) NOT NULL DEFAULT current_timestamp(6),
+  PRIMARY KEY (`table_name`,`key_hash`)
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_general_ci;
+INSERT INTO `deleted_rows` VALUES ('`products`', '', '[]', '0', '9999-12-31 00:00:00.000000');
+INSERT INTO `deleted_rows` VALUES ('`products`', x'aa17381297bb490a238e913723191e506c79413f4fcf1b1b436db839c5dc5ee1', '["desk"]', '4', '2026-12-27 06:07:54.053549');
+INSERT INTO `deleted_rows` VALUES ('`products`', x'd99c01bfd5cf05ec230db309b46144ed26b45e34996b311d14dccc70e11c8712', '["desk"]', '4', '2026-12-27 06:07:54.053549');
+CREATE TABLE `deliveries` (
+  `consumer` varbinary(1024) NOT NULL,
+  `event_id` varbinary(1024) NOT NULL,
+  `status` enum('sending','sent','not_done','unknown','rejected') NOT NULL,
+  `attempt` int(11) NOT NULL,
+  `claim` char(36) NOT NULL,
+  `lease_until` datetime(6) NOT NULL,
+  `in_doubt_since` datetime(6) DEFAULT NULL,
+  `request` longblob DEFAULT NULL,
+  `updated_at` datetime(6) NOT NULL,
+  `response` longtext CHARACTER SET utf8mb4 COLLATE utf8mb4_bin DEFAULT NULL CHECK (json_valid(`response`)),
+  PRIMARY KEY (`consumer`,`event_id`)
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_general_ci ROW_FORMAT=DYNAMIC;
+INSERT INTO `deliveries` VALUES ('released', '0193df2a-6c00-7000-8000-000000000001', 'sent', '1', '01a2ab91-f880-7000-a764-faf977ae9f16', '2026-12-27 06:08:44.288816', NULL, NULL, '2026-12-27 06:07:54.306586', '{"id":"mail-1"}');
+INSERT INTO `deliveries` VALUES ('released', '0193df2a-6c00-7000-8000-000000000002', 'rejected', '1', '01a2ab91-f880-7000-8011-2d1b27d7c44b', '2026-12-27 06:08:44.322329', NULL, NULL, '2026-12-27 06:07:54.376669', NULL);
+INSERT INTO `deliveries` VALUES ('released', '0193df2a-6c00-7000-8000-000000000003', 'unknown', '1', '01a2ab91-f880-7000-8582-f7b2db0d96df', '2026-12-27 06:08:44.391165', '2026-12-27 06:07:54.391165', '{"at":1798174800000,"order":3}', '2026-12-27 06:07:54.457053', NULL);
+INSERT INTO `deliveries` VALUES ('released (cutoff)', '', 'sent', '0', 'db055a3e-01bb-11f2-b9e7-02fc00000001', '2026-12-27 06:07:54.697841', NULL, NULL, '2026-11-27 06:07:54.697841', NULL);
+CREATE TABLE `expiring_events` (
+  `consumer` varbinary(255) NOT NULL,
+  `event_id` binary(16) NOT NULL,
+  `event_day` date NOT NULL,
+  `processed_at` datetime(6) NOT NULL DEFAULT current_timestamp(6),
+  PRIMARY KEY (`event_id`,`consumer`)
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_general_ci;
+INSERT INTO `expiring_events` VALUES ('expiring', x'0193df2a6c0070008000000000000021', '2026-12-25', '2026-12-27 06:07:53.692864');
+CREATE TABLE `expiring_events_horizon` (
+  `consumer` varbinary(255) NOT NULL,
+  `forgotten_before` date NOT NULL,
+  PRIMARY KEY (`consumer`)
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_general_ci;
+INSERT INTO `expiring_events_horizon` VALUES ('expiring', '2026-11-27');
+CREATE TABLE `invoices` (
+  `order_id` int(11) DEFAULT NULL
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_general_ci;
+INSERT INTO `invoices` VALUES ('2');
+INSERT INTO `invoices` VALUES ('4');
+INSERT INTO `invoices` VALUES ('5');
+INSERT INTO `invoices` VALUES ('10');
+INSERT INTO `invoices` VALUES ('11');
+INSERT INTO `invoices` VALUES ('21');
+CREATE TABLE `outbox` (
+  `tenant` varchar(20) NOT NULL,
+  `id` binary(16) NOT NULL,
+  `seq` bigint(20) NOT NULL,
+  `type` varchar(20) DEFAULT NULL,
+  `payload` longtext DEFAULT NULL,
+  `urgent` tinyint(1) DEFAULT NULL,
+  `amount` decimal(10,2) DEFAULT NULL,
+  `created_at` datetime(6) DEFAULT NULL,
+  `published_at` datetime(6) DEFAULT NULL,
+  PRIMARY KEY (`tenant`,`id`),
+  UNIQUE KEY `seq` (`seq`)
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_general_ci;
+INSERT INTO `outbox` VALUES ('a, b+ü%', x'0193df2a6c0070008000000000000001', '1', 'a', '{"order": 1}', '1', '12.50', '2026-12-25 05:00:01.000000', NULL);
+INSERT INTO `outbox` VALUES ('a, b+ü%', x'0193df2a6c0070008000000000000002', '2', 'b', '{"order": 2}', '1', '12.50', '2026-12-25 05:00:02.000000', NULL);
+INSERT INTO `outbox` VALUES ('a, b+ü%', x'0193df2a6c0070008000000000000003', '3', 'c', '{"order": 3}', '1', '12.50', '2026-12-25 05:00:03.000000', NULL);
+INSERT INTO `outbox` VALUES ('a, b+ü%', x'0193df2a6c0070008000000000000004', '4', 'd', '{"order": 4}', '1', '12.50', '2026-12-25 05:00:04.000000', NULL);
+INSERT INTO `outbox` VALUES ('a, b+ü%', x'0193df2a6c0070008000000000000005', '5', 'e', '{"order": 5}', '1', '12.50', '2026-12-25 05:00:05.000000', NULL);
+CREATE TABLE `outbox_source_batches` (
+  `id` varbinary(36) NOT NULL,
+  `outbox` varbinary(255) NOT NULL,
+  `keys` longblob NOT NULL,
+  `read_at` datetime NOT NULL DEFAULT current_timestamp(),
+  PRIMARY KEY (`id`)
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_general_ci;
+INSERT INTO `outbox_source_batches` VALUES ('def34721-a123-45c1-b75b-bc13c6c4e3cd', 'outbox', x'612532432b622532422543332542432532352c30313933646632613663303037303030383030303030303030303030303030312c3136303839343364366135356239653731383535396661330a612532432b622532422543332542432532352c30313933646632613663303037303030383030303030303030303030303030322c3132616563343165386438313934316536363466363038610a612532432b622532422543332542432532352c30313933646632613663303037303030383030303030303030303030303030332c3238356162643631333334326363393236646335643265610a612532432b622532422543332542432532352c30313933646632613663303037303030383030303030303030303030303030342c6638666636623438336262633438666562323039326438630a612532432b622532422543332542432532352c30313933646632613663303037303030383030303030303030303030303030352c3638663461353139363936376363643139613066653763320a2c2c74656e616e742532436964253243736571253243747970652532437061796c6f6164253243757267656e74253243616d6f756e74253243637265617465645f61742532437075626c69736865645f61740a', '2026-12-27 06:07:55');
+CREATE TABLE `outbox_source_owners` (
+  `outbox` varbinary(255) NOT NULL,
+  `connector` varbinary(4096) NOT NULL,
+  PRIMARY KEY (`outbox`)
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_general_ci;
+INSERT INTO `outbox_source_owners` VALUES ('outbox', 'released');
+CREATE TABLE `processed_events` (
+  `consumer` varbinary(255) NOT NULL,
+  `event_id` binary(16) NOT NULL,
+  `processed_at` datetime(6) NOT NULL DEFAULT current_timestamp(6),
+  PRIMARY KEY (`event_id`,`consumer`)
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_general_ci;
+INSERT INTO `processed_events` VALUES ('invoices', x'0193df2a6c0070008000000000000002', '2026-12-27 06:07:53.057377');
+INSERT INTO `processed_events` VALUES ('products', x'0193df2a6c0070008000000000000003', '2026-12-27 06:07:54.007310');
+INSERT INTO `processed_events` VALUES ('invoices', x'0193df2a6c0070008000000000000004', '2026-12-27 06:07:53.120586');
+INSERT INTO `processed_events` VALUES ('products', x'0193df2a6c0070008000000000000004', '2026-12-27 06:07:54.007310');
+INSERT INTO `processed_events` VALUES ('invoices', x'0193df2a6c0070008000000000000005', '2026-12-27 06:07:53.211858');
+INSERT INTO `processed_events` VALUES ('by-offset', x'05957d4456988474b10a48999593e084', '2026-12-27 06:07:53.450290');
+INSERT INTO `processed_events` VALUES ('by-offset', x'5ef9a743dba6872baf9c8a97b37c847f', '2026-12-27 06:07:53.450290');
+CREATE TABLE `processed_offsets` (
+  `consumer` varbinary(255) NOT NULL,
+  `topic` varbinary(300) NOT NULL,
+  `partition` int(11) NOT NULL,
+  `next_offset` bigint(20) NOT NULL,
+  `updated_at` datetime(6) NOT NULL DEFAULT current_timestamp(6),
+  PRIMARY KEY (`consumer`,`topic`,`partition`)
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_general_ci;
+INSERT INTO `processed_offsets` VALUES ('by-offset', 'released', '0', '2', '2026-12-27 06:07:53.447369');
+INSERT INTO `processed_offsets` VALUES ('by-offset', 'released (first record)', '0', '0', '2026-12-25 05:00:00.000000');
+INSERT INTO `processed_offsets` VALUES ('expiring', 'released', '0', '1', '2026-12-27 06:07:53.691331');
+INSERT INTO `processed_offsets` VALUES ('invoices', 'released', '0', '6', '2026-12-27 06:07:53.211070');
+INSERT INTO `processed_offsets` VALUES ('invoices', 'released (claims begin)', '0', '2', '2026-12-27 06:07:53.057000');
+INSERT INTO `processed_offsets` VALUES ('invoices', 'released (writer 1)', '0', '1798351673119', '2026-12-27 06:07:53.120129');
+INSERT INTO `processed_offsets` VALUES ('products', 'released', '0', '2', '2026-12-27 06:07:54.007000');
+CREATE TABLE `products` (
+  `sku` varchar(20) NOT NULL,
+  `name` varchar(20) DEFAULT NULL,
+  `version` bigint(20) DEFAULT NULL,
+  PRIMARY KEY (`sku`)
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_general_ci;
+INSERT INTO `products` VALUES ('lamp', 'current', '3');
