@@ -7,14 +7,12 @@ import io.effectivelyonce.jdbc.sql.Expression;
 import io.effectivelyonce.jdbc.sql.NotCombinableException;
 import io.effectivelyonce.jdbc.sql.TableStatement;
 import io.effectivelyonce.jdbc.sql.Token;
-import java.math.BigDecimal;
-import java.util.ArrayList;
+import io.effectivelyonce.jdbc.statement.IncrementSums;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -31,7 +29,6 @@ import java.util.stream.IntStream;
  */
 final class IncrementAggregator {
     private static final int ANY_SCALE = 1000;
-    private static final Pattern PLAIN = Pattern.compile("-?[0-9]{1,18}([.][0-9]{1,18})?");
     private static final String OPERAND =
             "\\(*(\\w+|\"\\w+\"|[0-9.]+|'-?[0-9.]+')(\\)?::(integer|bigint|numeric))*\\)*";
     private static final String LIMIT = OPERAND + " [<>]=? " + OPERAND;
@@ -175,71 +172,6 @@ final class IncrementAggregator {
 
     /** The summed executions, each at the position of its first; empty if an amount isn't a plain number or a key has a null. */
     Optional<List<List<String>>> aggregate(List<List<String>> rows) {
-        List<Sum> sums = new ArrayList<>();
-        Map<String, Sum> last = new HashMap<>();
-        for (List<String> row : rows) {
-            Optional<BigDecimal[]> amounts = amounts(row);
-            if (amounts.isEmpty() || key.hasNull(row)) {
-                return Optional.empty();
-            }
-            Sum sum = last.get(key.of(row));
-            if (sum == null || !sum.add(row, amounts.get())) {
-                sum = new Sum(row, amounts.get());
-                last.put(key.of(row), sum);
-                sums.add(sum);
-            }
-        }
-        return Optional.of(sums.stream().map(Sum::arguments).toList());
-    }
-
-    private Optional<BigDecimal[]> amounts(List<String> row) {
-        BigDecimal[] amounts = new BigDecimal[scales.length];
-        for (int i = 0; i < scales.length; i++) {
-            if (scales[i] >= 0) {
-                amounts[i] =
-                        row.get(i) != null && PLAIN.matcher(row.get(i)).matches() ? new BigDecimal(row.get(i)) : null;
-                if (amounts[i] == null || amounts[i].scale() > scales[i]) {
-                    return Optional.empty();
-                }
-            }
-        }
-        return Optional.of(amounts);
-    }
-
-    private static final class Sum {
-        private final List<String> first;
-
-        /** Null for the parameters that are no amounts. */
-        private final BigDecimal[] amounts;
-
-        private int executions = 1;
-
-        Sum(List<String> first, BigDecimal[] amounts) {
-            this.first = first;
-            this.amounts = amounts;
-        }
-
-        /** Adds an execution, unless it has other signs or other arguments. */
-        boolean add(List<String> row, BigDecimal[] more) {
-            for (int i = 0; i < amounts.length; i++) {
-                if (amounts[i] == null
-                        ? !Objects.equals(first.get(i), row.get(i))
-                        : amounts[i].signum() * more[i].signum() < 0) {
-                    return false;
-                }
-            }
-            Arrays.setAll(amounts, i -> amounts[i] == null ? null : amounts[i].add(more[i]));
-            executions++;
-            return true;
-        }
-
-        List<String> arguments() {
-            List<String> arguments = new ArrayList<>(amounts.length + 1);
-            for (int i = 0; i < amounts.length; i++) {
-                arguments.add(amounts[i] == null ? first.get(i) : amounts[i].toPlainString());
-            }
-            arguments.add(Integer.toString(executions));
-            return arguments;
-        }
+        return rows.stream().anyMatch(key::hasNull) ? Optional.empty() : IncrementSums.of(rows, scales, key::of);
     }
 }

@@ -1,0 +1,101 @@
+package io.effectivelyonce.jdbc.statement;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/**
+ * Sums the amounts of successive executions on a row, if they have one sign and the executions' other arguments are equal. Each
+ * intermediate value then lies between the first and the last. The dialect must have proved that nothing else reads those values.
+ */
+public final class IncrementSums {
+    private static final Pattern PLAIN = Pattern.compile("-?[0-9]{1,18}([.][0-9]{1,18})?");
+
+    private IncrementSums() {}
+
+    /**
+     * The summed executions, each at the position of its first, and with the number of executions that it replaces as a further argument.
+     * Empty if an amount isn't a plain number.
+     *
+     * @param rows the arguments of each execution
+     * @param scales for each parameter the decimal places that an amount may have; -1 if it is no amount
+     * @param key gives equal texts for executions that may change the same row
+     */
+    public static Optional<List<List<String>>> of(
+            List<List<String>> rows, int[] scales, Function<List<String>, String> key) {
+        List<Sum> sums = new ArrayList<>();
+        Map<String, Sum> last = new HashMap<>();
+        for (List<String> row : rows) {
+            Optional<BigDecimal[]> amounts = amounts(row, scales);
+            if (amounts.isEmpty()) {
+                return Optional.empty();
+            }
+            String name = key.apply(row);
+            Sum sum = last.get(name);
+            if (sum == null || !sum.add(row, amounts.get())) {
+                sum = new Sum(row, amounts.get());
+                last.put(name, sum);
+                sums.add(sum);
+            }
+        }
+        return Optional.of(sums.stream().map(Sum::arguments).toList());
+    }
+
+    private static Optional<BigDecimal[]> amounts(List<String> row, int[] scales) {
+        BigDecimal[] amounts = new BigDecimal[scales.length];
+        for (int i = 0; i < scales.length; i++) {
+            if (scales[i] >= 0) {
+                amounts[i] =
+                        row.get(i) != null && PLAIN.matcher(row.get(i)).matches() ? new BigDecimal(row.get(i)) : null;
+                if (amounts[i] == null || amounts[i].scale() > scales[i]) {
+                    return Optional.empty();
+                }
+            }
+        }
+        return Optional.of(amounts);
+    }
+
+    private static final class Sum {
+        private final List<String> first;
+
+        /** Null for the parameters that are no amounts. */
+        private final BigDecimal[] amounts;
+
+        private int executions = 1;
+
+        Sum(List<String> first, BigDecimal[] amounts) {
+            this.first = first;
+            this.amounts = amounts;
+        }
+
+        /** Adds an execution, unless it has other signs or other arguments. */
+        boolean add(List<String> row, BigDecimal[] more) {
+            for (int i = 0; i < amounts.length; i++) {
+                if (amounts[i] == null
+                        ? !Objects.equals(first.get(i), row.get(i))
+                        : amounts[i].signum() * more[i].signum() < 0) {
+                    return false;
+                }
+            }
+            Arrays.setAll(amounts, i -> amounts[i] == null ? null : amounts[i].add(more[i]));
+            executions++;
+            return true;
+        }
+
+        List<String> arguments() {
+            List<String> arguments = new ArrayList<>(amounts.length + 1);
+            for (int i = 0; i < amounts.length; i++) {
+                arguments.add(amounts[i] == null ? first.get(i) : amounts[i].toPlainString());
+            }
+            arguments.add(Integer.toString(executions));
+            return arguments;
+        }
+    }
+}
