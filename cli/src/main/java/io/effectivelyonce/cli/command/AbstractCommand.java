@@ -1,72 +1,26 @@
 package io.effectivelyonce.cli.command;
 
-import io.effectivelyonce.cli.output.CommandException;
-import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
-import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.ClusterOptions;
-import java.util.Arrays;
-import java.util.concurrent.Callable;
-import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.connect.errors.ConnectException;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
-/** What all commands share: where the pipeline is, the form of the output, and failures as one line. */
-@Command(sortOptions = false, abbreviateSynopsis = true, footerHeading = "%nExamples:%n")
-abstract class AbstractCommand implements Callable<Integer> {
+/** A command about a running pipeline, with the options that say where that is. */
+abstract class AbstractCommand extends ReportingCommand {
     static final String NAME_OR_FILE = "A connector's name, or its .json or .properties file.";
     static final String ALL_BY_DEFAULT = NAME_OR_FILE + " Default: all.";
     static final String VALUES = "Also show the records' contents.";
 
-    @Spec
-    CommandSpec spec;
-
     @Mixin
     ClusterOptions options = new ClusterOptions();
-
-    @Option(names = "--json", description = "Print one JSON object.")
-    boolean json;
-
-    @Option(names = "--verbose", description = "Print the warnings of sinks and clients.")
-    boolean verbose;
 
     /** Returns the exit code. */
     abstract int run(Cluster cluster, Report report);
 
     @Override
-    public final Integer call() {
-        // it warns of each answer about a partition that the consumer has just left
-        System.setProperty(
-                "org.slf4j.simpleLogger.log.org.apache.kafka.clients.consumer.internals.OffsetFetcherUtils", "off");
-        System.setProperty("org.slf4j.simpleLogger.defaultLogLevel", verbose ? "warn" : "off");
-        try (Report report =
-                new Report(spec.commandLine().getOut(), spec.commandLine().getErr(), json)) {
-            try (Cluster cluster = new Cluster(options, report)) {
-                return run(cluster, report);
-            } catch (CommandException e) {
-                report.error(e.getMessage());
-                return e.exitCode();
-            } catch (KafkaException e) {
-                report.error(
-                        Texts.withoutInvalidValue(String.valueOf(innermost(e).getMessage())));
-            } catch (LinkageError e) {
-                report.error("a plugin can't be loaded (" + e + "); add the jars that it needs to CLASSPATH");
-            } catch (RuntimeException e) {
-                // its message may quote a record or a secret
-                report.error("unexpected " + e.getClass().getName() + " at "
-                        + Arrays.stream(e.getStackTrace()).limit(5).toList() + "; please report this");
-            }
-            return ExitCodes.FAILED;
+    final int run(Report report) {
+        try (Cluster cluster = new Cluster(options, report)) {
+            return run(cluster, report);
         }
-    }
-
-    /** Kafka's clients wrap the reason in "Failed to construct". */
-    private static KafkaException innermost(KafkaException e) {
-        return !(e instanceof ConnectException) && e.getCause() instanceof KafkaException cause ? innermost(cause) : e;
     }
 }

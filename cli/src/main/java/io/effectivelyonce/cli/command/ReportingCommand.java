@@ -1,0 +1,62 @@
+package io.effectivelyonce.cli.command;
+
+import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.cli.output.ExitCodes;
+import io.effectivelyonce.cli.output.Report;
+import io.effectivelyonce.cli.output.Texts;
+import java.util.Arrays;
+import java.util.concurrent.Callable;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.connect.errors.ConnectException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** What all commands share: the form of the output, and failures as one line. */
+@Command(sortOptions = false, abbreviateSynopsis = true, footerHeading = "%nExamples:%n")
+abstract class ReportingCommand implements Callable<Integer> {
+    @Spec
+    CommandSpec spec;
+
+    @Option(names = "--json", description = "Print one JSON object.")
+    boolean json;
+
+    @Option(names = "--verbose", description = "Print the warnings of sinks and clients.")
+    boolean verbose;
+
+    /** Returns the exit code. */
+    abstract int run(Report report);
+
+    @Override
+    public final Integer call() {
+        // it warns of each answer about a partition that the consumer has just left
+        System.setProperty(
+                "org.slf4j.simpleLogger.log.org.apache.kafka.clients.consumer.internals.OffsetFetcherUtils", "off");
+        System.setProperty("org.slf4j.simpleLogger.defaultLogLevel", verbose ? "warn" : "off");
+        try (Report report =
+                new Report(spec.commandLine().getOut(), spec.commandLine().getErr(), json)) {
+            try {
+                return run(report);
+            } catch (CommandException e) {
+                report.error(e.getMessage());
+                return e.exitCode();
+            } catch (KafkaException e) {
+                report.error(
+                        Texts.withoutInvalidValue(String.valueOf(innermost(e).getMessage())));
+            } catch (LinkageError e) {
+                report.error("a plugin can't be loaded (" + e + "); add the jars that it needs to CLASSPATH");
+            } catch (RuntimeException e) {
+                // its message may quote a record or a secret
+                report.error("unexpected " + e.getClass().getName() + " at "
+                        + Arrays.stream(e.getStackTrace()).limit(5).toList() + "; please report this");
+            }
+            return ExitCodes.FAILED;
+        }
+    }
+
+    /** Kafka's clients wrap the reason in "Failed to construct". */
+    private static KafkaException innermost(KafkaException e) {
+        return !(e instanceof ConnectException) && e.getCause() instanceof KafkaException cause ? innermost(cause) : e;
+    }
+}
