@@ -57,6 +57,7 @@ nav:
       - All sinks:
           - guides/event-ids.md
           - guides/avro.md
+      - guides/testing.md
       - Databases:
           - guides/jdbc-statements.md
           - guides/jdbc-table-mode.md

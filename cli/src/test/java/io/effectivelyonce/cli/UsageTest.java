@@ -23,6 +23,7 @@ class UsageTest {
                 "",
                 "trace ",
                 "preview ",
+                "test ",
                 "replay ",
                 "skip ",
                 "reapply ",

@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc;
 
+import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.database.OnDemandConnection;
 import io.effectivelyonce.jdbc.claims.EventClaimer;
 import io.effectivelyonce.jdbc.claims.StoredClaims;
@@ -18,6 +19,7 @@ import io.effectivelyonce.sink.inspect.Finding;
 import io.effectivelyonce.sink.inspect.InspectorProvider;
 import io.effectivelyonce.sink.inspect.Reach;
 import io.effectivelyonce.sink.inspect.SinkInspector;
+import io.effectivelyonce.sink.inspect.TestTarget;
 import io.effectivelyonce.sink.task.DetachedTask;
 import java.time.LocalDate;
 import java.util.Collections;
@@ -26,12 +28,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.apache.kafka.connect.sink.SinkConnector;
 
 /** The JDBC sink's answers for the command-line tool. */
 public final class JdbcInspector extends SinkInspector<JdbcEvent> {
     /** The service. */
     public static final class Provider implements InspectorProvider {
+        private static final Pattern CONNECTION_OPTIONS = Pattern.compile("connection\\.");
+
         @Override
         public SinkConnector connector() {
             return new DedupeJdbcSinkConnector();
@@ -41,6 +46,17 @@ public final class JdbcInspector extends SinkInspector<JdbcEvent> {
         public SinkInspector<?> inspect(Map<String, String> configured) {
             Map<String, String> props = JdbcSinkOptions.INSTANCE.normalize(configured);
             return new JdbcInspector(props, JdbcSinkConfig.of(props));
+        }
+
+        @Override
+        public Map<String, String> redirect(Map<String, String> configured, TestTarget target) {
+            Map<String, String> props = target.replaceConnection(
+                    JdbcSinkOptions.INSTANCE.normalize(configured),
+                    CONNECTION_OPTIONS,
+                    DatabaseOptions.USER,
+                    DatabaseOptions.PASSWORD);
+            props.put(DatabaseOptions.URL, target.url());
+            return props;
         }
     }
 

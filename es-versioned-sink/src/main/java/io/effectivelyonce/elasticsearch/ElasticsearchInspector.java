@@ -3,6 +3,8 @@ package io.effectivelyonce.elasticsearch;
 import io.effectivelyonce.elasticsearch.client.ConnectionConfig;
 import io.effectivelyonce.elasticsearch.client.HttpTransport;
 import io.effectivelyonce.elasticsearch.client.NodeResponse;
+import io.effectivelyonce.elasticsearch.client.SecurityOptions;
+import io.effectivelyonce.elasticsearch.config.ConnectionOptions;
 import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkConfig;
 import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkOptions;
 import io.effectivelyonce.elasticsearch.document.BulkOperation;
@@ -16,6 +18,7 @@ import io.effectivelyonce.sink.inspect.InspectorProvider;
 import io.effectivelyonce.sink.inspect.Reach;
 import io.effectivelyonce.sink.inspect.SearchCluster;
 import io.effectivelyonce.sink.inspect.SinkInspector;
+import io.effectivelyonce.sink.inspect.TestTarget;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
 import io.effectivelyonce.sink.task.DetachedTask;
 import java.util.LinkedHashMap;
@@ -24,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkConnector;
 
@@ -31,6 +35,8 @@ import org.apache.kafka.connect.sink.SinkConnector;
 public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
     /** The service. */
     public static final class Provider implements InspectorProvider {
+        private static final Pattern CONNECTION_OPTIONS = Pattern.compile("(connection|elastic|proxy|aws)\\.");
+
         @Override
         public SinkConnector connector() {
             return new VersionedElasticsearchSinkConnector();
@@ -49,6 +55,17 @@ public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
                     transport,
                     new IndexRegistry(
                             transport, config.indexRules(), connection.credentialsKey(), config.compactMaps()));
+        }
+
+        @Override
+        public Map<String, String> redirect(Map<String, String> configured, TestTarget target) {
+            Map<String, String> props = target.replaceConnection(
+                    ElasticsearchSinkOptions.INSTANCE.normalize(configured),
+                    CONNECTION_OPTIONS,
+                    SecurityOptions.USERNAME,
+                    SecurityOptions.PASSWORD);
+            props.put(ConnectionOptions.URL, target.url());
+            return props;
         }
     }
 

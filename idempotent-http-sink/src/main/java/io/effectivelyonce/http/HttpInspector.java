@@ -2,8 +2,10 @@ package io.effectivelyonce.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.effectivelyonce.http.config.DeliveryOptions;
 import io.effectivelyonce.http.config.HttpSinkConfig;
 import io.effectivelyonce.http.config.HttpSinkOptions;
+import io.effectivelyonce.http.config.RequestOptions;
 import io.effectivelyonce.http.request.DeliveryRequest;
 import io.effectivelyonce.http.request.RequestConverter;
 import io.effectivelyonce.http.table.Claim;
@@ -18,6 +20,7 @@ import io.effectivelyonce.sink.inspect.InspectorProvider;
 import io.effectivelyonce.sink.inspect.Reach;
 import io.effectivelyonce.sink.inspect.RequestsInDoubt;
 import io.effectivelyonce.sink.inspect.SinkInspector;
+import io.effectivelyonce.sink.inspect.TestTarget;
 import io.effectivelyonce.sink.task.DetachedTask;
 import java.net.URI;
 import java.time.Instant;
@@ -26,6 +29,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.kafka.common.config.types.Password;
 import org.apache.kafka.connect.sink.SinkConnector;
 
@@ -33,6 +38,12 @@ import org.apache.kafka.connect.sink.SinkConnector;
 public final class HttpInspector extends SinkInspector<DeliveryRequest> {
     /** The service. */
     public static final class Provider implements InspectorProvider {
+        private static final Pattern CONNECTION_OPTIONS = Pattern.compile(
+                "(delivery\\.connection|connection|auth|bearer|api\\.key|credentials|oauth2|webhook|hmac|https|http\\.proxy)\\.");
+
+        /** The part of a URL before its path. A reference to a config provider in it may contain slashes. */
+        private static final Pattern ORIGIN = Pattern.compile("^(?:\\w+://)?(?:\\$\\{[\\w-]+:[^}]*+}|[^/?#])*+");
+
         @Override
         public SinkConnector connector() {
             return new IdempotentHttpSinkConnector();
@@ -42,6 +53,25 @@ public final class HttpInspector extends SinkInspector<DeliveryRequest> {
         public SinkInspector<?> inspect(Map<String, String> configured) {
             Map<String, String> props = HttpSinkOptions.INSTANCE.normalize(configured);
             return new HttpInspector(props, new HttpSinkConfig(props));
+        }
+
+        @Override
+        public Map<String, String> redirect(Map<String, String> configured, TestTarget target) {
+            Map<String, String> props = target.replaceConnection(
+                    HttpSinkOptions.INSTANCE.normalize(configured),
+                    CONNECTION_OPTIONS,
+                    DeliveryOptions.USER,
+                    DeliveryOptions.PASSWORD);
+            target.deliveryTableUrl().ifPresent(url -> props.put(DeliveryOptions.URL, url));
+            String origin = Matcher.quoteReplacement(target.url().replaceFirst("/$", ""));
+            for (String option : List.of(RequestOptions.URL, DeliveryOptions.RECONCILE_URL)) {
+                props.computeIfPresent(
+                        option,
+                        (name, url) -> url.isBlank()
+                                ? url
+                                : ORIGIN.matcher(url.strip()).replaceFirst(origin));
+            }
+            return props;
         }
     }
 

@@ -41,6 +41,7 @@ public final class EffectivelyOnce {
             TraceCommand.class,
             VerifyCommand.class,
             PreviewCommand.class,
+            TestCommand.class,
             DeadLetters.class,
             Unknown.class,
             ReplayCommand.class,

@@ -106,7 +106,7 @@ final class PreviewCommand extends AbstractCommand {
                         key.map(text -> text.getBytes(UTF_8)).orElse(null),
                         ConfigFiles.bytes(file),
                         List.of());
-        sink.events().requireFormatOfTopic(file, record.value());
+        sink.events().requireFormatOfTopic(file.toString(), record.value());
         headers.forEach((name, text) -> record.headers().add(name, text.getBytes(UTF_8)));
         return record;
     }

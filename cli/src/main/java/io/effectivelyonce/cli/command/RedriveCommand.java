@@ -106,7 +106,7 @@ final class RedriveCommand extends AbstractCommand {
             throw CommandException.usage(
                     "--value-file corrects one dead letter, and " + open.size() + " are chosen; use --record");
         }
-        sink.events().requireFormatOfTopic(valueFile.orElseThrow(), value);
+        sink.events().requireFormatOfTopic(valueFile.orElseThrow().toString(), value);
         Assessment original = open.get(0);
         Assessment corrected = assessor.corrected(original, value);
         if (original.id().isPresent()

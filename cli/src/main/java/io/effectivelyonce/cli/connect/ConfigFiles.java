@@ -42,6 +42,11 @@ public final class ConfigFiles {
         }
     }
 
+    /** The text of a file without the line break that an editor adds at its end. */
+    public static String password(Path file) {
+        return new String(bytes(file), UTF_8).replaceFirst("\\R$", "");
+    }
+
     public static JsonNode json(Path file) {
         try {
             return new ObjectMapper().readTree(bytes(file));

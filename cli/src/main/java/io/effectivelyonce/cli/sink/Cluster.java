@@ -94,7 +94,7 @@ public final class Cluster implements AutoCloseable {
         return sink;
     }
 
-    private Sink requireSink(Connector connector) {
+    public Sink requireSink(Connector connector) {
         return asSink(connector)
                 .orElseThrow(() -> CommandException.usage("this command is for the sinks of Effectively Once, and "
                         + connector + " is a " + connector.className()

@@ -1,7 +1,6 @@
 package io.effectivelyonce.cli.sink;
 
 import io.effectivelyonce.cli.connect.ConfigFiles;
-import io.effectivelyonce.cli.output.Texts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,10 +55,18 @@ public final class ClusterOptions {
             description = "PEM certificates to trust for Connect, if not the worker's trust store.")
     Optional<Path> authorities = Optional.empty();
 
+    /** The options of a command that reaches neither Connect nor Kafka. */
+    public static ClusterOptions withoutServers(Optional<Path> workerConfig, List<Path> pluginPath) {
+        ClusterOptions options = new ClusterOptions();
+        options.workerConfig = workerConfig;
+        options.pluginPath = pluginPath;
+        return options;
+    }
+
     Optional<String> login() {
         return user.map(name -> name + ":"
                 + passwordFile
-                        .map(file -> Texts.of(ConfigFiles.bytes(file)).replaceFirst("\\R$", ""))
+                        .map(ConfigFiles::password)
                         .orElseGet(() -> System.getenv().getOrDefault("EFFECTIVELY_ONCE_PASSWORD", "")));
     }
 }

@@ -8,7 +8,6 @@ import io.effectivelyonce.sink.inspect.Finding;
 import io.effectivelyonce.sink.inspect.Reach;
 import io.effectivelyonce.sink.inspect.SinkInspector;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -112,9 +111,9 @@ public final class Events {
     }
 
     /** A binary format would take the bytes of a JSON text for some other value. */
-    public void requireFormatOfTopic(Path file, byte[] value) {
-        if (!TEXT_CONVERTER.matcher(decoder.valueConverter()).find() && isJson(value)) {
-            throw CommandException.refused(file + " is JSON, but the connector reads values with "
+    public void requireFormatOfTopic(String name, byte[] value) {
+        if (!TEXT_CONVERTER.matcher(decoder.valueConverter()).find() && value != null && isJson(value)) {
+            throw CommandException.refused(name + " is JSON, but the connector reads values with "
                     + decoder.valueConverter() + "; give the bytes that a producer would write");
         }
     }
@@ -139,6 +138,34 @@ public final class Events {
         } catch (RecordException e) {
             return Optional.empty();
         }
+    }
+
+    /** Why the sink has not recognised the retry of a record, which differs from the record only in its offset. */
+    public Repetition repetition(ConsumerRecord<byte[], byte[]> record, ConsumerRecord<byte[], byte[]> retry) {
+        if (!id(record).equals(id(retry))) {
+            return new Repetition(
+                    "the event id comes from the offset, or a transform makes a new one each time; set event.id.from to an id that the producer gives each event, such as header.id",
+                    false);
+        }
+        if (!reach(record).map(Reach::touches).equals(reach(retry).map(Reach::touches))) {
+            return new Repetition(
+                    "the key of its row or document comes from the offset, or is new each time; take the key from the record",
+                    false);
+        }
+        Evidence evidence = lookUp(List.of(retry)).get(0).evidence();
+        if (evidence.finding() == Finding.REPEATABLE
+                && evidence.protectedUntil().isPresent()) {
+            return new Repetition(
+                    "the request was sent again with the same idempotency key, because there is no delivery.table; only the service prevents a second effect",
+                    true);
+        }
+        boolean versioned = evidence.finding() == Finding.REPEATABLE
+                || !reach(record).map(Reach::version).equals(reach(retry).map(Reach::version));
+        return new Repetition(
+                versioned
+                        ? "the version comes from the offset, so a late retry replaces newer data; set version.from to a version that the producer gives each event"
+                        : evidence.reason(),
+                false);
     }
 
     /** Adds the record to the list if it reaches the sink. Returns what makes its event from the sink's answers for that list. */

@@ -9,7 +9,9 @@ import io.effectivelyonce.core.config.OptionText;
 import io.effectivelyonce.core.connector.ServerCheck;
 import io.effectivelyonce.sink.inspect.InspectorProvider;
 import io.effectivelyonce.sink.inspect.SinkInspector;
+import io.effectivelyonce.sink.inspect.TestTarget;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -19,6 +21,7 @@ import java.util.regex.Pattern;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigValue;
 import org.apache.kafka.connect.sink.SinkConnector;
 
 /** A connector of one of our sinks. Its secrets are resolved and its servers are reached only when an answer needs them. */
@@ -136,12 +139,26 @@ public final class Sink implements AutoCloseable {
 
     /** What the connector's own validation finds from this machine. */
     public Optional<String> serverProblem() {
+        return problems(true).values().stream().findFirst();
+    }
+
+    /** The errors of the connector's own validation, by option. */
+    public Map<String, String> problems(boolean withServers) {
         Map<String, String> config = new HashMap<>(worker().resolve(connector.config()));
-        config.put(ServerCheck.ENABLED, "true");
-        return provider.connector().validate(config).configValues().stream()
-                .flatMap(value -> value.errorMessages().stream())
-                .map(problem -> secrets().hiddenIn(problem.replace(ServerCheck.REMEDY, "")))
-                .findFirst();
+        config.put(ServerCheck.ENABLED, Boolean.toString(withServers));
+        Map<String, String> problems = new LinkedHashMap<>();
+        for (ConfigValue value : provider.connector().validate(config).configValues()) {
+            value.errorMessages().stream()
+                    .findFirst()
+                    .ifPresent(problem ->
+                            problems.put(value.name(), secrets().hiddenIn(problem.replace(ServerCheck.REMEDY, ""))));
+        }
+        return problems;
+    }
+
+    /** The connector's options, changed so that it writes to this target and reaches none of its own servers. */
+    public Map<String, String> optionsFor(TestTarget target) {
+        return provider.redirect(connector.config(), target);
     }
 
     /** To be called before anything is written that is made of a record. */

@@ -9,4 +9,10 @@ public interface InspectorProvider {
 
     /** Reads a configuration whose references to secrets are resolved. Needs no server. */
     SinkInspector<?> inspect(Map<String, String> configured);
+
+    /**
+     * Returns a configuration that writes to a test's target. No option of it names a server of the given configuration, or holds
+     * credentials for one. References to secrets need not be resolved.
+     */
+    Map<String, String> redirect(Map<String, String> configured, TestTarget target);
 }

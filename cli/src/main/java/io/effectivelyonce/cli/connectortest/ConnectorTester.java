@@ -1,0 +1,124 @@
+package io.effectivelyonce.cli.connectortest;
+
+import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.cli.output.Report;
+import io.effectivelyonce.cli.output.Row;
+import io.effectivelyonce.cli.sink.Sink;
+import io.effectivelyonce.sink.Outcome;
+import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.task.DetachedTask;
+import io.effectivelyonce.sink.task.DetachedTask.Result;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.connect.errors.ConnectException;
+
+/**
+ * Delivers the records of a file to a sink's real task, one by one, and then once more under new offsets. Nothing is written unless every
+ * line can be read and the configuration is valid for the target.
+ */
+public final class ConnectorTester {
+    private final Sink sink;
+    private final Duration timeout;
+    private final Report report;
+    private final List<RecordResult> results = new ArrayList<>();
+
+    /**
+     * @param sink a sink whose configuration names the test's target
+     * @param timeout how long to wait for the outcome of each record
+     */
+    public ConnectorTester(Sink sink, Duration timeout, Report report) {
+        this.sink = sink;
+        this.timeout = timeout;
+        this.report = report;
+    }
+
+    /** Prints the outcomes, and returns whether all were as expected. */
+    public boolean run(Path file, boolean withRetries) {
+        // Reading the lines needs the converters and the sink, which an invalid configuration can't supply.
+        if (!isValid(false)) {
+            return false;
+        }
+        List<TestRecord> records = RecordsFile.read(file, sink);
+        if (!isValid(true)) {
+            return false;
+        }
+        try (DetachedTask task = sink.inspector().startTask(false)) {
+            deliverAll(task, records);
+            if (withRetries) {
+                retryAll(task);
+            }
+        } finally {
+            report.table("records", results.stream().map(RecordResult::row).toList());
+        }
+        return summarize(withRetries);
+    }
+
+    private boolean isValid(boolean withServers) {
+        Map<String, String> problems = sink.problems(withServers);
+        if (!problems.isEmpty()) {
+            report.table(
+                    "problems",
+                    problems.entrySet().stream()
+                            .map(problem ->
+                                    new Row().cell("option", problem.getKey()).below("why", problem.getValue()))
+                            .toList());
+            report.note("The configuration is not valid for this target, so no record was delivered.");
+        }
+        return problems.isEmpty();
+    }
+
+    private void deliverAll(DetachedTask task, List<TestRecord> records) {
+        for (TestRecord record : records) {
+            report.progress("delivering records", results.size(), records.size());
+            results.add(new RecordResult(
+                    record, sink.events().id(record.record()), deliver(task, record, record.record())));
+        }
+    }
+
+    private void retryAll(DetachedTask task) {
+        int done = 0;
+        for (RecordResult result : results) {
+            report.progress("delivering records again", done++, results.size());
+            TestRecord record = result.record();
+            result.retried(
+                    deliver(task, record, record.retry()),
+                    () -> sink.events().repetition(record.record(), record.retry()));
+        }
+    }
+
+    private Result deliver(DetachedTask task, TestRecord line, ConsumerRecord<byte[], byte[]> raw) {
+        try {
+            return sink.events()
+                    .decode(raw)
+                    .map(record -> task.write(record, timeout))
+                    .map(result -> new Result(result.outcome(), readable(result.reason())))
+                    .orElse(new Result(Outcome.FILTERED, ""));
+        } catch (RecordException e) {
+            return new Result(Outcome.REJECTED, readable(e.getMessage()));
+        } catch (ConnectException e) {
+            throw CommandException.refused(
+                    "the task has stopped at the record in line " + line.line() + ": " + readable(e.getMessage()));
+        }
+    }
+
+    /** The line's number already says which record is meant. */
+    private String readable(String message) {
+        return sink.secrets().hiddenIn(Place.removedFrom(message));
+    }
+
+    private boolean summarize(boolean withRetries) {
+        long unexpected =
+                results.stream().filter(result -> !result.isAsExpected()).count();
+        long repeated = results.stream().filter(RecordResult::isRepeated).count();
+        report.note("Records: " + results.size() + ". Unexpected outcomes: " + unexpected + ". "
+                + (withRetries
+                        ? "Not recognised when they came again: " + repeated + "."
+                        : "They were not delivered again."));
+        return unexpected == 0 && repeated == 0;
+    }
+}

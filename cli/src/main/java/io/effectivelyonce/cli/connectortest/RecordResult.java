@@ -1,0 +1,73 @@
+package io.effectivelyonce.cli.connectortest;
+
+import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.output.Row;
+import io.effectivelyonce.cli.sink.Repetition;
+import io.effectivelyonce.sink.Outcome;
+import io.effectivelyonce.sink.task.DetachedTask.Result;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** What became of a record of the file, and of its retry. */
+final class RecordResult {
+    private final TestRecord record;
+    private final Optional<String> id;
+    private final Result first;
+    private Optional<Result> retry = Optional.empty();
+    private Optional<Repetition> repetition = Optional.empty();
+
+    RecordResult(TestRecord record, Optional<String> id, Result first) {
+        this.record = record;
+        this.id = id;
+        this.first = first;
+    }
+
+    TestRecord record() {
+        return record;
+    }
+
+    /**
+     * Takes the outcome of the retry. If that is applied or rejected although the event was done with, the sink has not recognised the
+     * event: a constraint of the target that rejects the retry only hides that.
+     */
+    void retried(Result result, Supplier<Repetition> cause) {
+        retry = Optional.of(result);
+        boolean wasDone = first.outcome() != Outcome.REJECTED && first.outcome() != Outcome.FILTERED;
+        if (wasDone && (result.outcome() == Outcome.APPLIED || result.outcome() == Outcome.REJECTED)) {
+            repetition = Optional.of(cause.get());
+        }
+    }
+
+    /** A line that states no outcome expects any except a rejection. */
+    boolean isAsExpected() {
+        return record.expected().map(first.outcome()::equals).orElse(first.outcome() != Outcome.REJECTED);
+    }
+
+    /** Whether the retry has had a second effect, or has become a dead letter. */
+    boolean isRepeated() {
+        return repetition
+                .filter(cause -> !cause.withSameKey() || retry.orElseThrow().outcome() == Outcome.REJECTED)
+                .isPresent();
+    }
+
+    Row row() {
+        return new Row()
+                .cell("line", record.line())
+                .cell("outcome", first.outcome().label())
+                .cell("expected", record.expected().map(Outcome::label))
+                .cell("retry", retry.map(result -> result.outcome().label()))
+                .cell("result", isAsExpected() && !isRepeated() ? "passed" : "failed")
+                .below("why", why())
+                .below("retry-error", repetition.flatMap(cause -> retry).map(Result::reason))
+                .below("retry-cause", repetition.map(Repetition::cause))
+                .field("record", Place.of(record.record()))
+                .field("id", id);
+    }
+
+    private String why() {
+        boolean known = first.outcome() == Outcome.DUPLICATE || first.outcome() == Outcome.STALE;
+        return known && !isAsExpected()
+                ? "the target already has this event or a newer one, from an earlier line or an earlier test; start each test with an empty target"
+                : first.reason();
+    }
+}

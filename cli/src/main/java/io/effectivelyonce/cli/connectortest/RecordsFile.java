@@ -1,0 +1,108 @@
+package io.effectivelyonce.cli.connectortest;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.effectivelyonce.cli.connect.ConfigFiles;
+import io.effectivelyonce.cli.connectortest.RecordLine.InvalidLineException;
+import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.cli.sink.Sink;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.TopicPartition;
+
+/** Reads a JSON Lines file of records as a whole, so that a bad line is refused before anything is written. */
+final class RecordsFile {
+    private static final String BYTE_ORDER_MARK = "\uFEFF";
+
+    private final Path file;
+    private final Sink sink;
+    private final long now = System.currentTimeMillis();
+    private final Map<TopicPartition, Long> nextOffsets = new HashMap<>();
+
+    private RecordsFile(Path file, Sink sink) {
+        this.file = file;
+        this.sink = sink;
+    }
+
+    /** The records in the order of their lines. Each partition's offsets count up from 0. */
+    static List<TestRecord> read(Path file, Sink sink) {
+        return new RecordsFile(file, sink).read();
+    }
+
+    private List<TestRecord> read() {
+        Map<Integer, RecordLine> lines = parseLines();
+        if (lines.isEmpty()) {
+            throw CommandException.usage(file + " has no records; write one JSON object on each line");
+        }
+        Map<Integer, ConsumerRecord<byte[], byte[]>> first = new HashMap<>();
+        lines.forEach((number, line) -> first.put(number, atNextOffset(line)));
+        List<TestRecord> records = new ArrayList<>();
+        lines.forEach((number, line) ->
+                records.add(new TestRecord(number, first.get(number), atNextOffset(line), line.expected)));
+        return records;
+    }
+
+    /** The lines that aren't blank, by their numbers. */
+    private Map<Integer, RecordLine> parseLines() {
+        // This charset keeps each byte, so that a line that isn't UTF-8 can be named.
+        List<String> undecoded =
+                new String(ConfigFiles.bytes(file), ISO_8859_1).lines().toList();
+        Map<Integer, RecordLine> lines = new LinkedHashMap<>();
+        for (int number = 1; number <= undecoded.size(); number++) {
+            String name = file + ", line " + number;
+            try {
+                String text = decode(undecoded.get(number - 1));
+                if (!text.isBlank()) {
+                    RecordLine line = RecordLine.parse(text);
+                    requireSubscribedTopic(line);
+                    sink.events().requireFormatOfTopic("the value in " + name, line.value);
+                    lines.put(number, line);
+                }
+            } catch (InvalidLineException e) {
+                throw CommandException.usage(name + " is refused, and nothing was written: " + e.getMessage());
+            }
+        }
+        return lines;
+    }
+
+    private static String decode(String undecoded) {
+        try {
+            String text = UTF_8.newDecoder()
+                    .decode(ByteBuffer.wrap(undecoded.getBytes(ISO_8859_1)))
+                    .toString();
+            return text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
+        } catch (CharacterCodingException e) {
+            throw new InvalidLineException("it is not UTF-8; save the file in that encoding");
+        }
+    }
+
+    private void requireSubscribedTopic(RecordLine line) {
+        String pattern = sink.option("topics.regex");
+        List<String> named = pattern.isEmpty() ? sink.topics() : List.of();
+        String subscription = pattern.isEmpty() ? "the topics " + named : "the topics that match " + pattern;
+        if (line.topic.isEmpty() && named.size() != 1) {
+            throw new InvalidLineException("it has no field topic, and the connector reads " + subscription);
+        }
+        if (line.topic
+                .filter(topic -> !named.contains(topic) && (pattern.isEmpty() || !topic.matches(pattern)))
+                .isPresent()) {
+            throw new InvalidLineException("its topic is not one of the connector's, which reads " + subscription);
+        }
+    }
+
+    private ConsumerRecord<byte[], byte[]> atNextOffset(RecordLine line) {
+        TopicPartition partition =
+                new TopicPartition(line.topic.orElseGet(() -> sink.topics().get(0)), line.partition);
+        long offset = nextOffsets.merge(partition, 1L, Long::sum) - 1;
+        return new Place(partition, offset).record(line.timestamp.orElse(now), line.key, line.value, line.headers);
+    }
+}

@@ -1,0 +1,18 @@
+package io.effectivelyonce.cli.connectortest;
+
+import io.effectivelyonce.sink.Outcome;
+import java.util.Optional;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+
+/**
+ * A line of a file of records.
+ *
+ * @param record the record as a consumer would read it
+ * @param retry the same record at an offset after all records of the file, as a producer's retry would leave it
+ * @param expected the outcome that the line states
+ */
+record TestRecord(
+        int line,
+        ConsumerRecord<byte[], byte[]> record,
+        ConsumerRecord<byte[], byte[]> retry,
+        Optional<Outcome> expected) {}

@@ -1,0 +1,8 @@
+package io.effectivelyonce.cli.sink;
+
+/**
+ * Why a sink has taken a producer's retry for a new event.
+ *
+ * @param withSameKey whether the sink has only sent a request again under the same idempotency key, so that the service ignores it
+ */
+public record Repetition(String cause, boolean withSameKey) {}

@@ -1,0 +1,156 @@
+package io.effectivelyonce.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests {@code effectively-once test} against real targets. The connectors' own addresses are references that have no value. */
+class TestCommandIT extends AbstractCommandIT {
+    private static final String UNSET = "${env:PRODUCTION_URL}";
+    private static final String PAYMENTS = """
+            {"key": "a", "headers": {"id": "1"}, "value": {"amount": 5}, "expect": "applied"}
+            {"key": "a", "headers": {"id": "1"}, "value": {"amount": 5}, "expect": "duplicate"}
+            {"key": "b", "headers": {"id": "2"}, "value": {"amount": 500}, "expect": "rejected"}
+            """;
+
+    @BeforeEach
+    void chooseConverters() {
+        set(
+                "key.converter=org.apache.kafka.connect.storage.StringConverter",
+                "header.converter=org.apache.kafka.connect.storage.StringConverter",
+                "value.converter=io.effectivelyonce.sink.json.ExactJsonConverter");
+    }
+
+    @Test
+    void theJdbcSinkWritesEachEventOnceAndNamesTheConstraintThatRejectsARecord() throws Exception {
+        jdbcSink();
+        set("connection.url=" + UNSET, "event.id.from=header.id", "event.id.type=text");
+
+        JsonNode report =
+                test(PAYMENTS, database("--target") + " --json").exits(0).json();
+
+        assertThat(report.findValuesAsText("retry")).containsExactly("duplicate", "duplicate", "rejected");
+        assertThat(report.at("/records/2/why").asText()).contains("constraint small");
+        assertThat(amounts()).containsExactly("5");
+        test(PAYMENTS, database("--target")).exits(1).prints("empty target");
+    }
+
+    @Test
+    void anIdFromTheOffsetIsReportedAlsoIfAUniqueKeyRejectsTheRetry() throws Exception {
+        jdbcSink();
+        String payment = "{\"value\": {\"amount\": 5}}";
+        test(payment, database("--target")).exits(1).prints("the event id comes from the offset");
+        assertThat(amounts()).containsExactly("5", "5");
+
+        sql("truncate NAME; create unique index on NAME (amount)");
+        test(payment, database("--target") + " --set dedupe.consumer=NAME-2")
+                .exits(1)
+                .prints("unique violation", "the event id comes from the offset");
+    }
+
+    @Test
+    void aSinkWithoutClaimsIsNamedAsTheCause() throws Exception {
+        jdbcSink();
+        config.remove("event.id.from");
+        set("dedupe.mode=none");
+
+        test("{\"value\": {\"amount\": 5}}", database("--target")).exits(1).prints("dedupe.mode is none");
+    }
+
+    @Test
+    void aStatementThatTheTargetRefusesIsFoundBeforeAnythingIsWritten() throws Exception {
+        jdbcSink();
+        set("statements=pay,typo", "statements.typo.sql=insert into NAME (amuont) values (:amount)");
+
+        test(PAYMENTS, database("--target")).exits(1).prints("statements.typo.sql", "amuont");
+        assertThat(amounts()).isEmpty();
+    }
+
+    @Test
+    void theSearchSinkIgnoresLateAndRepeatedRecordsUnlessOffsetsAreItsVersions() throws Exception {
+        searchSink();
+        set("connection.url=" + UNSET, "version.from=header.version");
+        String target = "--target " + stack.servers.elasticsearch().url();
+        String products = """
+                {"key": "a", "headers": {"version": 7}, "value": {"title": "new"}, "expect": "applied"}
+                {"key": "a", "headers": {"version": 5}, "value": {"title": "old"}, "expect": "stale"}
+                {"key": "b", "headers": {"version": 1}, "value": {"title": "gone"}, "expect": "applied"}
+                {"key": "b", "headers": {"version": 2}, "value": null, "expect": "applied"}
+                """;
+
+        test(products, target).exits(0);
+        assertThat(get(name + "/_source/a")).contains("new");
+        assertThat(get(name + "/_doc/b")).contains("\"found\":false");
+
+        test("{\"key\": \"a\", \"value\": {}}", target + " --set version.from=offset --set index.name.format=NAME-2")
+                .exits(1)
+                .prints("the version comes from the offset");
+    }
+
+    @Test
+    void theHttpSinkSendsEachEventOnceWithADeliveryTable() throws Exception {
+        try (Service service = new Service(200)) {
+            httpSink(service);
+            set("http.api.url=" + UNSET + "/payments", "delivery.connection.url=" + UNSET);
+
+            test(
+                            PAYMENTS.replace("rejected", "applied"),
+                            "--target " + service.url() + " " + database("--delivery-table"))
+                    .exits(0);
+
+            assertThat(service.received).containsExactly("{\"amount\":5}", "{\"amount\":500}");
+        }
+    }
+
+    @Test
+    void thePageShowsWhatItsExamplePrints() throws Exception {
+        String page = Files.readString(SecuredStack.ROOT.resolve("docs/guides/testing.md"));
+        new ObjectMapper()
+                .readTree(blocks(page, "json").get(0).replace("payments", name))
+                .path("config")
+                .properties()
+                .forEach(option -> config.put(option.getKey(), option.getValue().asText()));
+        set("dedupe.table.name=NAME_claims");
+        sql(blocks(page, "sql").get(0).replace("payments", name));
+        String records = blocks(page, "jsonl").get(0);
+
+        Run passed = test(records, database("--target")).exits(0);
+        Run failed = test(
+                        records.lines().findFirst().orElseThrow(),
+                        database("--target")
+                                + " --set event.id.from=topic,partition,offset --set dedupe.table.name=NAME_offset_claims")
+                .exits(1);
+
+        assertThat(Stream.of(passed, failed).map(run -> run.out().replace(name, "payments")))
+                .containsExactlyElementsOf(blocks(page, "text"));
+    }
+
+    private static List<String> blocks(String page, String language) {
+        return Pattern.compile("(?s)```" + language + "\n(.*?)```")
+                .matcher(page)
+                .results()
+                .map(block -> block.group(1))
+                .toList();
+    }
+
+    private String database(String option) {
+        return option + " " + stack.database.jdbcUrl() + " --user "
+                + stack.servers.postgres().user() + " --password-file "
+                + stack.file(stack.servers.postgres().password());
+    }
+
+    /** Runs without the addresses of Kafka and Connect that the other commands get. */
+    private Run test(String records, String options) {
+        return Run.of(Stream.concat(
+                        Stream.of("test", configFile(), "--records", stack.file(records)),
+                        Stream.of(options.replace("NAME", name).split(" ", -1)))
+                .toArray(String[]::new));
+    }
+}
