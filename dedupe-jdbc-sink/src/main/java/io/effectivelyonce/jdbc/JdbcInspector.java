@@ -17,9 +17,9 @@ import io.effectivelyonce.sink.inspect.EventTable;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.Finding;
 import io.effectivelyonce.sink.inspect.InspectorProvider;
-import io.effectivelyonce.sink.inspect.Reach;
 import io.effectivelyonce.sink.inspect.SinkInspector;
 import io.effectivelyonce.sink.inspect.TestTarget;
+import io.effectivelyonce.sink.inspect.WriteSet;
 import io.effectivelyonce.sink.task.DetachedTask;
 import java.time.LocalDate;
 import java.util.Collections;
@@ -126,10 +126,10 @@ public final class JdbcInspector extends SinkInspector<JdbcEvent> {
     }
 
     @Override
-    protected Reach reachOf(Read<JdbcEvent> read) {
+    protected WriteSet writeSetOf(Read<JdbcEvent> read) {
         return read.event()
                 .row()
-                .map(row -> Reach.of(
+                .map(row -> WriteSet.of(
                         Set.of(row.rowId()),
                         config.table()
                                 .filter(table -> table.keyed() && table.guard().isEmpty())

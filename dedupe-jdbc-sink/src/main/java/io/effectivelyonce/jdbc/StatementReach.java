@@ -5,7 +5,7 @@ import io.effectivelyonce.jdbc.sql.Expression;
 import io.effectivelyonce.jdbc.sql.ParsedSql;
 import io.effectivelyonce.jdbc.sql.TableStatement;
 import io.effectivelyonce.jdbc.statement.StatementRun;
-import io.effectivelyonce.sink.inspect.Reach;
+import io.effectivelyonce.sink.inspect.WriteSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -30,8 +30,8 @@ final class StatementReach {
                 .toList();
     }
 
-    Reach of(SinkRecord record, List<StatementRun> runs) {
-        Object key = Reach.keyOf(record);
+    WriteSet of(SinkRecord record, List<StatementRun> runs) {
+        Object key = WriteSet.keyOf(record);
         Set<Object> touches = new HashSet<>(Set.of(key));
         Set<Object> overwrites = new HashSet<>();
         for (StatementRun run : runs) {
@@ -47,7 +47,7 @@ final class StatementReach {
                 }
             }
         }
-        return new Reach(touches, overwrites, OptionalLong.empty());
+        return new WriteSet(touches, overwrites, OptionalLong.empty());
     }
 
     private boolean overwrites(TableStatement statement) {
@@ -118,7 +118,7 @@ final class StatementReach {
         });
         Map<String, String> values = new HashMap<>();
         parameters.forEach((column, index) ->
-                values.put(column, Reach.nameOf(run.arguments().get(index).value())));
+                values.put(column, WriteSet.nameOf(run.arguments().get(index).value())));
         return values.isEmpty()
                 ? Optional.empty()
                 : Optional.of(List.of(statement.table().toLowerCase(Locale.ROOT), values));

@@ -2,8 +2,8 @@ package io.effectivelyonce.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.effectivelyonce.sink.inspect.Reach;
 import io.effectivelyonce.sink.inspect.SinkInspector;
+import io.effectivelyonce.sink.inspect.WriteSet;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,8 +36,8 @@ class StatementReachTest {
                         "connection.url", "jdbc:postgresql://localhost/shop",
                         "statements", "one",
                         "statements.one.sql", sql))) {
-            Reach reach = inspector
-                    .reach(SinkRecords.event(0, SinkRecords.id(0), "Paid", Map.of("id", 1, "n", 2)))
+            WriteSet reach = inspector
+                    .writeSet(SinkRecords.event(0, SinkRecords.id(0), "Paid", Map.of("id", 1, "n", 2)))
                     .orElseThrow();
 
             assertThat(!reach.overwrites().isEmpty()).isEqualTo(overwrites);

@@ -15,10 +15,10 @@ import io.effectivelyonce.elasticsearch.index.IndexRegistry;
 import io.effectivelyonce.sink.inspect.Effect;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.InspectorProvider;
-import io.effectivelyonce.sink.inspect.Reach;
 import io.effectivelyonce.sink.inspect.SearchCluster;
 import io.effectivelyonce.sink.inspect.SinkInspector;
 import io.effectivelyonce.sink.inspect.TestTarget;
+import io.effectivelyonce.sink.inspect.WriteSet;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
 import io.effectivelyonce.sink.task.DetachedTask;
 import java.util.LinkedHashMap;
@@ -113,9 +113,9 @@ public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
 
     /** The version protects a document, but the server soon forgets that of a deleted one. */
     @Override
-    protected Reach reachOf(Read<BulkOperation> read) {
+    protected WriteSet writeSetOf(Read<BulkOperation> read) {
         Set<Object> document = Set.of(read.event().key());
-        return new Reach(document, document, OptionalLong.of(read.event().version()));
+        return new WriteSet(document, document, OptionalLong.of(read.event().version()));
     }
 
     @Override

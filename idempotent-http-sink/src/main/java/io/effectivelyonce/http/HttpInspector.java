@@ -17,10 +17,10 @@ import io.effectivelyonce.sink.inspect.EventTable;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.Finding;
 import io.effectivelyonce.sink.inspect.InspectorProvider;
-import io.effectivelyonce.sink.inspect.Reach;
 import io.effectivelyonce.sink.inspect.RequestsInDoubt;
 import io.effectivelyonce.sink.inspect.SinkInspector;
 import io.effectivelyonce.sink.inspect.TestTarget;
+import io.effectivelyonce.sink.inspect.WriteSet;
 import io.effectivelyonce.sink.task.DetachedTask;
 import java.net.URI;
 import java.time.Instant;
@@ -143,10 +143,10 @@ public final class HttpInspector extends SinkInspector<DeliveryRequest> {
 
     /** A POST adds something; the other methods replace what is at their address. */
     @Override
-    protected Reach reachOf(Read<DeliveryRequest> read) {
+    protected WriteSet writeSetOf(Read<DeliveryRequest> read) {
         URI address = read.event().uri();
-        return Reach.of(
-                read.record().key() == null ? Set.of(address) : Set.of(address, Reach.keyOf(read.record())),
+        return WriteSet.of(
+                read.record().key() == null ? Set.of(address) : Set.of(address, WriteSet.keyOf(read.record())),
                 !read.event().method().equals("POST"));
     }
 

@@ -76,7 +76,7 @@ final class DeadLetterChoice {
 
     /** The same for a command that changes them, which must know what was decided before. */
     List<Assessment> toChange(SinkEvidence evidence) {
-        evidence.hidden().ifPresent(why -> {
+        evidence.decisionsReadError().ifPresent(why -> {
             throw CommandException.refused("nothing was changed: " + why);
         });
         return of(evidence);

@@ -1,7 +1,7 @@
 package io.effectivelyonce.cli.command;
 
 import io.effectivelyonce.cli.evidence.Assessor;
-import io.effectivelyonce.cli.evidence.Facts;
+import io.effectivelyonce.cli.evidence.RecordEvidence;
 import io.effectivelyonce.cli.evidence.State;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ExitCodes;
@@ -100,7 +100,7 @@ final class DecideCommand extends AbstractCommand {
 
     /** An earlier run may have recorded the decision, and a request that was not done may have been sent since. */
     private static void requireDecided(Sink sink, String id, boolean done, Report report) {
-        Facts facts = Assessor.ofTable(sink, id)
+        RecordEvidence facts = Assessor.ofTable(sink, id)
                 .orElseThrow(() ->
                         new CommandException(sink.name() + " has no request of event " + id + "; see 'unknown list'"));
         String state =

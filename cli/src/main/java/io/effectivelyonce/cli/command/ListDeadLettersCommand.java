@@ -56,10 +56,10 @@ final class ListDeadLettersCommand extends AbstractCommand {
         for (Sink sink : cluster.sinks(connectors)) {
             SinkEvidence evidence = choice.read(sink, report);
             List<Assessment> chosen = choice.of(evidence);
-            if (evidence.hidden().isPresent() && !chosen.isEmpty()) {
+            if (evidence.decisionsReadError().isPresent() && !chosen.isEmpty()) {
                 known = false;
                 report.note("cannot-know which dead letters of " + sink.name() + " are open, so all are counted: "
-                        + evidence.hidden().get() + ".");
+                        + evidence.decisionsReadError().get() + ".");
             }
             // with no letter taken for open, only the letters that are gone are urgent
             Optional<Notice> removed = QueueRetention.of(sink, false).filter(Notice::urgent);

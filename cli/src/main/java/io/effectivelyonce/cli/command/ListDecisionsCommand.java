@@ -42,7 +42,7 @@ final class ListDecisionsCommand extends AbstractCommand {
         List<String> hidden = new ArrayList<>();
         for (Sink sink : cluster.sinks(connectors)) {
             Decisions decisions = DecisionTopic.read(sink);
-            decisions.hidden().ifPresent(why -> hidden.add("cannot-know for " + sink.name() + ": " + why + "."));
+            decisions.readError().ifPresent(why -> hidden.add("cannot-know for " + sink.name() + ": " + why + "."));
             decisions.all().stream()
                     .filter(decision -> !decision.at().isBefore(since))
                     .forEach(decision -> rows.add(row(sink, decision)));

@@ -4,7 +4,7 @@ import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.evidence.Assessment;
 import io.effectivelyonce.cli.evidence.Assessor;
 import io.effectivelyonce.cli.evidence.Plan;
-import io.effectivelyonce.cli.evidence.Prospect;
+import io.effectivelyonce.cli.evidence.ReplayEffect;
 import io.effectivelyonce.cli.evidence.SinkEvidence;
 import io.effectivelyonce.cli.kafka.Place;
 import io.effectivelyonce.cli.output.CommandException;
@@ -182,7 +182,7 @@ final class ReapplyCommand extends AbstractCommand {
             return Optional.of(
                     "it was " + record.facts().dismissal().get() + ". To revoke that, name it with --record");
         }
-        if (record.ifWritten() == Prospect.DUPLICATE) {
+        if (record.ifWritten() == ReplayEffect.DUPLICATE) {
             Optional<Instant> at = record.facts().target().at();
             if (at.isEmpty()
                     || sink.inspector().table().filter(EventTable::canForget).isEmpty()) {

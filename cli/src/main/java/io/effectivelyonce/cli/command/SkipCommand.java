@@ -4,7 +4,7 @@ import io.effectivelyonce.cli.connect.ConnectClient;
 import io.effectivelyonce.cli.evidence.Assessment;
 import io.effectivelyonce.cli.evidence.Assessor;
 import io.effectivelyonce.cli.evidence.Plan;
-import io.effectivelyonce.cli.evidence.Prospect;
+import io.effectivelyonce.cli.evidence.ReplayEffect;
 import io.effectivelyonce.cli.evidence.SinkEvidence;
 import io.effectivelyonce.cli.evidence.State;
 import io.effectivelyonce.cli.evidence.Verdict;
@@ -198,7 +198,7 @@ final class SkipCommand extends AbstractCommand {
         }
         boolean mayBePassed = switch (assessor.ifRead(record)) {
             case PASSED ->
-                record.ifWritten() == Prospect.PASSED
+                record.ifWritten() == ReplayEffect.PASSED
                         || sink.option(TooOldBehavior.OPTION).equalsIgnoreCase("skip");
             case INVALID, STOP -> false;
             default -> steps.write(record.corrected(), Optional.empty()).outcome() != Outcome.REJECTED;

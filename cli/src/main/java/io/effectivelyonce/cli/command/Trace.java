@@ -3,7 +3,7 @@ package io.effectivelyonce.cli.command;
 import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.evidence.Assessment;
 import io.effectivelyonce.cli.evidence.Assessor;
-import io.effectivelyonce.cli.evidence.Facts;
+import io.effectivelyonce.cli.evidence.RecordEvidence;
 import io.effectivelyonce.cli.evidence.SinkEvidence;
 import io.effectivelyonce.cli.evidence.State;
 import io.effectivelyonce.cli.kafka.Place;
@@ -81,7 +81,7 @@ final class Trace {
         return row(Optional.empty(), Optional.empty(), State.CANNOT_KNOW, Optional.empty(), reason);
     }
 
-    private Row row(Optional<Place> place, Optional<String> id, Facts facts) {
+    private Row row(Optional<Place> place, Optional<String> id, RecordEvidence facts) {
         String why = facts.why();
         return row(place, id, facts.state(), facts.at(), why)
                 .below(

@@ -12,15 +12,15 @@ import java.util.stream.Stream;
 public final class Decisions {
 
     private final List<Decision> all;
-    private final Optional<String> hidden;
+    private final Optional<String> readError;
     private final Map<String, List<Integer>> byRecord = new HashMap<>();
     private final Map<String, List<Integer>> byId = new HashMap<>();
     private final Map<String, Decision> rejected = new HashMap<>();
 
     /** Takes those that could be read, and the reason if there may be further ones. */
-    public Decisions(Collection<Decision> all, Optional<String> hidden) {
+    public Decisions(Collection<Decision> all, Optional<String> readError) {
         this.all = List.copyOf(all);
-        this.hidden = hidden;
+        this.readError = readError;
         for (int i = 0; i < this.all.size(); i++) {
             Decision each = this.all.get(i);
             if (each.kind() == Decision.Kind.REJECTED) {
@@ -41,8 +41,8 @@ public final class Decisions {
         return all;
     }
 
-    public Optional<String> hidden() {
-        return hidden;
+    public Optional<String> readError() {
+        return readError;
     }
 
     /** The last write of this record by a command that the sink has rejected. */

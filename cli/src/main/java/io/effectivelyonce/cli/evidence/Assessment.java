@@ -13,7 +13,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
  * @param correction the value that an operator gave it instead
  * @param overwrites whether its order among the records of its key matters; false unless that was looked at
  */
-public record Assessment(Event event, Optional<byte[]> correction, Facts facts, boolean overwrites) {
+public record Assessment(Event event, Optional<byte[]> correction, RecordEvidence facts, boolean overwrites) {
 
     public Place place() {
         return event.place();
@@ -56,34 +56,34 @@ public record Assessment(Event event, Optional<byte[]> correction, Facts facts, 
         return Optional.of(facts.target().reason()).filter(reason -> facts.shows(Finding.INVALID));
     }
 
-    public Prospect ifWritten() {
-        return Prospect.ofWriting(facts, overwrites);
+    public ReplayEffect ifWritten() {
+        return ReplayEffect.ofWriting(facts, overwrites);
     }
 
     /** Why writing it with a command needs {@code --force}. */
     public Optional<String> risk() {
-        Prospect prospect = ifWritten();
+        ReplayEffect effect = ifWritten();
         return Optional.ofNullable(
-                switch (prospect) {
+                switch (effect) {
                     case IN_DOUBT ->
                         "the service may have carried it out"
                                 + (facts.shows(Finding.IN_DOUBT)
                                         ? "; see 'unknown list'"
                                         : ", as its dead letter says");
-                    case UNDO -> "it may undo a later event of its key: " + prospect.why(facts);
-                    case OVERTAKE -> "earlier records of its key may undo it: " + prospect.why(facts);
+                    case UNDO -> "it may undo a later event of its key: " + effect.why(facts);
+                    case OVERTAKE -> "earlier records of its key may undo it: " + effect.why(facts);
                     case UNCOMMITTED -> "the sink has yet to read it; wait until it has passed it";
                     case REPEAT ->
                         "it may have had its effect: " + facts.target().reason();
-                    case UNEXPLAINED -> "it may have had its effect: " + prospect.why(facts);
-                    case KEYED -> "it may have had its effect: " + facts.why();
+                    case UNEXPLAINED -> "it may have had its effect: " + effect.why(facts);
+                    case RESENT_WITH_KEY -> "it may have had its effect: " + facts.why();
                     default -> null;
                 });
     }
 
     /** Why removing its claim and writing it again, on purpose, needs {@code --force}. */
     public Optional<String> riskOfRepeating() {
-        return facts.hidden()
+        return facts.decisionsReadError()
                 .or(() -> facts.later().map(later -> "it may undo a later event of its key: " + later))
                 .or(() -> facts.choice()
                         .filter(choice -> choice.lacksDetails() && choice.kind().writes())

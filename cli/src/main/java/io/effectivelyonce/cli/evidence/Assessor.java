@@ -50,7 +50,7 @@ public final class Assessor {
     }
 
     /** What the sink's table alone says of an event; empty without a row. Needs no Kafka. */
-    public static Optional<Facts> ofTable(Sink sink, String id) {
+    public static Optional<RecordEvidence> ofTable(Sink sink, String id) {
         return sink.events()
                 .stored(id)
                 .map(row -> withoutRecord(row, Optional.of(id), Optional.empty(), List.of(), Optional.empty()));
@@ -104,19 +104,19 @@ public final class Assessor {
         return plan;
     }
 
-    public Prospect ifRead(Assessment assessment) {
-        return Prospect.ofReading(assessment.facts(), snapshot.toleratesErrors());
+    public ReplayEffect ifRead(Assessment assessment) {
+        return ReplayEffect.ofReading(assessment.facts(), snapshot.toleratesErrors());
     }
 
     /** What is left of an event whose records have expired; empty if nothing is. */
-    public Optional<Facts> expired(Optional<String> record, Optional<String> id) {
+    public Optional<RecordEvidence> expired(Optional<String> record, Optional<String> id) {
         Optional<Evidence> stored = id.flatMap(records::stored);
         List<Decision> decisions = new ArrayList<>();
         // they have no id, so only the time connects them with a claim
         stored.flatMap(Evidence::at)
                 .ifPresent(at -> decisions().all().stream()
                         .filter(old -> old.lacksDetails() && old.kind() == Decision.Kind.DISMISSED)
-                        .filter(old -> Duration.between(old.at(), at).abs().compareTo(Facts.CLOCK_SKEW) <= 0)
+                        .filter(old -> Duration.between(old.at(), at).abs().compareTo(RecordEvidence.CLOCK_SKEW) <= 0)
                         .forEach(decisions::add));
         decisions.addAll(decisions().about(record, id));
         if (stored.isEmpty() && decisions.isEmpty()) {
@@ -128,16 +128,16 @@ public final class Assessor {
                         ? new Evidence(Finding.NOT_APPLIED, "it has no claim")
                         : new Evidence(Finding.UNPROTECTED, "its record has expired"));
         return Optional.of(
-                withoutRecord(target, id, consumer, decisions, decisions().hidden()));
+                withoutRecord(target, id, consumer, decisions, decisions().readError()));
     }
 
-    private static Facts withoutRecord(
+    private static RecordEvidence withoutRecord(
             Evidence target,
             Optional<String> id,
             Optional<String> consumer,
             List<Decision> decisions,
             Optional<String> hidden) {
-        return new Facts(
+        return new RecordEvidence(
                 target,
                 target,
                 id,
@@ -158,10 +158,10 @@ public final class Assessor {
 
     /** Tasks write in order, so only a later record that they pass as a duplicate is undone. */
     private boolean mayUndoWhenRead(Assessment assessment) {
-        Prospect prospect = ifRead(assessment);
+        ReplayEffect effect = ifRead(assessment);
         return assessment.facts().consumer().isPresent()
                 && assessment.invalid().isEmpty()
-                && (prospect == Prospect.TRIED_AGAIN || prospect == Prospect.FIRST)
+                && (effect == ReplayEffect.TRIED_AGAIN || effect == ReplayEffect.FIRST)
                 && (assessment.state() != State.NOT_READ_YET
                         || !assessment.facts().decisions().isEmpty());
     }
@@ -220,7 +220,7 @@ public final class Assessor {
 
         void releaseFrom(int count) {
             if (held.size() >= count) {
-                Map<Place, Facts.Later> later = search.find(Assessor.this::gather, Set.of());
+                Map<Place, RecordEvidence.Later> later = search.find(Assessor.this::gather, Set.of());
                 held.forEach(each -> action.accept(overwriting(each, later)));
                 held.clear();
                 search = new LaterRecords(records);
@@ -237,14 +237,14 @@ public final class Assessor {
                 overwriting.add(each.place());
             }
         }
-        Map<Place, Facts.Later> later = search.find(this::gather, writtenAfter);
+        Map<Place, RecordEvidence.Later> later = search.find(this::gather, writtenAfter);
         return all.stream()
                 .map(each -> overwriting.contains(each.place()) ? overwriting(each, later) : each)
                 .toList();
     }
 
-    private static Assessment overwriting(Assessment each, Map<Place, Facts.Later> later) {
-        Facts facts = each.facts()
+    private static Assessment overwriting(Assessment each, Map<Place, RecordEvidence.Later> later) {
+        RecordEvidence facts = each.facts()
                 .with(Optional.ofNullable(later.get(each.place())), each.facts().repeatsId());
         return new Assessment(each.event(), each.correction(), facts, true);
     }
@@ -302,7 +302,7 @@ public final class Assessor {
     private Assessment assessment(Event event, Event corrected, Optional<byte[]> correction) {
         Optional<String> identity = identity(event);
         Optional<String> id = event.id().or(corrected::id);
-        Facts facts = new Facts(
+        RecordEvidence facts = new RecordEvidence(
                 corrected.evidence(),
                 event.unreadable()
                         .map(why -> new Evidence(Finding.INVALID, why))
@@ -310,7 +310,7 @@ public final class Assessor {
                 id,
                 id.flatMap(known -> snapshot.consumer()),
                 decisions().about(identity, id),
-                decisions().hidden(),
+                decisions().readError(),
                 identity.flatMap(this::rejection),
                 positions().of(event.place()),
                 Optional.ofNullable(snapshot.failures().get(event.place()))

@@ -3,7 +3,7 @@ package io.effectivelyonce.cli.evidence;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.Place;
 import io.effectivelyonce.sink.inspect.Finding;
-import io.effectivelyonce.sink.inspect.Reach;
+import io.effectivelyonce.sink.inspect.WriteSet;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,18 +23,18 @@ import org.apache.kafka.common.TopicPartition;
 final class LaterRecords {
 
     private record Candidate(Place place, Optional<String> id, OptionalLong version) {
-        boolean precedes(Assessment other, Reach reach) {
+        boolean precedes(Assessment other, WriteSet writes) {
             if (id.isPresent() && id.equals(other.id())) {
                 return false;
             }
             return version.isPresent()
-                    ? reach.version().orElse(Long.MIN_VALUE) > version.getAsLong()
+                    ? writes.version().orElse(Long.MIN_VALUE) > version.getAsLong()
                     : other.place().offset() > place.offset();
         }
     }
 
     private final Map<TopicPartition, Map<Object, List<Candidate>>> candidates = new HashMap<>();
-    private final Map<Place, Facts.Later> found = new HashMap<>();
+    private final Map<Place, RecordEvidence.Later> found = new HashMap<>();
     private final Records records;
 
     LaterRecords(Records records) {
@@ -43,10 +43,10 @@ final class LaterRecords {
 
     /** Returns whether the record overwrites, and so is looked for. */
     boolean add(Assessment assessment) {
-        Optional<Reach> reach = records.reach(assessment.corrected())
+        Optional<WriteSet> writes = records.writeSet(assessment.corrected())
                 .filter(known -> !known.overwrites().isEmpty())
                 .filter(known -> known.version().isEmpty() || assessment.facts().shows(Finding.ABSENT_OR_DELETED));
-        reach.ifPresent(known -> {
+        writes.ifPresent(known -> {
             Candidate candidate = new Candidate(assessment.place(), assessment.id(), known.version());
             Map<Object, List<Candidate>> byName =
                     candidates.computeIfAbsent(candidate.place().partition(), absent -> new HashMap<>());
@@ -56,7 +56,7 @@ final class LaterRecords {
                     .forEach(name -> byName.computeIfAbsent(name, absent -> new ArrayList<>(1))
                             .add(candidate));
         });
-        return reach.isPresent();
+        return writes.isPresent();
     }
 
     /**
@@ -64,7 +64,7 @@ final class LaterRecords {
      *
      * @param writtenAfter records that don't count, because the command writes them afterwards
      */
-    Map<Place, Facts.Later> find(
+    Map<Place, RecordEvidence.Later> find(
             Function<List<ConsumerRecord<byte[], byte[]>>, List<Assessment>> assess, Set<Place> writtenAfter) {
         candidates.forEach((partition, byName) -> {
             OffsetRange all = records.ranges(partition.topic()).stream()
@@ -78,7 +78,7 @@ final class LaterRecords {
                         first,
                         candidate.version().isPresent() ? 0 : candidate.place().offset());
                 if (candidate.place().offset() + 1 < all.from()) {
-                    found.put(candidate.place(), new Facts.Later(Optional.empty(), false));
+                    found.put(candidate.place(), new RecordEvidence.Later(Optional.empty(), false));
                 }
             }
             records.read(List.of(all.notBefore(first)), batch -> compare(batch, byName, assess, writtenAfter));
@@ -93,18 +93,18 @@ final class LaterRecords {
             Set<Place> writtenAfter) {
         List<ConsumerRecord<byte[], byte[]>> others = batch.stream()
                 .filter(record -> !writtenAfter.contains(Place.of(record)))
-                .filter(record -> reachOf(record).touches().stream().anyMatch(byName::containsKey))
+                .filter(record -> writeSetOf(record).touches().stream().anyMatch(byName::containsKey))
                 .toList();
         for (Assessment other : assess.apply(others)) {
             if (!other.facts().certainlyHadNoEffect()) {
-                note(other, reachOf(other.corrected()), byName);
+                note(other, writeSetOf(other.corrected()), byName);
             }
         }
     }
 
     /** A record that is filtered or invalid today may have been written before, or with a correction. Then its key has to do. */
-    private Reach reachOf(ConsumerRecord<byte[], byte[]> record) {
-        return records.reach(record).orElseGet(() -> Reach.of(Set.of(keyOf(record)), false));
+    private WriteSet writeSetOf(ConsumerRecord<byte[], byte[]> record) {
+        return records.writeSet(record).orElseGet(() -> WriteSet.of(Set.of(keyOf(record)), false));
     }
 
     private static Object keyOf(ConsumerRecord<byte[], byte[]> record) {
@@ -112,12 +112,13 @@ final class LaterRecords {
     }
 
     /** A record that the sink has read is the last word on a candidate. */
-    private void note(Assessment other, Reach reach, Map<Object, List<Candidate>> byName) {
-        Facts.Later later = new Facts.Later(Optional.of(other.place()), other.state() == State.NOT_READ_YET);
-        for (Object name : reach.touches()) {
+    private void note(Assessment other, WriteSet writes, Map<Object, List<Candidate>> byName) {
+        RecordEvidence.Later later =
+                new RecordEvidence.Later(Optional.of(other.place()), other.state() == State.NOT_READ_YET);
+        for (Object name : writes.touches()) {
             for (Iterator<Candidate> each = byName.getOrDefault(name, List.of()).iterator(); each.hasNext(); ) {
                 Candidate candidate = each.next();
-                if (candidate.precedes(other, reach)) {
+                if (candidate.precedes(other, writes)) {
                     if (later.unread()) {
                         found.putIfAbsent(candidate.place(), later);
                     } else {

@@ -14,18 +14,18 @@ public final class Plan {
     private record Example(Place place, String why) {}
 
     private final Map<State, Long> states = new EnumMap<>(State.class);
-    private final Map<Prospect, Long> prospects = new EnumMap<>(Prospect.class);
-    private final Map<Prospect, Example> examples = new EnumMap<>(Prospect.class);
+    private final Map<ReplayEffect, Long> effects = new EnumMap<>(ReplayEffect.class);
+    private final Map<ReplayEffect, Example> examples = new EnumMap<>(ReplayEffect.class);
 
-    void add(Assessment assessment, Prospect prospect) {
+    void add(Assessment assessment, ReplayEffect effect) {
         states.merge(assessment.state(), 1L, Long::sum);
-        prospects.merge(prospect, 1L, Long::sum);
-        examples.computeIfAbsent(prospect, absent -> new Example(assessment.place(), prospect.why(assessment.facts())));
+        effects.merge(effect, 1L, Long::sum);
+        examples.computeIfAbsent(effect, absent -> new Example(assessment.place(), effect.why(assessment.facts())));
     }
 
     public Verdict verdict() {
-        return prospects.keySet().stream()
-                .map(Prospect::verdict)
+        return effects.keySet().stream()
+                .map(ReplayEffect::verdict)
                 .max(Comparator.naturalOrder())
                 .orElse(Verdict.SAFE);
     }
@@ -35,13 +35,13 @@ public final class Plan {
         printStates(states, report);
         report.table(
                 "records",
-                prospects.keySet().stream()
-                        .map(prospect -> new Row()
-                                .cell("records", prospects.get(prospect))
-                                .cell("verdict", prospect.verdict())
-                                .cell("first", examples.get(prospect).place())
-                                .below("would", prospect.text())
-                                .below("why", examples.get(prospect).why()))
+                effects.keySet().stream()
+                        .map(effect -> new Row()
+                                .cell("records", effects.get(effect))
+                                .cell("verdict", effect.verdict())
+                                .cell("first", examples.get(effect).place())
+                                .below("would", effect.text())
+                                .below("why", examples.get(effect).why()))
                         .toList());
     }
 

@@ -3,7 +3,7 @@ package io.effectivelyonce.cli.evidence;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.sink.Event;
 import io.effectivelyonce.sink.inspect.Evidence;
-import io.effectivelyonce.sink.inspect.Reach;
+import io.effectivelyonce.sink.inspect.WriteSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -18,7 +18,7 @@ interface Records {
     /** What the sink's table has for an id. */
     Optional<Evidence> stored(String id);
 
-    Optional<Reach> reach(ConsumerRecord<byte[], byte[]> record);
+    Optional<WriteSet> writeSet(ConsumerRecord<byte[], byte[]> record);
 
     /** All that a topic has now. */
     List<OffsetRange> ranges(String topic);

@@ -50,7 +50,7 @@ public enum Rule {
         this.condition = condition;
     }
 
-    static Rule of(Facts facts) {
+    static Rule of(RecordEvidence facts) {
         for (Rule rule : RANKED) {
             if (rule.holds(facts)) {
                 return rule;
@@ -59,10 +59,10 @@ public enum Rule {
         throw new IllegalStateException("the last rule always holds");
     }
 
-    private boolean holds(Facts facts) {
+    private boolean holds(RecordEvidence facts) {
         return switch (this) {
             case DECISIONS_HIDDEN ->
-                facts.hidden().isPresent()
+                facts.decisionsReadError().isPresent()
                         && !facts.shows(Finding.IN_DOUBT)
                         && !(facts.target().finding().isDone()
                                 && facts.consumer().isEmpty());
@@ -90,7 +90,7 @@ public enum Rule {
             case SKIPPED -> facts.skipIsItsLastReading() && facts.choice().isEmpty();
             case DELETED_LATER ->
                 facts.shows(Finding.ABSENT_OR_DELETED)
-                        && facts.later().flatMap(Facts.Later::place).isPresent();
+                        && facts.later().flatMap(RecordEvidence.Later::place).isPresent();
             case LACKING -> facts.shows(Finding.ABSENT) || facts.shows(Finding.ABSENT_OR_DELETED);
             case DELETION -> facts.shows(Finding.DELETED);
             case FILTERED -> facts.shows(Finding.FILTERED);
@@ -101,10 +101,10 @@ public enum Rule {
     }
 
     /** For one record, without its values. Empty where the state says all. */
-    String why(Facts facts) {
+    String why(RecordEvidence facts) {
         String shown = facts.target().reason();
         return switch (this) {
-            case DECISIONS_HIDDEN -> facts.hidden().orElseThrow();
+            case DECISIONS_HIDDEN -> facts.decisionsReadError().orElseThrow();
             case CLAIMED_BY_DISMISSAL -> facts.dismissalOfClaim().orElseThrow().toString();
             case DISMISSED -> facts.dismissal().orElseThrow().toString();
             case CLAIMED_NEAR_DISMISSAL ->

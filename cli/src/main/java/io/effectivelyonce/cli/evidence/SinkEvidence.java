@@ -11,7 +11,7 @@ import io.effectivelyonce.cli.sink.Positions;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.sink.inspect.EventTable;
 import io.effectivelyonce.sink.inspect.Evidence;
-import io.effectivelyonce.sink.inspect.Reach;
+import io.effectivelyonce.sink.inspect.WriteSet;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -79,9 +79,9 @@ public final class SinkEvidence {
         return originals.isEmpty() ? List.of() : assessor().assess(originals);
     }
 
-    /** Why it can't be known which dead letters are open. */
-    public Optional<String> hidden() {
-        return decisions.hidden();
+    /** The error that kept some decisions from being read. Without them it is unknown which dead letters are open. */
+    public Optional<String> decisionsReadError() {
+        return decisions.readError();
     }
 
     private record Live(Sink sink) implements Records {
@@ -96,8 +96,8 @@ public final class SinkEvidence {
         }
 
         @Override
-        public Optional<Reach> reach(ConsumerRecord<byte[], byte[]> record) {
-            return sink.events().reach(record);
+        public Optional<WriteSet> writeSet(ConsumerRecord<byte[], byte[]> record) {
+            return sink.events().writeSet(record);
         }
 
         @Override

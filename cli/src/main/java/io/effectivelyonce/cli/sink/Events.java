@@ -5,8 +5,8 @@ import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.Finding;
-import io.effectivelyonce.sink.inspect.Reach;
 import io.effectivelyonce.sink.inspect.SinkInspector;
+import io.effectivelyonce.sink.inspect.WriteSet;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -132,9 +132,9 @@ public final class Events {
     }
 
     /** What a record writes; empty if it writes nothing. */
-    public Optional<Reach> reach(ConsumerRecord<byte[], byte[]> raw) {
+    public Optional<WriteSet> writeSet(ConsumerRecord<byte[], byte[]> raw) {
         try {
-            return decoder.decode(raw).flatMap(inspector::reach);
+            return decoder.decode(raw).flatMap(inspector::writeSet);
         } catch (RecordException e) {
             return Optional.empty();
         }
@@ -147,7 +147,7 @@ public final class Events {
                     "the event id comes from the offset, or a transform makes a new one each time; set event.id.from to an id that the producer gives each event, such as header.id",
                     false);
         }
-        if (!reach(record).map(Reach::touches).equals(reach(retry).map(Reach::touches))) {
+        if (!writeSet(record).map(WriteSet::touches).equals(writeSet(retry).map(WriteSet::touches))) {
             return new Repetition(
                     "the key of its row or document comes from the offset, or is new each time; take the key from the record",
                     false);
@@ -160,7 +160,9 @@ public final class Events {
                     true);
         }
         boolean versioned = evidence.finding() == Finding.REPEATABLE
-                || !reach(record).map(Reach::version).equals(reach(retry).map(Reach::version));
+                || !writeSet(record)
+                        .map(WriteSet::version)
+                        .equals(writeSet(retry).map(WriteSet::version));
         return new Repetition(
                 versioned
                         ? "the version comes from the offset, so a late retry replaces newer data; set version.from to a version that the producer gives each event"

@@ -58,7 +58,7 @@ final class OpenEvents {
 
     private long openDeadLetters() {
         SinkEvidence evidence = new SinkEvidence(sink, original -> true);
-        evidence.hidden().ifPresent(why -> {
+        evidence.decisionsReadError().ifPresent(why -> {
             throw new CommandException(why);
         });
         return evidence.deadLetters().stream().filter(Assessment::isOpen).count()

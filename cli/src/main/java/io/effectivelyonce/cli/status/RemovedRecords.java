@@ -37,7 +37,7 @@ public final class RemovedRecords {
         Decisions decisions = DecisionTopic.read(sink);
         this.sink = sink;
         this.losses = new Losses(decisions);
-        this.hidden = decisions.hidden();
+        this.hidden = decisions.readError();
         for (OffsetRange range : ranges) {
             OffsetAndMetadata commit = commits.get(range.partition());
             if (commit != null) {

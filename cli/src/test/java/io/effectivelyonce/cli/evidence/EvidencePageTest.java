@@ -27,8 +27,8 @@ class EvidencePageTest {
     void thePageHasEveryProspectWithItsVerdict() throws IOException {
         String page = Files.readString(Path.of(System.getProperty("project.root"), "docs/operating/evidence.md"));
 
-        assertThat(Prospect.values())
-                .allSatisfy(prospect -> assertThat(page)
-                        .contains("| " + prospect.text() + " | `" + Texts.word(prospect.verdict()) + "` |"));
+        assertThat(ReplayEffect.values())
+                .allSatisfy(effect -> assertThat(page)
+                        .contains("| " + effect.text() + " | `" + Texts.word(effect.verdict()) + "` |"));
     }
 }

@@ -189,10 +189,10 @@ final class History {
         any(assessor.assess(sink.topic.subList(sink.logStart, sink.topic.size())))
                 .ifPresent(chosen -> {
                     Assessment due = assessor.forWriting(List.of(chosen)).get(0);
-                    if (sink.reach(due.corrected()).isEmpty()) {
+                    if (sink.writeSet(due.corrected()).isEmpty()) {
                         return;
                     }
-                    if (due.ifWritten() != Prospect.DUPLICATE && due.risk().isEmpty()) {
+                    if (due.ifWritten() != ReplayEffect.DUPLICATE && due.risk().isEmpty()) {
                         write("reapply", due, Decision.Kind.REAPPLIED);
                     } else if (due.isClaimed()
                             && sink.kind.hasClaims()

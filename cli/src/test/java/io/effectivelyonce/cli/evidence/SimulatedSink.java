@@ -15,7 +15,7 @@ import io.effectivelyonce.cli.sink.Positions;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.Finding;
-import io.effectivelyonce.sink.inspect.Reach;
+import io.effectivelyonce.sink.inspect.WriteSet;
 import io.effectivelyonce.sink.task.DetachedTask;
 import java.time.Duration;
 import java.time.Instant;
@@ -334,13 +334,13 @@ final class SimulatedSink implements Records, Steps {
     }
 
     @Override
-    public Optional<Reach> reach(ConsumerRecord<byte[], byte[]> record) {
+    public Optional<WriteSet> writeSet(ConsumerRecord<byte[], byte[]> record) {
         Value value = Value.of(record);
         Set<Object> row = Set.of(record.key()[0]);
         return Optional.of(
                         kind == Kind.INDEX
-                                ? new Reach(row, row, OptionalLong.of(value.event()))
-                                : Reach.of(row, kind.overwrites()))
+                                ? new WriteSet(row, row, OptionalLong.of(value.event()))
+                                : WriteSet.of(row, kind.overwrites()))
                 .filter(reach -> value.content() != Content.UNREADABLE && record.key()[0] != filteredKey);
     }
 

@@ -43,7 +43,7 @@ public abstract class SinkInspector<E> implements AutoCloseable {
     /** The evidence for each of these events, none of which has a row in the {@link #table}. */
     protected abstract List<Evidence> examine(List<Read<E>> events);
 
-    protected abstract Reach reachOf(Read<E> read);
+    protected abstract WriteSet writeSetOf(Read<E> read);
 
     protected abstract DetachedTask newTask(Map<String, String> props);
 
@@ -90,9 +90,9 @@ public abstract class SinkInspector<E> implements AutoCloseable {
     }
 
     /** What a record writes; empty if it is filtered or invalid. */
-    public final Optional<Reach> reach(SinkRecord record) {
+    public final Optional<WriteSet> writeSet(SinkRecord record) {
         try {
-            return read(record).map(this::reachOf);
+            return read(record).map(this::writeSetOf);
         } catch (RecordException e) {
             return Optional.empty();
         }

@@ -13,10 +13,10 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * @param overwrites those in which it would undo a later record, if it came after that
  * @param version what orders the records; empty if their offsets do
  */
-public record Reach(Set<Object> touches, Set<Object> overwrites, OptionalLong version) {
+public record WriteSet(Set<Object> touches, Set<Object> overwrites, OptionalLong version) {
 
-    public static Reach of(Set<Object> touches, boolean overwrites) {
-        return new Reach(touches, overwrites ? touches : Set.of(), OptionalLong.empty());
+    public static WriteSet of(Set<Object> touches, boolean overwrites) {
+        return new WriteSet(touches, overwrites ? touches : Set.of(), OptionalLong.empty());
     }
 
     /** The name of whatever belongs to the record's key. */

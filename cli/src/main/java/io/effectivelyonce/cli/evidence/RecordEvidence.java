@@ -21,18 +21,18 @@ import java.util.stream.Stream;
  * @param asRead the same for the record as its topic has it
  * @param consumer the name under which the sink's table would record it; empty without a table or an id
  * @param decisions the oldest first
- * @param hidden why there may be further decisions
+ * @param decisionsReadError why there may be further decisions
  * @param failure why a task has stopped at it
  * @param later a later record that it would undo
  * @param repeatsId whether an earlier record that was looked at has its id
  */
-public record Facts(
+public record RecordEvidence(
         Evidence target,
         Evidence asRead,
         Optional<String> id,
         Optional<String> consumer,
         List<Decision> decisions,
-        Optional<String> hidden,
+        Optional<String> decisionsReadError,
         Optional<Rejection> rejection,
         Position position,
         Optional<String> failure,
@@ -58,8 +58,9 @@ public record Facts(
         }
     }
 
-    Facts with(Optional<Later> found, boolean seen) {
-        return new Facts(target, asRead, id, consumer, decisions, hidden, rejection, position, failure, found, seen);
+    RecordEvidence with(Optional<Later> found, boolean seen) {
+        return new RecordEvidence(
+                target, asRead, id, consumer, decisions, decisionsReadError, rejection, position, failure, found, seen);
     }
 
     public Rule rule() {

@@ -4,7 +4,7 @@ import io.effectivelyonce.cli.sink.Positions;
 import io.effectivelyonce.sink.inspect.Finding;
 
 /** What a record would do if the sink got it now. */
-public enum Prospect {
+public enum ReplayEffect {
     DUPLICATE(Verdict.SAFE, "have no second effect"),
     PASSED(Verdict.SAFE, "be filtered"),
     TOO_OLD(Verdict.SAFE, "be ignored, as they are too old"),
@@ -13,7 +13,8 @@ public enum Prospect {
     INVALID(Verdict.SAFE, "be refused, as they would be anyway"),
     UNEXPLAINED(Verdict.CANNOT_KNOW, "be applied; twice if the consumer or the ids have changed"),
     UNCOMMITTED(Verdict.CANNOT_KNOW, "be written; twice if a task has written them without committing"),
-    KEYED(Verdict.CANNOT_KNOW, "be sent again, with a second effect if the service has forgotten their keys by then"),
+    RESENT_WITH_KEY(
+            Verdict.CANNOT_KNOW, "be sent again, with a second effect if the service has forgotten their keys by then"),
     UNREADABLE(Verdict.CANNOT_KNOW, "be rejected, unless they are unreadable only on this machine"),
     IN_DOUBT(Verdict.CANNOT_KNOW, "be in doubt again; see 'unknown list'"),
     OVERWRITE(Verdict.CANNOT_KNOW, "bring back an old state until later events follow"),
@@ -27,7 +28,7 @@ public enum Prospect {
     private final Verdict verdict;
     private final String text;
 
-    Prospect(Verdict verdict, String text) {
+    ReplayEffect(Verdict verdict, String text) {
         this.verdict = verdict;
         this.text = text;
     }
@@ -42,7 +43,7 @@ public enum Prospect {
     }
 
     /** If the connector's tasks read the record, and all that follows it, from the topic. */
-    static Prospect ofReading(Facts facts, boolean toleratesErrors) {
+    static ReplayEffect ofReading(RecordEvidence facts, boolean toleratesErrors) {
         return switch (facts.asRead().finding()) {
             case APPLIED, SUPERSEDED, DELETED -> DUPLICATE;
             case FILTERED -> PASSED;
@@ -55,7 +56,7 @@ public enum Prospect {
         };
     }
 
-    private static Prospect ofInvalid(Facts facts, boolean toleratesErrors) {
+    private static ReplayEffect ofInvalid(RecordEvidence facts, boolean toleratesErrors) {
         if (facts.isUnread()) {
             return INVALID;
         }
@@ -65,20 +66,20 @@ public enum Prospect {
         return facts.rejection().isPresent() || !facts.decisions().isEmpty() ? TRIED_AGAIN : UNREADABLE;
     }
 
-    private static Prospect ofWrittenByTask(Facts facts) {
+    private static ReplayEffect ofWrittenByTask(RecordEvidence facts) {
         if (facts.dismissal().isPresent()) {
             return DISMISSED;
         }
         if (facts.last(decision -> decision.value().isPresent()).isPresent()) {
             return UNCORRECTED;
         }
-        if (facts.hidden().isPresent()) {
+        if (facts.decisionsReadError().isPresent()) {
             return UNEXPLAINED;
         }
         return switch (facts.asRead().finding()) {
             case UNPROTECTED -> facts.isPassed() ? REPEAT : UNCOMMITTED;
             // nothing bounds how long the sink takes, so the window may end before the request is sent
-            case REPEATABLE -> facts.asRead().protectedUntil().isPresent() ? KEYED : DUPLICATE;
+            case REPEATABLE -> facts.asRead().protectedUntil().isPresent() ? RESENT_WITH_KEY : DUPLICATE;
             case OVERWRITES, ABSENT_OR_DELETED -> facts.isUnread() ? FIRST : OVERWRITE;
             default ->
                 facts.later().filter(later -> !later.unread()).isPresent()
@@ -89,7 +90,7 @@ public enum Prospect {
     }
 
     /** The sink will record it, and has not done so. */
-    private static Prospect ofUnrecorded(Facts facts) {
+    private static ReplayEffect ofUnrecorded(RecordEvidence facts) {
         // the table has a row for each request that was rejected while it was in use
         boolean rejectedBeforeTheTable = facts.shows(Finding.UNCOVERED)
                 && facts.rejection().isPresent()
@@ -112,7 +113,7 @@ public enum Prospect {
      *
      * @param overwrites whether its order among the records of its key matters
      */
-    static Prospect ofWriting(Facts facts, boolean overwrites) {
+    static ReplayEffect ofWriting(RecordEvidence facts, boolean overwrites) {
         Finding finding = facts.target().finding();
         if (finding.isDone() || finding == Finding.DELETED) {
             return DUPLICATE;
@@ -132,7 +133,7 @@ public enum Prospect {
         if (overwrites && !facts.isPassed()) {
             return OVERTAKE;
         }
-        if (facts.hidden().isPresent()
+        if (facts.decisionsReadError().isPresent()
                 || (facts.position() == Positions.Position.STARTING && facts.state() == State.NOT_READ_YET)) {
             return UNEXPLAINED;
         }
@@ -148,15 +149,15 @@ public enum Prospect {
     }
 
     /** That the sink sends keys today doesn't show that an earlier request had one, unless the command itself has sent it. */
-    private static Prospect ofKeyed(Facts facts) {
+    private static ReplayEffect ofKeyed(RecordEvidence facts) {
         if (facts.state() == State.REJECTED || facts.rule() == Rule.INTERRUPTED) {
             return TRIED_AGAIN;
         }
-        return facts.state().hadNoEffect() ? FIRST : KEYED;
+        return facts.state().hadNoEffect() ? FIRST : RESENT_WITH_KEY;
     }
 
     /** The reason for one record. */
-    String why(Facts facts) {
+    String why(RecordEvidence facts) {
         return switch (this) {
             case UNDO -> facts.later().orElseThrow().toString();
             case DISMISSED -> facts.dismissal().orElseThrow().toString();
