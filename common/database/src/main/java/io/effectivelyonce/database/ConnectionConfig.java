@@ -15,6 +15,7 @@ import org.apache.kafka.common.config.types.Password;
  * @param applicationName the name that the server shows for the session
  * @param timeoutSeconds replaces the driver's timeouts
  * @param severalStatements whether one message may have several statements, which MySQL refuses by default
+ * @param readsOnly whether the session only reads, so that a replica can serve it
  */
 public record ConnectionConfig(
         String url,
@@ -23,7 +24,8 @@ public record ConnectionConfig(
         Map<String, String> driver,
         String applicationName,
         OptionalInt timeoutSeconds,
-        boolean severalStatements) {
+        boolean severalStatements,
+        boolean readsOnly) {
 
     public ConnectionConfig(
             String url,
@@ -31,7 +33,7 @@ public record ConnectionConfig(
             Optional<Password> password,
             Map<String, String> driver,
             String applicationName) {
-        this(url, user, password, driver, applicationName, OptionalInt.empty(), false);
+        this(url, user, password, driver, applicationName, OptionalInt.empty(), false, false);
     }
 
     public Database database() {
@@ -49,11 +51,17 @@ public record ConnectionConfig(
     /** The same database with short timeouts, for a quick check. */
     public ConnectionConfig within(int seconds) {
         return new ConnectionConfig(
-                url, user, password, driver, applicationName, OptionalInt.of(seconds), severalStatements);
+                url, user, password, driver, applicationName, OptionalInt.of(seconds), severalStatements, readsOnly);
     }
 
     public ConnectionConfig withSeveralStatements() {
-        return new ConnectionConfig(url, user, password, driver, applicationName, timeoutSeconds, true);
+        return new ConnectionConfig(url, user, password, driver, applicationName, timeoutSeconds, true, readsOnly);
+    }
+
+    /** The same database for a session that only reads. */
+    public ConnectionConfig forReading() {
+        return new ConnectionConfig(
+                url, user, password, driver, applicationName, timeoutSeconds, severalStatements, true);
     }
 
     /** Leaves out the password. */

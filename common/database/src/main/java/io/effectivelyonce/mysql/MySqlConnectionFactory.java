@@ -90,7 +90,7 @@ final class MySqlConnectionFactory implements ConnectionFactory {
         }
         Connection connection = driver.connect(target, tls, properties);
         try {
-            if (MySqlSessions.isReadOnly(connection)) {
+            if (!config.readsOnly() && MySqlSessions.isReadOnly(connection)) {
                 throw new SQLException(host + " accepts no writes", "HY000", MySqlCodes.READ_ONLY);
             }
             MySqlSessions.begin(connection);

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * <p>It compares hashes of recent records. Such a mistake concerns most ids, so a sample is enough once a topic has proved busy. Used only
  * by the task thread.
  */
-final class SharedIdWarning {
+public final class SharedIdWarning {
     private static final Logger LOG = LoggerFactory.getLogger(SharedIdWarning.class);
     private static final int REMEMBERED = 4_096;
     private static final int ONE_ID_IN = 251;
@@ -39,8 +39,7 @@ final class SharedIdWarning {
         if (contents.size() == REMEMBERED && id.hashCode() % ONE_ID_IN != 0) {
             return;
         }
-        Header type = record.headers().lastWithName("eventType");
-        int content = 31 * hash(record.value(), 0) + (type == null ? 0 : hash(type.value(), 0));
+        int content = contentOf(record);
         Integer first = contents.putIfAbsent(id, content);
         if (contents.size() > REMEMBERED) {
             contents.remove(contents.keySet().iterator().next());
@@ -52,6 +51,12 @@ final class SharedIdWarning {
                     Coordinates.of(record),
                     places);
         }
+    }
+
+    /** Returns a hash of the record's value and event type, which is the same for each delivery of one event. */
+    public static int contentOf(SinkRecord record) {
+        Header type = record.headers().lastWithName("eventType");
+        return 31 * hash(record.value(), 0) + (type == null ? 0 : hash(type.value(), 0));
     }
 
     /** Unlike {@code hashCode()}, it reads the bytes of arrays and leaves schemas out. */
