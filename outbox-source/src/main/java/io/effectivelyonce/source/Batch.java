@@ -1,6 +1,7 @@
 package io.effectivelyonce.source;
 
 import io.effectivelyonce.core.TimedWait;
+import io.effectivelyonce.source.table.Column;
 import io.effectivelyonce.source.table.ReadRows;
 import io.effectivelyonce.source.table.Row;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import org.apache.kafka.connect.source.SourceRecord;
 /** The rows of one poll, and which of them Kafka has confirmed. Thread-safe, because the producer's thread may confirm. */
 final class Batch {
     private final String id = UUID.randomUUID().toString();
+    private final List<? extends Column> key;
     private final List<Row> rows;
     private final ReadRows read;
     private final BitSet confirmed = new BitSet();
@@ -28,7 +30,8 @@ final class Batch {
     /** Set if Kafka has given a record no offset, so that nobody knows whether it has the record. */
     private volatile boolean unacknowledged;
 
-    Batch(List<String> digestColumns, List<Row> rows) {
+    Batch(List<? extends Column> key, List<String> digestColumns, List<Row> rows) {
+        this.key = key;
         this.rows = rows;
         this.read = new ReadRows(digestColumns, rows.stream().map(Row::id).toList());
         this.topics = new String[rows.size()];
@@ -40,6 +43,11 @@ final class Batch {
 
     int size() {
         return rows.size();
+    }
+
+    /** The columns of the primary key when the rows were read. */
+    List<? extends Column> key() {
+        return key;
     }
 
     ReadRows rows() {

@@ -1,6 +1,8 @@
 package io.effectivelyonce.source;
 
 import io.effectivelyonce.core.RepeatedWarning;
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.source.config.SourceConfig;
 import io.effectivelyonce.source.config.SourceOptions;
 import io.effectivelyonce.source.table.Dialect;
@@ -50,6 +52,13 @@ final class Marking {
             // which.
             connection.rollback();
             dialect.begin(connection);
+            if (!dialect.describe(connection, config)
+                    .table()
+                    .key()
+                    .equals(outbox.table().key())) {
+                // The old key may no longer be unique. The retry reads the definition again.
+                throw new SQLException("the table has got another primary key", "40001");
+            }
             List<List<String>> unchanged = marker.unchanged(connection, rows);
             marked = marker.mark(connection, rows);
             refuse(outbox, marker.pending(connection, unchanged));
@@ -57,12 +66,48 @@ final class Marking {
                 outbox.state().remove(connection, batch);
             }
         }
-        if (marked < rows.ids().size() && changed.isDue("")) {
+        if (marked < rows.ids().size()) {
+            warnOfChanged(outbox, rows.ids().size() - marked);
+        }
+    }
+
+    /**
+     * The rows as they can be looked for in a table whose primary key may have changed since they were read. Only their digests identify
+     * them then. If their keys don't fit the present key at all, there are none. This may begin the transaction again.
+     */
+    ReadRows findable(Outbox outbox, ReadRows rows) throws SQLException {
+        if (rows.ids().isEmpty() || findsAny(outbox, rows.withoutVersions())) {
+            return rows.withoutVersions();
+        }
+        warnOfChanged(outbox, rows.ids().size());
+        return ReadRows.NONE;
+    }
+
+    private boolean findsAny(Outbox outbox, ReadRows rows) throws SQLException {
+        if (rows.keys().get(0).size() != outbox.table().key().size()) {
+            return false;
+        }
+        try {
+            return !outbox.marker().unchanged(connection, rows).isEmpty();
+        } catch (IllegalArgumentException noNumberOrBytes) {
+            return false;
+        } catch (SQLException e) {
+            if (SqlStateClassifier.causeOf(config.connection().kind(), e).kind() != DatabaseException.Kind.RECORD) {
+                throw e;
+            }
+            connection.rollback();
+            dialect.begin(connection);
+            return false;
+        }
+    }
+
+    private void warnOfChanged(Outbox outbox, int rows) {
+        if (changed.isDue("")) {
             LOG.warn(
-                    "{} published rows of {} were changed, marked or gone before their mark. Rows that wait under their keys are"
-                            + " published now. That is expected after a failover. If it is repeated, stop the other relay"
-                            + " that reads the table, or whatever updates waiting rows.",
-                    rows.ids().size() - marked,
+                    "{} published rows of {} were changed, marked or gone before their mark. Those that still wait are"
+                            + " published again. That is expected after a failover or a change of the primary key. If it is"
+                            + " repeated, stop the other relay that reads the table, or whatever changes the events of waiting rows.",
+                    rows,
                     outbox.table().name());
         }
     }

@@ -7,6 +7,7 @@ import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.source.config.RouterOptions;
 import io.effectivelyonce.source.config.SourceConfig;
 import io.effectivelyonce.source.table.Advice;
+import io.effectivelyonce.source.table.LeftAlone;
 import io.effectivelyonce.source.table.Outbox;
 import io.effectivelyonce.source.table.OutboxTable;
 import io.effectivelyonce.source.table.Row;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.kafka.connect.source.SourceRecord;
 
 /** Answers the command's questions about the outbox of a connector's configuration, and changes nothing. */
@@ -65,7 +67,14 @@ public final class OutboxInspector implements AutoCloseable {
     public OutboxStatus status() throws SQLException {
         return database.run((connection, outbox) -> {
             OutboxTable<?> table = outbox.table();
-            List<String> advice = new Advice(outbox, config).warnings(connection);
+            Advice known = new Advice(outbox, Dialects.of(config), config);
+            // Without a status, the count would read the whole table every time, for a mistake that validation has
+            // named.
+            Optional<LeftAlone> leftAlone =
+                    table.published().areChosen() ? known.leftAlone(connection) : Optional.empty();
+            List<String> advice = Stream.concat(
+                            leftAlone.map(LeftAlone::text).stream(), known.warnings(connection).stream())
+                    .toList();
             return Sql.query(
                             connection,
                             "SELECT count(*), max(" + table.ageMs() + ") FROM "
@@ -77,6 +86,7 @@ public final class OutboxInspector implements AutoCloseable {
                                     Row.readAge(row, 2).stream()
                                             .mapToObj(Duration::ofMillis)
                                             .findFirst(),
+                                    leftAlone,
                                     advice))
                     .get(0);
         });

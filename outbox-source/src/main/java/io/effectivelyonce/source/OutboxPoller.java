@@ -5,6 +5,7 @@ import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.DatabaseOptions;
+import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.database.SqlStateHints;
 import io.effectivelyonce.source.config.SourceConfig;
@@ -134,12 +135,26 @@ final class OutboxPoller {
                 : SqlStateClassifier.ofStatement(config.connection().kind(), "polling table " + config.table(), thrown);
         Optional<String> grants = session == null ? Optional.empty() : session.missingGrants(thrown);
         disconnect();
-        String reason = failure.getMessage() + "; " + grants.orElseGet(() -> hints.of(failure));
+        String reason = failure.getMessage() + "; " + grants.orElseGet(() -> remedy(failure));
         if (!recovered && failure.kind() == DatabaseException.Kind.CONFIGURATION) {
             throw new ConnectException(reason);
         }
         failing = Optional.of(reason);
         dueAt = System.nanoTime() + outage.failed(failure.sqlState(), reason).toNanos();
+    }
+
+    /** The shared hints for an error that a row causes speak of inserts, and would send the operator to a sequence or a partition. */
+    private String remedy(DatabaseException failure) {
+        if (failure.reason().kind() != DatabaseException.Kind.RECORD
+                && failure.reason() != FailureCause.RECORD_OR_TABLE) {
+            return hints.of(failure);
+        }
+        return "a constraint, a trigger or the partitions of the table refuse "
+                + (config.deletesAtOnce() ? "the deletion" : "the mark") + " of a published row"
+                + (config.condition().isPresent() ? ", or " + SourceOptions.CONDITION + " fails for a row" : "")
+                + ". The server's log has the details. Change the table or "
+                + (config.deletesAtOnce() ? SourceOptions.RETENTION : SourceOptions.ASSIGNMENTS)
+                + "; the task then continues by itself";
     }
 
     /** Asks the connector to restart the task, and returns whether the database has taken the request. */

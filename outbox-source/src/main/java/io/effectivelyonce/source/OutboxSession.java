@@ -69,7 +69,8 @@ final class OutboxSession implements AutoCloseable {
         begin();
         if (committed.isPresent()) {
             String batch = committed.get().batch();
-            marking.mark(outbox, batch, committed.get().sent(state.rows(connection, batch)), true);
+            marking.mark(
+                    outbox, batch, marking.findable(outbox, committed.get().sent(state.rows(connection, batch))), true);
         } else {
             // so that a role that can't mark fails before it publishes
             outbox.marker().mark(connection, ReadRows.NONE);
@@ -86,9 +87,9 @@ final class OutboxSession implements AutoCloseable {
     private void logAdvice(boolean firstTask) throws SQLException {
         begin();
         try {
-            Advice advice = new Advice(outbox, config);
+            Advice advice = new Advice(outbox, dialect, config);
             advice.plan(connection).ifPresent(firstTask ? LOG::warn : LOG::info);
-            advice.warnings(connection).forEach(LOG::warn);
+            advice.firstWarnings(connection).forEach(LOG::warn);
         } catch (SQLException | RuntimeException e) {
             LOG.warn(
                     "The task could not check the outbox for missing indexes and unsafe columns ({}), and publishes all the same."
@@ -129,10 +130,11 @@ final class OutboxSession implements AutoCloseable {
             primaryCheckedAt = System.nanoTime();
         }
         if (confirmed.size() > 0) {
-            marking.mark(outbox, confirmed.id(), confirmed.rows(), true);
+            mark(confirmed, confirmed.rows(), true);
         }
         List<Row> rows = outbox.read(connection, events.rowSchema(), limit);
         Batch next = new Batch(
+                outbox.table().key(),
                 outbox.digestColumns(),
                 rows.stream().takeWhile(row -> row.values().isPresent()).toList());
         if (next.size() > 0) {
@@ -151,8 +153,13 @@ final class OutboxSession implements AutoCloseable {
         begin();
         dialect.requirePrimary(connection);
         // Connect commits the offsets of unacknowledged records too, and by those the next task would mark their rows.
-        marking.mark(outbox, last.id(), last.sent(), last.isConfirmed() || last.isUnacknowledged());
+        mark(last, last.sent(), last.isConfirmed() || last.isUnacknowledged());
         connection.commit();
+    }
+
+    private void mark(Batch batch, ReadRows rows, boolean last) throws SQLException {
+        boolean sameKey = batch.key().equals(outbox.table().key());
+        marking.mark(outbox, batch.id(), sameKey ? rows : marking.findable(outbox, rows), last);
     }
 
     /** Asks the connector to restart the task. */

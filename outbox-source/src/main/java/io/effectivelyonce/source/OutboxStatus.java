@@ -1,5 +1,6 @@
 package io.effectivelyonce.source;
 
+import io.effectivelyonce.source.table.LeftAlone;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -8,9 +9,11 @@ import java.util.Optional;
  * The backlog of an outbox, for operators.
  *
  * @param oldest the age of the oldest unpublished row; empty if there is none, or if no column tells it
- * @param advice what the table lacks for a certain order and fast polls, with the SQL
+ * @param leftAlone the rows that neither wait nor are published; empty if there is none
+ * @param advice the text about those rows, and what the table lacks for a certain order and fast polls, with the SQL
  */
-public record OutboxStatus(String table, long unpublished, Optional<Duration> oldest, List<String> advice) {
+public record OutboxStatus(
+        String table, long unpublished, Optional<Duration> oldest, Optional<LeftAlone> leftAlone, List<String> advice) {
     public String line() {
         return unpublished + " unpublished " + (unpublished == 1 ? "row" : "rows") + " in " + table
                 + oldest.map(age -> ", the oldest for " + age.toSeconds() + " s")

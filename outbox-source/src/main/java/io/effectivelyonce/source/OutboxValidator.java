@@ -13,12 +13,12 @@ import io.effectivelyonce.source.config.SourceOptions;
 import io.effectivelyonce.source.table.Advice;
 import io.effectivelyonce.source.table.Column;
 import io.effectivelyonce.source.table.Grants;
+import io.effectivelyonce.source.table.LibraryOutbox;
 import io.effectivelyonce.source.table.Outbox;
 import io.effectivelyonce.source.table.OutboxTable;
 import io.effectivelyonce.source.table.ReadRows;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +30,6 @@ import org.apache.kafka.connect.data.Schema;
 
 /** Checks a configuration against the database. It runs the task's own statements for no rows, and rolls them back. */
 final class OutboxValidator {
-    private static final Duration COUNTING = Duration.ofSeconds(2);
 
     private final SourceConfig config;
     private final DatabaseCheck database;
@@ -100,13 +99,17 @@ final class OutboxValidator {
         if (config.deletesLater()) {
             outbox.deleteExpired(connection, 0);
         }
-        Dialects.of(config).limitStatements(connection, COUNTING);
-        Advice known = new Advice(outbox, config);
-        advice = Stream.concat(known.plan(connection).stream(), known.warnings(connection).stream())
+        Advice known = new Advice(outbox, Dialects.of(config), config);
+        advice = Stream.concat(known.plan(connection).stream(), known.firstWarnings(connection).stream())
                 .toList();
-        return outbox.state()
-                .problem(connection)
-                .or(() -> config.router().flatMap(router -> transformProblem(table, router)));
+        Optional<String> problem = outbox.state().problem(connection);
+        if (problem.isEmpty() && !outbox.state().isOwner(connection)) {
+            // A connector that runs already gets only the warning, so that it can still be changed.
+            problem = LibraryOutbox.of(table, config)
+                    .filter(LibraryOutbox::losesEvents)
+                    .map(LibraryOutbox::warning);
+        }
+        return problem.or(() -> config.router().flatMap(router -> transformProblem(table, router)));
     }
 
     /** Blames the option for what the server says of its SQL. No row is read, so the message has no values. */

@@ -32,7 +32,7 @@ public final class PollingOutboxSourceTask extends SourceTask {
     private static final Duration LATE = Duration.ofSeconds(30);
 
     private final ProducerSilence silence;
-    private volatile Batch batch = new Batch(List.of(), List.of());
+    private volatile Batch batch = new Batch(List.of(), List.of(), List.of());
     private volatile Thread pollingThread;
     private volatile boolean transactionEnded;
     private volatile long sentAt;

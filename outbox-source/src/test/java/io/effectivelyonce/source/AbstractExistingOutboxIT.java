@@ -2,17 +2,23 @@ package io.effectivelyonce.source;
 
 import static io.effectivelyonce.source.table.RowState.EXCLUDED;
 import static io.effectivelyonce.source.table.RowState.MARKED;
-import static io.effectivelyonce.source.table.RowState.NOT_DUE;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.effectivelyonce.database.ConnectionFactory;
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.localstack.DatabaseExtension;
+import io.effectivelyonce.localstack.proxy.TcpProxy;
 import io.effectivelyonce.sink.testing.LogCapture;
+import io.effectivelyonce.source.config.SourceConfig;
 import io.effectivelyonce.source.table.RowState;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -22,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Outboxes that other relays have filled, in the shapes that their frameworks give them. Names in double quotes keep their capitals. */
 @Timeout(120)
@@ -46,6 +53,12 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
 
     /** How many rows of a table one poll passes, by the server's counters. */
     abstract long rowsReadBy(String table, Work poll) throws Exception;
+
+    /** What identifies the file of a table, and changes when the table is rewritten. */
+    abstract String fileOf(String table);
+
+    /** The clause of ALTER TABLE that drops the primary key with this name. */
+    abstract String dropPrimaryKey(String name);
 
     interface Work {
         void run() throws Exception;
@@ -77,55 +90,6 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
 
     private List<String> indexAdvice(String... options) {
         return advice(options).stream().filter(sql -> sql.contains(" INDEX ")).toList();
-    }
-
-    @Test
-    void aNumberAsInEventuate() throws Exception {
-        run("""
-                create table message (id varchar(255) primary key, destination text not null, headers text not null,
-                  payload text not null, published smallint default 0, creation_time bigint);
-                insert into message values ('a1', 'orders', '{}', 'sent', 1, 1), ('a3', 'orders', '{}', 'second', 0, 3),
-                  ('a2', 'orders', '{}', 'first', 0, 2)""");
-        String[] options = {
-            "table.name", "message",
-            "order.column", "id",
-            "pending.condition", "published = 0",
-            "published.assignments", "published = 1",
-            "transforms.outbox.type", ROUTER,
-            "transforms.outbox.table.field.event.key", "headers.PARTITION_ID",
-            "transforms.outbox.route.by.field", "destination"
-        };
-
-        assertThat(publish("payload", options)).containsExactly("first", "second");
-        assertThat(database.rows("select published from message")).containsExactly("1", "1", "1");
-    }
-
-    @Test
-    void aTextStatusWithDelayedAndFailedRowsAsInCap() throws Exception {
-        run("""
-                create table published ("Id" bigint primary key, "Name" varchar(200) not null, "Content" text, "Retries" int not null,
-                  "Added" {time} not null, "ExpiresAt" {time}, "StatusName" varchar(50) not null);
-                insert into published values (1, 'o', 'sent', 0, now(), now(), 'Succeeded'), (2, 'o', 'given up', 50, now(), now(), 'Failed'),
-                  (3, 'o', 'retried', 3, now(), now() - interval '1' hour, 'Failed'), (4, 'o', 'later', 0, now(), now() + interval '7' day, 'Delayed'),
-                  (5, 'o', 'new', 0, now(), null, 'Scheduled')""");
-        String[] options = {
-            "table.name", "published",
-            "order.column", "Id",
-            "pending.condition", sql("\"StatusName\" in ('Scheduled', 'Delayed', 'Failed') and \"Retries\" < 50"),
-            "published.assignments", sql("\"StatusName\" = 'Succeeded', \"ExpiresAt\" = now() + interval '1' day"),
-            "due.column", "ExpiresAt",
-            "transforms.outbox.type", ROUTER,
-            "transforms.outbox.table.field.event.id", "Id",
-            "transforms.outbox.table.field.event.key", "",
-            "transforms.outbox.table.field.event.payload", "Content",
-            "transforms.outbox.route.by.field", "Name"
-        };
-
-        assertThat(publish("Content", options)).containsExactly("retried", "new");
-        assertThat(database.rows(sql("select \"StatusName\" from published order by \"Id\"")))
-                .containsExactly("Succeeded", "Failed", "Succeeded", "Delayed", "Succeeded");
-        assertThat(states(List.of("1", "2", "3", "4", "5"), options))
-                .containsExactly(MARKED, EXCLUDED, MARKED, NOT_DUE, MARKED);
     }
 
     @Test
@@ -186,8 +150,9 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
                                 .hasSize(10);
                     }
                 }))
-                .as("a task counts the 2,000 pending rows when it starts")
-                .isLessThan(2000 + 1000);
+                .as(
+                        "a task that starts counts the 2,000 pending rows, and looks among all 3,000 for those that are left alone")
+                .isLessThan(2000 + 3000 + 1000);
     }
 
     @Test
@@ -224,6 +189,13 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
         };
 
         assertThat(String.join("\n", notes(deleting))).contains(expected);
+        assertThat(notes(with(
+                        deleting,
+                        "transforms.outbox.type",
+                        ROUTER,
+                        "transforms.outbox.behavior.on.invalid.row",
+                        "drop")))
+                .anyMatch(note -> note.endsWith("set transforms.outbox.behavior.on.invalid.row=quarantine"));
         assertThat(notes(with(RAILS_OPTIONS, "published.retention.ms", "3600000"))
                         .get(0))
                 .contains(
@@ -311,7 +283,7 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
     }
 
     @Test
-    void serialEventIdsGetAWarningWhoseRemedyGivesEachRowAUuid() throws Exception {
+    void serialEventIdsGetAWarningWhoseRemedyGivesEachUnpublishedRowAUuid() throws Exception {
         run("""
                 create table outbox_event (id {serial} primary key, aggregateid text, aggregatetype text, payload text,
                   created_at {time}, published_at {time});
@@ -320,18 +292,282 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
         assertThat(options).endsWith("order.column", "id");
 
         options = follow("given out again", options);
-        run("update outbox_event set published_at = null");
         run("insert into outbox_event (payload) values ('c')");
 
         assertThat(notes(options)).noneMatch(note -> note.contains("given out again") || note.contains("out of order"));
         try (SourceHarness source = start(options).labelledBy("payload")) {
             List<SourceRecord> records = source.poll();
-            assertThat(source.confirm(records)).containsExactly("a", "b", "c");
+            assertThat(source.confirm(records)).containsExactly("b", "c");
             assertThat(records)
                     .map(record -> ((Struct) record.value()).getStruct("after").getString("event_id"))
                     .doesNotHaveDuplicates()
                     .allMatch(id -> id.length() == 36);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            status = 'pending'                  | status = 'sent'                          | sent,sent late
+            status = 'pending' and attempts < 5 | status = 'sent', attempts = attempts + 1 | sent,sent late
+            status is null                      | status = 'sent'                          | sent,sent late
+            status <> 'sent'                    | status = concat('se', 'nt')              | sent,sent late
+            ""                                  | status = 'sent'                          | sent,sent late
+            status in ('pending', 'sent')       | ""                                       | pending,sent,sent late
+            status = 'sent' and attempts < 5    | ""                                       | sent
+            """)
+    void theRetentionDeletesOnlyRowsThatLookAsTheSourceWouldLeaveThem(String condition, String marking, String deleted)
+            throws Exception {
+        run("""
+                create table outbox_event (id {serial} primary key, type text, status varchar(20), attempts int, processed_at {time});
+                insert into outbox_event (type, status, attempts, processed_at) values ('sent', 'sent', 0, '2020-01-01'),
+                  ('sent late', 'sent', 7, '2020-01-01'), ('failed', 'failed', 1, '2020-01-01'), ('pending', 'pending', 1, '2020-01-01'),
+                  ('no status', null, 1, '2020-01-01'), ('placeholder', 'sent', 0, '1970-01-01'), ('recent', 'sent', 0, '2037-01-01')""");
+        List<String> expected = new ArrayList<>(database.rows("select type from outbox_event order by id"));
+        expected.removeAll(List.of(deleted.split(",", -1)));
+
+        cleanUp(
+                "order.column",
+                "id",
+                "published.column",
+                "processed_at",
+                "pending.condition",
+                condition,
+                "published.assignments",
+                marking);
+
+        assertThat(database.rows("select type from outbox_event order by id")).isEqualTo(expected);
+    }
+
+    /** Runs one cleanup with a retention of a minute. */
+    private void cleanUp(String... options) throws SQLException {
+        SourceConfig config =
+                SourceConfig.of(SourceHarness.config(database, with(options, "published.retention.ms", "60000")));
+        try (OutboxConnection outbox =
+                new OutboxConnection(config, () -> ConnectionFactory.connect(config.connection()))) {
+            outbox.run((connection, table) -> table.deleteExpired(connection, 100));
+        }
+    }
+
+    @Test
+    void aMarkThatTheDatabaseSetsItselfIsNamedAndDeletesNothing() throws Exception {
+        run("""
+                create table outbox_event (id {serial} primary key, type text, published_at {time} default '2020-01-01');
+                insert into outbox_event (type) values ('never sent')""");
+
+        cleanUp("order.column", "id");
+
+        assertThat(database.count("outbox_event")).isOne();
+        assertThat(notes("order.column", "id")).anyMatch(note -> note.contains("itself sets the mark published_at"));
+    }
+
+    @Test
+    void rowsThatNeitherWaitNorArePublishedAreCountedUntilTheyAreSetToWait() throws Exception {
+        run(RAILS + """
+                ; insert into outbox_event (type, status, sent_at) values ('sent', 1, now()), ('sent before', 1, null), ('waiting', 0, null),
+                  ('set back', 0, now()), ('processing', 2, null), ('failed', 3, now())""");
+        String counted = "3 rows, 1 of them pending but with a mark";
+
+        OutboxStatus status = SourceHarness.status(SourceHarness.config(database, RAILS_OPTIONS));
+
+        assertThat(status.leftAlone().orElseThrow().rows()).hasValue(3);
+        assertThat(status.leftAlone().orElseThrow().heldByMark()).isOne();
+        assertThat(status.advice().get(0)).contains(counted);
+        assertThat(notes(RAILS_OPTIONS)).anyMatch(note -> note.contains(counted));
+        assertThat(states(List.of("1", "2", "3", "4", "5", "6"), RAILS_OPTIONS))
+                .containsExactly(MARKED, MARKED, RowState.WAITING, EXCLUDED, EXCLUDED, EXCLUDED);
+        assertThat(database.rows(status.advice().get(0).replaceFirst(".*SELECT \\*", "SELECT type")))
+                .containsExactlyInAnyOrder("set back", "processing", "failed");
+        try (LogCapture log = new LogCapture();
+                SourceHarness source = start(RAILS_OPTIONS)) {
+            assertThat(source.drain()).containsExactly("waiting");
+            assertThat(log.text()).contains(counted);
+            run("update outbox_event set status = 0, sent_at = null where status <> 1");
+            assertThat(source.drain()).containsExactly("set back", "processing", "failed");
+        }
+        assertThat(SourceHarness.status(SourceHarness.config(database, RAILS_OPTIONS))
+                        .leftAlone())
+                .isEmpty();
+    }
+
+    @Test
+    void aNumberThatTakesThePlaceOfANullMarksARow() throws Exception {
+        run("""
+                create table outbox_event (id {serial} primary key, type text, sent_ms bigint);
+                insert into outbox_event (type, sent_ms) values ('old', 5), ('new', null)""");
+        String[] options = {
+            "order.column", "id", "pending.condition", "sent_ms is null", "published.assignments", "sent_ms = abs(id)"
+        };
+
+        assertThat(publish("type", options)).containsExactly("new");
+        assertThat(states(List.of("1", "2"), options)).containsExactly(MARKED, MARKED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void onlyAChangeThatReachesTheRecordPublishesARowAgain(boolean crash) throws Exception {
+        run("""
+                create table outbox_event (id {serial} primary key, aggregateid text, aggregatetype text, type text, payload text, trace text,
+                  status varchar(20) default 'pending', attempts int default 0, seen_by text);
+                insert into outbox_event (payload) values ('watched'), ('given up'), ('cancelled'), ('new type'), ('new header')""");
+        Map<String, String> config = SourceHarness.config(
+                database,
+                "order.column",
+                "id",
+                "pending.condition",
+                "status = 'pending' and attempts < 5",
+                "published.assignments",
+                "status = 'sent'",
+                "transforms.outbox.type",
+                ROUTER,
+                "transforms.outbox.table.fields.additional.placement",
+                "trace:header");
+        try (SourceHarness first = new SourceHarness(config, Map.of()).labelledBy("payload")) {
+            first.confirm(first.poll());
+            run("""
+                    update outbox_event set attempts = 1, seen_by = 'watchdog'; update outbox_event set attempts = 5 where id = 2;
+                    update outbox_event set status = 'cancelled' where id = 3; update outbox_event set type = 'x' where id = 4;
+                    update outbox_event set trace = 'x' where id = 5""");
+            try (SourceHarness next =
+                    new SourceHarness(config, first.offset(BatchOffset.PARTITION)).labelledBy("payload")) {
+                assertThat((crash ? next : first).drain()).containsExactly("new type", "new header");
+            }
+        }
+        assertThat(database.rows("select status from outbox_event")).containsOnly("sent");
+    }
+
+    @Test
+    void aDueTimeWithoutAZoneGetsAWarningWhoseConditionIsValid() {
+        run(RAILS);
+        List<String> warnings = notes(RAILS_OPTIONS).stream()
+                .filter(note -> note.contains("no time zone"))
+                .toList();
+        assertThat(warnings).singleElement().asString().startsWith("Column available_at");
+
+        String[] local = with(
+                RAILS_OPTIONS,
+                "due.column",
+                "",
+                "pending.condition",
+                "status = 0 and " + warnings.get(0).replaceFirst(".*your own zone: ", ""));
+
+        assertThat(problems(local)).isEmpty();
+        assertThat(notes(local)).noneMatch(note -> note.contains("no time zone"));
+        assertThat(notes(with(local, "pending.condition", "status = 0 and available_at < now()")))
+                .contains(warnings.get(0));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "code, false",
+        "code, true",
+        "'id, created_at', false",
+        "'id, created_at', true",
+        "created_at, true",
+        "other, false",
+        "other, true"
+    })
+    void aNewPrimaryKeyUnderABatchLosesNoRowAndStopsNothing(String key, boolean crash) throws Exception {
+        run("""
+                create table outbox_event (id varchar(20) not null, code bigint not null, other varchar(20) not null, type text,
+                  created_at {time} not null, published_at {time}, constraint old_key primary key (id));
+                insert into outbox_event values ('x', 1, 'z', 'a', '2026-01-01', null), ('y', 2, 'y', 'b', '2026-01-02', null),
+                  ('z', 3, 'x', 'c', '2026-01-03', null)""");
+        Map<String, String> config = SourceHarness.config(database, "batch.size", "2");
+        try (TcpProxy proxy = new TcpProxy(database.server().port());
+                SourceHarness first = start("batch.size", "2", "connection.url", url(proxy.port()))) {
+            assertThat(first.confirm(first.poll())).containsExactly("a", "b");
+            run("alter table outbox_event " + dropPrimaryKey("old_key") + ", add primary key (" + key + ")");
+            // a new session reads the definition at once
+            proxy.disconnect();
+            proxy.restore();
+            try (SourceHarness next = new SourceHarness(config, first.offset(BatchOffset.PARTITION))) {
+                SourceHarness source = crash ? next : first;
+                List<String> published = new ArrayList<>(source.confirm(source.awaitRecords()));
+                published.addAll(source.drain());
+                assertThat(published).endsWith("c");
+            }
+        }
+        assertThat(unpublished()).isEmpty();
+    }
+
+    @Test
+    void aConstraintThatRefusesTheMarkIsNamedAndTheTaskContinuesWithoutIt() throws Exception {
+        run(
+                RAILS
+                        + "; alter table outbox_event add constraint unsent check (status = 0); insert into outbox_event (type) values ('a')");
+        try (LogCapture log = new LogCapture();
+                SourceHarness source = start(RAILS_OPTIONS)) {
+            assertThat(source.drain()).containsExactly("a");
+            assertThat(log.text())
+                    .contains("refuse the mark", "published.assignments")
+                    .doesNotContain("missing partition");
+
+            run("alter table outbox_event drop constraint unsent; insert into outbox_event (type) values ('b')");
+
+            assertThat(source.confirm(source.awaitRecords())).containsExactly("b");
+        }
+    }
+
+    /**
+     * While the application has a transaction open, the SQL must give up instead of making inserts queue. Its backfill must let inserts
+     * pass, and in the end the table must be in the same file.
+     */
+    @Test
+    void noAdvisedSqlRewritesTheTableOrKeepsInsertsWaiting() throws Exception {
+        run("""
+                create table outbox_event (id {serial} primary key, aggregateid text, aggregatetype text, payload text, published_at {time});
+                insert into outbox_event (payload, published_at) values ('a', now()), ('b', null), ('c', null)""");
+        followOnALiveTable(adviceOn("given out again", "order.column", "id", "transforms.outbox.type", ROUTER));
+        assertThat(database.count("outbox_event where published_at is null and event_id is null"))
+                .isZero();
+
+        run("""
+                drop table outbox_event;
+                create table outbox_event (id {uuid} primary key, payload text, created_at {time}, published_at {time});
+                insert into outbox_event (payload, created_at) values ('a', '2026-01-01'), ('b', '2026-01-02'), ('c', '2026-01-03')""");
+        followOnALiveTable(adviceOn("out of order"));
+        assertThat(database.rows("select payload from outbox_event order by seq"))
+                .containsExactly("a", "b", "c", "meanwhile");
+
+        String file = fileOf("outbox_event");
+        String index = adviceOn("Each poll", "order.column", "seq");
+        assertThat(index).containsPattern("CONCURRENTLY|lock_wait_timeout = 1; .*LOCK=NONE");
+        database.run(index);
+        assertThat(fileOf("outbox_event")).isEqualTo(file);
+    }
+
+    private String adviceOn(String words, String... options) {
+        return notes(options).stream()
+                .filter(note -> note.contains(words))
+                .findFirst()
+                .orElseThrow()
+                .replaceFirst(".*Run: ", "");
+    }
+
+    private void followOnALiveTable(String advice) throws Exception {
+        String file = fileOf("outbox_event");
+        int backfill = advice.indexOf("UPDATE ");
+        try (Connection application = database.connection();
+                Connection operator = database.connection()) {
+            application.setAutoCommit(false);
+            Sql.execute(application, "insert into outbox_event (payload) values ('open')");
+            assertThatThrownBy(() -> database.run(advice))
+                    .rootCause()
+                    .hasMessageFindingMatch("(?i)lock (wait )?timeout");
+            application.rollback();
+
+            Sql.run(operator, advice.substring(0, backfill).strip());
+            operator.setAutoCommit(false);
+            Sql.run(operator, advice.substring(backfill));
+            // the backfill still holds all its locks, as it would for a long time on a large table
+            try (Statement insert = application.createStatement()) {
+                insert.setQueryTimeout(30);
+                insert.execute("insert into outbox_event (payload) values ('meanwhile')");
+            }
+            application.commit();
+            operator.commit();
+        }
+        assertThat(fileOf("outbox_event")).isEqualTo(file);
     }
 
     /** Runs the statements of the note with these words, and returns the options with the one that it sets. */

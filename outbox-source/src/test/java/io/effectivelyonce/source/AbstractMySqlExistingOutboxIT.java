@@ -30,4 +30,23 @@ abstract class AbstractMySqlExistingOutboxIT extends AbstractExistingOutboxIT {
                 .mapToLong(row -> Long.parseLong(row.replaceFirst(".* ", "")))
                 .sum();
     }
+
+    @Override
+    String fileOf(String table) {
+        String view =
+                database.rows("select version()").get(0).contains("MariaDB") ? "innodb_sys_tables" : "innodb_tables";
+        return database.rows("select space from information_schema." + view + " where name = '" + database.name() + "/"
+                        + table + "'")
+                .get(0);
+    }
+
+    @Override
+    String dropPrimaryKey(String name) {
+        return "drop primary key";
+    }
+
+    @Override
+    String url(int port) {
+        return super.url(port) + "?allowPublicKeyRetrieval=true";
+    }
 }

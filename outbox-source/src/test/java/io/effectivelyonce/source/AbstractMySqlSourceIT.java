@@ -196,7 +196,7 @@ abstract class AbstractMySqlSourceIT extends AbstractSourceIT {
         assertThat(advice("order.column", "seq")).isEmpty();
         database.run("insert into outbox_event (type) values " + String.join(", ", Collections.nCopies(2000, "('a')"))
                 + "; update outbox_event set published_at = " + mark
-                + " where seq <= 1000; analyze table outbox_event");
+                + " order by seq limit 1000; analyze table outbox_event");
         try (SourceHarness source = start("order.column", "seq", "batch.size", "10")) {
             source.confirm(source.poll());
             long before = rowsRead();

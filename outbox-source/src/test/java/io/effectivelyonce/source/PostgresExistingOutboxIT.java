@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.sink.testing.LogCapture;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -23,6 +25,16 @@ class PostgresExistingOutboxIT extends AbstractExistingOutboxIT {
                 .replace("{time}", "timestamp(3)")
                 .replace("{uuid}", "uuid default gen_random_uuid()")
                 .replace("{enum}", "\"Status\"");
+    }
+
+    @Override
+    String fileOf(String table) {
+        return postgres.rows("select pg_relation_filenode('" + table + "')").get(0);
+    }
+
+    @Override
+    String dropPrimaryKey(String name) {
+        return "drop constraint " + name;
     }
 
     /** A session reports its counts when it ends. */
@@ -57,7 +69,14 @@ class PostgresExistingOutboxIT extends AbstractExistingOutboxIT {
                 insert into outbox_event (type) select generate_series(1, 8);
                 create role shop; grant insert on outbox_event to shop""");
         String[] options = follow("out of order", "published.retention.ms", "60000");
-        assertThat(advice(options)).hasSize(2).allSatisfy(postgres::run);
+        List<String> steps = advice(options);
+        assertThat(steps).hasSize(6).allMatch(step -> step.contains("CONCURRENTLY") || step.contains("lock_timeout"));
+        steps.stream().filter(step -> step.contains("CONCURRENTLY")).forEach(postgres::run);
+        long built = postgres.count("pg_class where relkind = 'i'");
+        steps.stream().filter(step -> !step.contains("CONCURRENTLY")).forEach(postgres::run);
+        assertThat(postgres.count("pg_class where relkind = 'i'"))
+                .as("the table's indexes adopt those of the partitions")
+                .isEqualTo(built);
         run("set role shop; insert into outbox_event (type) values (9); reset role");
 
         assertThat(advice(options)).isEmpty();
@@ -75,5 +94,31 @@ class PostgresExistingOutboxIT extends AbstractExistingOutboxIT {
 
         run("create index on outbox_event (status, created_at)");
         assertThat(advice(options)).isEmpty();
+    }
+
+    @Test
+    void adviceThatCannotBeGivenDoesNotKeepTheTaskFromPublishing() throws Exception {
+        run("""
+                create table outbox_event (id bigserial primary key, type text, created_at timestamptz, published_at timestamptz);
+                insert into outbox_event (type) values ('a');
+                create role relay login password 'relay'; grant all on outbox_event to relay; grant all on schema public to relay;
+                revoke select on pg_catalog.pg_sequence from public""");
+
+        try (LogCapture log = new LogCapture();
+                SourceHarness source = start("connection.user", "relay", "connection.password", "relay")) {
+            assertThat(source.drain()).containsExactly("a");
+            assertThat(log.text()).contains("could not check the outbox");
+        }
+    }
+
+    @Test
+    void aConditionThatFailsOnlyForPublishedRowsIsAccepted() {
+        run("""
+                create table outbox_event (id bigserial primary key, payload text, created_at timestamptz, published_at timestamptz);
+                insert into outbox_event (payload, published_at) values ('erased', now())""");
+        String[] options = {"pending.condition", "payload::jsonb ->> 'to' = 'kafka'"};
+
+        assertThat(problems(options)).isEmpty();
+        assertThat(notes(options)).anyMatch(note -> note.contains("could not be counted"));
     }
 }

@@ -118,7 +118,8 @@ public final class SourceOptions extends ConnectorOptions {
                 -1L,
                 ConfigDef.Range.between(-1, HUNDRED_YEARS),
                 Importance.MEDIUM,
-                "How long a row stays after the time in its mark, in milliseconds, whoever has marked it. -1 keeps rows"
+                "How long a published row stays after the time in its mark, in milliseconds, whoever has marked it. If "
+                        + ASSIGNMENTS + " sets a status, only rows with that status are deleted. -1 keeps rows"
                         + " forever, and 0 deletes a row instead of marking it.");
     }
 

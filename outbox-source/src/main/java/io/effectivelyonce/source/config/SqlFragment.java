@@ -85,6 +85,19 @@ public record SqlFragment(String text) {
         return targets().stream().anyMatch(target -> means(target, column));
     }
 
+    /** The expression that one of the assignments gives the column. */
+    public Optional<SqlFragment> valueOf(String column) {
+        return assignments().stream()
+                .filter(one -> one.assigns(column) && one.text.contains("="))
+                .findFirst()
+                .map(one -> new SqlFragment(one.text.split("=", 2)[1].strip()));
+    }
+
+    /** Whether the condition says only that the column is null. */
+    public boolean isNullTestOf(String column) {
+        return shape(column).equals("Cisnull");
+    }
+
     /** The columns that the assignments set, as they are written. */
     public List<String> targets() {
         return assignments().stream()
@@ -94,13 +107,16 @@ public record SqlFragment(String text) {
 
     /** Whether the condition compares the column with constants by {@code =}, {@code IN} or {@code IS NULL}, or negates it. */
     public boolean fixes(String column) {
+        return shape(column).matches("C=-?L|L=C|Cin[-L,]++|Cisnull|notC|CisnullorC=L|C=LorCisnull");
+    }
+
+    /** The tokens without parentheses, with C for the column and L for each literal. */
+    private String shape(String column) {
         StringBuilder shape = new StringBuilder();
         for (String token : tokens()) {
             shape.append(means(token, column) ? "C" : isLiteral(token) ? "L" : token.toLowerCase(Locale.ROOT));
         }
-        return shape.toString()
-                .replaceAll("[()]", "")
-                .matches("C=-?L|L=C|Cin[-L,]++|Cisnull|notC|CisnullorC=L|C=LorCisnull");
+        return shape.toString().replaceAll("[()]", "");
     }
 
     /** Whether the result depends on nothing but these columns, and so not on the time or on another table. */

@@ -11,18 +11,25 @@ import java.util.stream.Stream;
 
 /** Advice in the SQL of MySQL and MariaDB. */
 record MySqlAdvice(OutboxTable<MySqlColumn> table, Indexes indexes, boolean deletesLater) implements TableAdvice {
-    /** The server's own numbers follow the primary key. */
-    private static final String ADD_SERIAL = "ALTER TABLE %1$s ADD %2$s bigint NOT NULL AUTO_INCREMENT UNIQUE;"
-            + " UPDATE %1$s JOIN (SELECT %3$s, row_number() OVER (ORDER BY %4$s) AS __n FROM %1$s WHERE %5$s) numbered"
-            + " USING (%3$s) SET %2$s = -cast(__n AS signed)";
+    private static final String BRIEFLY = "SET SESSION lock_wait_timeout = 1; ";
 
     /**
-     * With a binary log, MySQL refuses to add a column whose default differs for each row. Rows that don't wait get an id too, because one
-     * that is set to wait again would stop the task without it.
+     * Adding an AUTO_INCREMENT column stops inserts while it copies the table. The counter of uuid_short() rises as well. It depends on the
+     * server, so the seconds come first, which keeps the order across a failover.
      */
-    private static final String ADD_UUID =
-            "ALTER TABLE %1$s ADD %2$s char(36); ALTER TABLE %1$s MODIFY %2$s char(36) DEFAULT (uuid());"
-                    + " UPDATE %1$s SET %2$s = uuid() WHERE %2$s IS NULL";
+    private static final String NUMBER = "unix_timestamp() * 100000000000000000000 + uuid_short()";
+
+    /**
+     * With a binary log, MySQL refuses to add a column whose default differs for each row, so that is set afterwards. With INSTANT, a server
+     * that would have to copy the table refuses. At the default isolation, the UPDATE that follows would lock the gaps between rows.
+     */
+    private static final String ADD_COLUMN = BRIEFLY + "ALTER TABLE %1$s ADD %2$s %3$s, ALGORITHM=INSTANT;"
+            + " ALTER TABLE %1$s MODIFY %2$s %3$s DEFAULT (%4$s), ALGORITHM=INSTANT;"
+            + " SET TRANSACTION ISOLATION LEVEL READ COMMITTED; ";
+
+    private static final String NUMBER_ROWS =
+            "UPDATE %1$s JOIN (SELECT %3$s, row_number() OVER (ORDER BY %4$s) AS __n FROM %1$s"
+                    + " WHERE %2$s <= 0 AND %5$s) numbered USING (%3$s) SET %2$s = -cast(__n AS signed)";
 
     @Override
     public String addSerial(String column) {
@@ -30,33 +37,42 @@ record MySqlAdvice(OutboxTable<MySqlColumn> table, Indexes indexes, boolean dele
                 .distinct()
                 .map(key -> key.sql() + " DESC")
                 .collect(joining(", "));
-        return ADD_SERIAL.formatted(
-                table.name().sql(),
-                column,
-                table.keySql(),
-                backwards,
-                table.rows().pending());
+        return ADD_COLUMN.formatted(table.name().sql(), column, "decimal(32) NOT NULL", NUMBER)
+                + NUMBER_ROWS.formatted(
+                        table.name().sql(),
+                        column,
+                        table.keySql(),
+                        backwards,
+                        table.rows().pending());
     }
 
     @Override
     public String addUuid(String column) {
-        return ADD_UUID.formatted(table.name().sql(), column);
+        String name = table.name().sql();
+        return ADD_COLUMN.formatted(name, column, "char(36)", "uuid()") + "UPDATE " + name + " SET " + column
+                + " = uuid() WHERE " + column + " IS NULL AND NOT "
+                + table.published().condition();
     }
 
     @Override
     public List<String> onSpeedAndOrder(Connection connection) {
         List<String> advice = new ArrayList<>();
-        String addIndex = table.name() + ". Run: ALTER TABLE " + table.name().sql() + " ADD INDEX ";
+
         PollIndex index = PollIndex.of(table);
         if (index.in(indexes).isEmpty()) {
-            advice.add("Each poll may read all of " + addIndex + index.sql());
+            advice.add("Each poll may read all of " + addIndex(index.sql()));
         } else if (deletesLater) { // the advised index begins with the mark, but the user's own may not
             table.rows()
                     .mark()
                     .filter(mark -> indexes.beginningWith(List.of(), List.of(mark.name()))
                             .isEmpty())
-                    .ifPresent(mark -> advice.add("Each cleanup reads all of " + addIndex + "(" + mark.sql() + ")"));
+                    .ifPresent(mark -> advice.add("Each cleanup reads all of " + addIndex("(" + mark.sql() + ")")));
         }
         return advice;
+    }
+
+    private String addIndex(String columns) {
+        return table.name() + ". " + REPEAT + " Run: " + BRIEFLY + "ALTER TABLE "
+                + table.name().sql() + " ADD INDEX " + columns + ", ALGORITHM=INPLACE, LOCK=NONE";
     }
 }

@@ -29,6 +29,7 @@ record MySqlColumn(
         boolean nullable,
         boolean inKey,
         boolean isSerial,
+        boolean hasDefault,
         boolean virtual)
         implements Column {
     private static final LocalDateTime EPOCH = LocalDate.EPOCH.atStartOfDay();
@@ -74,6 +75,12 @@ record MySqlColumn(
     @Override
     public String isDue() {
         return "(" + (nullable ? sql() + " IS NULL OR " : "") + sql() + " <= now(6))";
+    }
+
+    @Override
+    public String isDueInLocalTime() {
+        return "(" + (nullable ? sql() + " IS NULL OR " : "") + sql()
+                + " <= convert_tz(now(6), '+00:00', 'Europe/Berlin'))";
     }
 
     @Override

@@ -24,7 +24,7 @@ import java.util.Optional;
 /** Outboxes in MySQL and MariaDB. */
 public final class MySqlDialect implements Dialect {
     private static final int READ_ONLY = 1290;
-    private static final Duration STATEMENT = Duration.ofSeconds(60);
+
     private static final Duration LOCK_WAIT = Duration.ofSeconds(3);
 
     /** The transaction of a frozen worker would hold up an ALTER TABLE, behind which all inserts wait. */
@@ -71,7 +71,11 @@ public final class MySqlDialect implements Dialect {
         List<MySqlColumn> columns =
                 Sql.query(connection, "SHOW COLUMNS FROM " + name.sql(), row -> column(row, indexes));
         OutboxTable<MySqlColumn> table = OutboxTable.of(name, columns, config);
-        Optional<String> problem = MySqlCatalog.engineProblem(connection, name).or(() -> keyProblem(table));
+        Optional<String> problem = MySqlCatalog.engineProblem(connection, name)
+                .map(
+                        text -> text
+                                + " while the application is stopped, or use an online schema change tool: the statement stops inserts")
+                .or(() -> keyProblem(table));
         if (problem.isPresent()) {
             throw new OptionException(SourceOptions.TABLE, problem.get());
         }
@@ -91,13 +95,16 @@ public final class MySqlDialect implements Dialect {
     private static MySqlColumn column(ResultSet row, Indexes indexes) throws SQLException {
         String name = row.getString("Field");
         String declared = new String(row.getBytes("Type"), UTF_8);
+        byte[] given = row.getBytes("Default");
+        String preset = given == null ? "" : new String(given, UTF_8);
         return new MySqlColumn(
                 name,
                 declared,
                 MySqlType.of(declared),
                 row.getString("Null").equals("YES"),
                 indexes.primaryKey().contains(name),
-                row.getString("Extra").contains("auto_increment"),
+                row.getString("Extra").contains("auto_increment") || preset.contains("uuid_short()"),
+                !preset.isEmpty() || row.getString("Extra").contains("on update"),
                 row.getString("Extra").contains("VIRTUAL"));
     }
 

@@ -61,7 +61,8 @@ final class MySqlMarker implements RowMarker {
         return PrimaryKey.portions(rows.ids()).stream()
                 .map(ids -> key.condition(ids.stream().map(ReadRows.Id::key).toList())
                         .and(
-                                "cast(" + digest + " AS binary) IN (" + Sql.repeated(ids.size(), "?") + ")",
+                                "NOT " + table.published().condition() + " AND cast(" + digest + " AS binary) IN ("
+                                        + Sql.repeated(ids.size(), "?") + ")",
                                 ids.stream().map(ReadRows.Id::digest).toList()))
                 .toList();
     }

@@ -22,6 +22,7 @@ final class MySqlOutbox implements Outbox {
     private final Indexes indexes;
     private final SourceConfig config;
     private final PrimaryKey key;
+    private final List<MySqlColumn> compared;
     private final MySqlReader reader;
 
     MySqlOutbox(String server, OutboxTable<MySqlColumn> table, Indexes indexes, SourceConfig config) {
@@ -30,7 +31,10 @@ final class MySqlOutbox implements Outbox {
         this.indexes = indexes;
         this.config = config;
         this.key = new PrimaryKey(table);
-        this.reader = new MySqlReader(table, indexes, config.batchBytes());
+        this.compared = table.compared(config.router()).stream()
+                .filter(column -> !column.virtual())
+                .toList();
+        this.reader = new MySqlReader(table, indexes, compared, config.batchBytes());
     }
 
     @Override
@@ -55,7 +59,7 @@ final class MySqlOutbox implements Outbox {
 
     @Override
     public List<String> digestColumns() {
-        return MySqlReader.digestColumns(table).stream().map(Column::name).toList();
+        return compared.stream().map(Column::name).toList();
     }
 
     @Override
@@ -65,8 +69,7 @@ final class MySqlOutbox implements Outbox {
 
     @Override
     public String expired() {
-        return table.rows().mark().orElseThrow().sql() + " < now(6) - INTERVAL " + config.retentionMs() * 1000
-                + " MICROSECOND";
+        return table.published().before("now(6) - INTERVAL " + config.retentionMs() * 1000 + " MICROSECOND");
     }
 
     @Override

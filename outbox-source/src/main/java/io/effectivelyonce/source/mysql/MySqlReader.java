@@ -24,11 +24,13 @@ import org.apache.kafka.connect.data.Struct;
  */
 final class MySqlReader {
     private final OutboxTable<MySqlColumn> table;
+    private final List<MySqlColumn> compared;
     private final PrimaryKey key;
     private final int maxBytes;
     private final String sizesQuery;
 
-    MySqlReader(OutboxTable<MySqlColumn> table, Indexes indexes, int maxBytes) {
+    MySqlReader(OutboxTable<MySqlColumn> table, Indexes indexes, List<MySqlColumn> compared, int maxBytes) {
+        this.compared = compared;
         this.table = table;
         this.key = new PrimaryKey(table);
         this.maxBytes = maxBytes;
@@ -47,10 +49,6 @@ final class MySqlReader {
         this.sizesQuery = "SELECT " + table.keySelected() + ", " + bytes + ", " + table.ageMs() + " FROM "
                 + table.name().sql() + hint + " WHERE " + table.rows().waiting() + " ORDER BY "
                 + table.order().sql() + ties + " LIMIT ?";
-    }
-
-    static List<MySqlColumn> digestColumns(OutboxTable<MySqlColumn> table) {
-        return table.columns().stream().filter(column -> !column.virtual()).toList();
     }
 
     List<Row> read(Connection connection, Schema schema, int limit) throws SQLException {
@@ -78,7 +76,7 @@ final class MySqlReader {
     /** Leaves out rows that were marked or deleted meanwhile. */
     private List<Row> withValues(Connection connection, Schema schema, List<Row> rows) throws SQLException {
         record Content(List<String> key, String digest, Struct values) {}
-        String query = "SELECT " + table.keySelected() + ", " + MySqlMarker.digest(digestColumns(table)) + ", "
+        String query = "SELECT " + table.keySelected() + ", " + MySqlMarker.digest(compared) + ", "
                 + table.columns().stream().map(MySqlColumn::selected).collect(joining(", ")) + " FROM " + key.from()
                 + " WHERE " + table.rows().waiting() + " AND ";
         Map<List<String>, Content> contents = new HashMap<>();

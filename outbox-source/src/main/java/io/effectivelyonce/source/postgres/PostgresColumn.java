@@ -24,7 +24,14 @@ import org.apache.kafka.connect.data.SchemaBuilder;
  * @param inKey whether it is part of the primary key
  */
 record PostgresColumn(
-        String name, String type, String declared, int modifier, boolean nullable, boolean inKey, boolean isSerial)
+        String name,
+        String type,
+        String declared,
+        int modifier,
+        boolean nullable,
+        boolean inKey,
+        boolean isSerial,
+        boolean hasDefault)
         implements Column {
     @Override
     public String sql() {
@@ -105,6 +112,11 @@ record PostgresColumn(
     @Override
     public String isDue() {
         return "(" + dueTime() + " <= now())";
+    }
+
+    @Override
+    public String isDueInLocalTime() {
+        return dueTime() + " <= now() AT TIME ZONE 'Europe/Berlin'";
     }
 
     /** An index can answer a comparison of this expression, but no condition with OR. */

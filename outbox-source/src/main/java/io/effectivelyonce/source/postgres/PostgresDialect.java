@@ -44,7 +44,8 @@ public final class PostgresDialect implements Dialect {
             SELECT attname, coalesce(base.typname, t.typname), format_type(atttypid, atttypmod),
               greatest(atttypmod, t.typtypmod), NOT attnotnull,
               EXISTS (SELECT FROM pg_constraint WHERE conrelid = attrelid AND contype = 'p' AND attnum = ANY (conkey)),
-              attidentity <> '' OR coalesce(pg_get_expr(adbin, adrelid), '') LIKE 'nextval(%'
+              attidentity <> '' OR coalesce(pg_get_expr(adbin, adrelid), '') LIKE 'nextval(%',
+              coalesce(pg_get_expr(adbin, adrelid), 'NULL') NOT LIKE 'NULL%'
             FROM pg_attribute JOIN pg_type t ON t.oid = atttypid LEFT JOIN pg_type base ON base.oid = t.typbasetype
               LEFT JOIN pg_attrdef ON adrelid = attrelid AND adnum = attnum
             WHERE attrelid = ?::text::regclass AND attnum > 0 AND NOT attisdropped ORDER BY attnum""";
@@ -103,7 +104,8 @@ public final class PostgresDialect implements Dialect {
                         row.getInt(4),
                         row.getBoolean(5),
                         row.getBoolean(6),
-                        row.getBoolean(7)),
+                        row.getBoolean(7),
+                        row.getBoolean(8)),
                 name.sql());
         return new PostgresOutbox(connection.getCatalog(), OutboxTable.of(name, columns, config), config);
     }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** Finds rows by their primary keys. CASE and coalesce hide other conditions from the planner, which would scan the index of the backlog. */
 final class PostgresMarker implements RowMarker {
     private static final String AS_READ =
-            "CASE WHEN xmin::text IN (SELECT unnest(?::text[])) THEN true ELSE %s IN (SELECT unnest(?::text[])) END";
+            "CASE WHEN xmin::text IN (SELECT unnest(?::text[])) THEN true ELSE NOT %s AND %s IN (SELECT unnest(?::text[])) END";
 
     private final OutboxTable<PostgresColumn> table;
     private final String change;
@@ -72,10 +72,12 @@ final class PostgresMarker implements RowMarker {
         if (!rows.hasDigests()) {
             return isPending();
         }
-        return AS_READ.formatted(table.columns(rows.columns())
-                .map(columns ->
-                        digest(columns.stream().map(PostgresColumn::selected).toList()))
-                .orElse("NULL::text"));
+        return AS_READ.formatted(
+                table.published().condition(),
+                table.columns(rows.columns())
+                        .map(columns -> digest(
+                                columns.stream().map(PostgresColumn::selected).toList()))
+                        .orElse("NULL::text"));
     }
 
     private Object[] arguments(ReadRows rows) {

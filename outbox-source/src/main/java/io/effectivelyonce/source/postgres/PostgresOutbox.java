@@ -30,7 +30,7 @@ final class PostgresOutbox implements Outbox {
         this.database = database;
         this.table = table;
         this.config = config;
-        this.reader = new PostgresReader(table, config.batchBytes());
+        this.reader = new PostgresReader(table, table.compared(config.router()), config.batchBytes());
         this.marker = new PostgresMarker(table, config.deletesAtOnce());
     }
 
@@ -55,14 +55,20 @@ final class PostgresOutbox implements Outbox {
     }
 
     @Override
+    public List<String> digestColumns() {
+        return table.compared(config.router()).stream()
+                .map(PostgresColumn::name)
+                .toList();
+    }
+
+    @Override
     public RowMarker marker() {
         return marker;
     }
 
     @Override
     public String expired() {
-        return table.rows().mark().orElseThrow().sql() + " < now() - " + config.retentionMs()
-                + " * interval '1 millisecond'";
+        return table.published().before("now() - " + config.retentionMs() + " * interval '1 millisecond'");
     }
 
     @Override

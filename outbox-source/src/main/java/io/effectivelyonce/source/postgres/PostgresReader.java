@@ -28,10 +28,10 @@ final class PostgresReader {
     private final int maxBytes;
     private final String query;
 
-    PostgresReader(OutboxTable<PostgresColumn> table, int maxBytes) {
+    PostgresReader(OutboxTable<PostgresColumn> table, List<PostgresColumn> compared, int maxBytes) {
         this.table = table;
         this.maxBytes = maxBytes;
-        this.query = query();
+        this.query = query(compared);
     }
 
     /**
@@ -51,7 +51,7 @@ final class PostgresReader {
                 .orElse(List.of(order, transaction, "cmin::text::bigint", "ctid"));
     }
 
-    private String query() {
+    private String query(List<PostgresColumn> compared) {
         StringJoiner converted = new StringJoiner(", ").add(table.ageMs() + " AS age");
         StringJoiner results = new StringJoiner(", ");
         for (int i = 0; i < table.key().size(); i++) {
@@ -66,7 +66,10 @@ final class PostgresReader {
             bytes.add(column.bytesOf(value));
             values.add(value);
         }
-        results.add("bytes, age, __version").add(ifItFits(PostgresMarker.digest(values)));
+        List<String> digested = compared.stream()
+                .map(column -> values.get(table.columns().indexOf(column)))
+                .toList();
+        results.add("bytes, age, __version").add(ifItFits(PostgresMarker.digest(digested)));
         values.forEach(value -> results.add(ifItFits(value)));
         StringJoiner order = new StringJoiner(", ");
         StringJoiner sorted = new StringJoiner(", ");

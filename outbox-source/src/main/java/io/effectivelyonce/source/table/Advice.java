@@ -1,5 +1,6 @@
 package io.effectivelyonce.source.table;
 
+import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.SqlStateClassifier;
@@ -9,31 +10,85 @@ import io.effectivelyonce.source.config.SourceOptions;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Savepoint;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /** What the user should know about an outbox, for validation, the log and the command. The source works without following it. */
 public final class Advice {
     private static final long COUNTED = 1_000_000;
 
+    /** The time for each of up to five counts. A table that is too large to count must not make validation time out. */
+    private static final Duration COUNTING = Duration.ofSeconds(1);
+
     private final Outbox outbox;
     private final OutboxTable<?> table;
+    private final Dialect dialect;
     private final SourceConfig config;
 
-    public Advice(Outbox outbox, SourceConfig config) {
+    public Advice(Outbox outbox, Dialect dialect, SourceConfig config) {
         this.outbox = outbox;
         this.table = outbox.table();
+        this.dialect = dialect;
         this.config = config;
     }
 
     /** What could publish the wrong rows, lose events, disturb their order or slow the polls, each with its remedy. */
     public List<String> warnings(Connection connection) throws SQLException {
-        List<String> warnings = new ArrayList<>(UnconfiguredColumns.warnings(table, config));
+        List<String> warnings = new ArrayList<>();
+        LibraryOutbox.of(table, config).map(LibraryOutbox::warning).ifPresent(warnings::add);
+        warnings.addAll(UnconfiguredColumns.warnings(table, config));
+        table.published().unreliableMark().map(this::onDefaultOfMark).ifPresent(warnings::add);
         config.router().flatMap(this::onEventId).ifPresent(warnings::add);
         onOrder().ifPresent(warnings::add);
         warnings.addAll(outbox.advice().onSpeedAndOrder(connection));
         return warnings;
+    }
+
+    /** The warnings for validation and a task's start. They include those that a correct configuration can't end. */
+    public List<String> firstWarnings(Connection connection) throws SQLException {
+        List<String> warnings = new ArrayList<>();
+        leftAlone(connection).map(LeftAlone::text).ifPresent(warnings::add);
+        table.columns().stream()
+                .filter(this::isComparedWithUtc)
+                .map(Advice::onTimeZone)
+                .forEach(warnings::add);
+        config.router()
+                .filter(router -> config.retentionMs() >= 0 && router.dropsInvalidRows())
+                .ifPresent(router -> warnings.add("The transform drops invalid rows, and " + SourceOptions.RETENTION
+                        + " then deletes them although Kafka doesn't have them. To keep them, set " + router.prefix()
+                        + RouterOptions.INVALID_ROW + "=quarantine"));
+        warnings.addAll(warnings(connection));
+        return warnings;
+    }
+
+    private boolean isComparedWithUtc(Column column) {
+        return column.isTimestamp()
+                && !column.isInstant()
+                && (table.rows().due().filter(column::equals).isPresent()
+                        || table.rows().conjuncts().stream()
+                                .anyMatch(part -> part.mentions(column.name())
+                                        && !part.dependsOnlyOn(table.names())
+                                        && Stream.of("zone", "timezone", "convert_tz")
+                                                .noneMatch(part::mentions)));
+    }
+
+    private static String onTimeZone(Column column) {
+        return "Column " + column.name()
+                + " has no time zone, and is read as UTC. If the application writes local times"
+                + " into it, rows are published hours early or late. In that case leave " + SourceOptions.DUE
+                + " out, and compare it in " + SourceOptions.CONDITION + ", with your own zone: "
+                + column.isDueInLocalTime();
+    }
+
+    private String onDefaultOfMark(Column mark) {
+        return "The database itself sets the mark " + mark.name()
+                + ", and a row that gets it that way is never published."
+                + (config.deletesLater() ? " So " + SourceOptions.RETENTION + " deletes no row." : "")
+                + " Remove the column's default and any ON UPDATE";
     }
 
     private Optional<String> onEventId(RouterOptions router) {
@@ -60,7 +115,7 @@ public final class Advice {
 
     private static String change(String statements, String option) {
         return "Add a column with the following SQL, then set " + option
-                + ". Adding it locks the table; if the connector" + " runs already, stop it first. Run: " + statements;
+                + ". If the connector runs already, stop it first. " + TableAdvice.REPEAT + " Run: " + statements;
     }
 
     /** How many rows will be published, and what will become of them. Empty for a table without rows. */
@@ -86,23 +141,55 @@ public final class Advice {
         return Optional.of(plan);
     }
 
-    /** A table that is too large to count must not keep the connector from starting. */
+    /** The rows that neither wait nor are published; empty if there is none. */
+    public Optional<LeftAlone> leftAlone(Connection connection) throws SQLException {
+        PublishedRows published = table.published();
+        OptionalLong rows = number(connection, published.leftAlone());
+        if (rows.equals(OptionalLong.of(0))) {
+            return Optional.empty();
+        }
+        long held = rows.isEmpty()
+                ? 0
+                : number(connection, published.heldByMark() + " AND " + published.leftAlone())
+                        .orElse(0);
+        String text = "Neither waiting nor published in " + table.name() + ": "
+                + (rows.isEmpty() ? "the rows could not be counted" : inWords(rows))
+                + (held == 0 ? "" : ", " + held + " of them pending but with a mark")
+                + ". The source doesn't send or delete such rows. To send one, make it meet "
+                + table.rows().pending() + ". This lists them: SELECT * FROM "
+                + table.name().sql() + " WHERE " + published.leftAlone();
+        return Optional.of(new LeftAlone(rows, held, text));
+    }
+
     private String count(Connection connection, String condition) throws SQLException {
+        return inWords(number(connection, condition));
+    }
+
+    private static String inWords(OptionalLong number) {
+        if (number.isEmpty()) {
+            return "Rows that could not be counted";
+        }
+        long rows = number.getAsLong();
+        return rows > COUNTED ? "More than " + COUNTED + " rows" : rows + (rows == 1 ? " row" : " rows");
+    }
+
+    /** Empty if the count takes too long, or if the user's condition fails for a row that no poll reads. */
+    private OptionalLong number(Connection connection, String condition) throws SQLException {
+        String query = "SELECT count(*) FROM (SELECT 1 FROM " + table.name().sql() + " WHERE " + condition + " LIMIT "
+                + (COUNTED + 1) + ") counted";
         Savepoint before = connection.setSavepoint();
+        dialect.limitStatements(connection, COUNTING);
         try {
-            long rows = Long.parseLong(Sql.text(
-                            connection,
-                            "SELECT count(*) FROM (SELECT 1 FROM "
-                                    + table.name().sql() + " WHERE " + condition + " LIMIT " + (COUNTED + 1)
-                                    + ") counted")
-                    .orElseThrow());
-            return rows > COUNTED ? "More than " + COUNTED + " rows" : rows + (rows == 1 ? " row" : " rows");
+            return OptionalLong.of(Long.parseLong(Sql.text(connection, query).orElseThrow()));
         } catch (SQLException e) {
-            if (SqlStateClassifier.causeOf(config.connection().kind(), e) != FailureCause.STATEMENT_TIMEOUT) {
+            connection.rollback(before);
+            FailureCause cause = SqlStateClassifier.causeOf(config.connection().kind(), e);
+            if (cause != FailureCause.STATEMENT_TIMEOUT && cause.kind() != DatabaseException.Kind.RECORD) {
                 throw e;
             }
-            connection.rollback(before);
-            return "Rows that could not be counted in time";
+            return OptionalLong.empty();
+        } finally {
+            dialect.limitStatements(connection, Dialect.STATEMENT);
         }
     }
 }

@@ -34,6 +34,9 @@ public interface Column {
     /** Whether the database fills it with rising numbers. */
     boolean isSerial();
 
+    /** Whether the database gives it a value other than null, at an insert or an update that doesn't name it. */
+    boolean hasDefault();
+
     Schema schema();
 
     /** The expression whose result {@link #read} takes. */
@@ -61,6 +64,9 @@ public interface Column {
 
     /** For a timestamp: the condition that it is null or has come. It is never null itself. */
     String isDue();
+
+    /** For a timestamp without time zone: an example of the condition that its local time has come. */
+    String isDueInLocalTime();
 
     /** For a timestamp: an expression for the milliseconds since then, by the server's clock. */
     String ageMs();

@@ -11,6 +11,9 @@ import java.util.Optional;
 
 /** A kind of database in which an outbox can be. */
 public interface Dialect {
+    /** The limit on the time of a statement with which {@link #begin} starts. */
+    Duration STATEMENT = Duration.ofSeconds(60);
+
     /** Begins a transaction at READ COMMITTED, with limits on its waits. */
     void begin(Connection connection) throws SQLException;
 

@@ -28,11 +28,9 @@ public interface Outbox {
     List<Row> read(Connection connection, Schema rowSchema, int limit) throws SQLException;
 
     /** The columns of which {@link #read} makes a row's digest. */
-    default List<String> digestColumns() {
-        return table().names();
-    }
+    List<String> digestColumns();
 
-    /** The condition for rows whose retention is over. */
+    /** The condition for published rows whose retention is over. */
     String expired();
 
     /** Deletes such rows, and returns their number. It fails without the grant, also for a limit of 0. */

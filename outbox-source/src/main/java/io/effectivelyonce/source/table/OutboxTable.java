@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.source.config.OptionException;
+import io.effectivelyonce.source.config.RouterOptions;
 import io.effectivelyonce.source.config.SourceConfig;
 import io.effectivelyonce.source.config.SourceOptions;
 import java.sql.ResultSet;
@@ -44,6 +45,21 @@ public record OutboxTable<C extends Column>(TableName name, List<C> columns, C o
     static String noSuchColumn(List<? extends Column> columns, String name) {
         return "the table has no column " + name + "; name one of "
                 + columns.stream().map(Column::name).collect(joining(", "));
+    }
+
+    public PublishedRows published() {
+        return new PublishedRows(rows, columns);
+    }
+
+    /**
+     * The columns by which a row is recognised when it is marked: its key and those that reach its record. Others may change meanwhile, as
+     * a counter of attempts does. Unknown transforms may read any column, except those that the options name as the relay's own.
+     */
+    public List<C> compared(Optional<RouterOptions> router) {
+        return columns.stream()
+                .filter(column -> column.inKey()
+                        || router.map(known -> known.mayRead(column.name())).orElseGet(() -> !rows.uses(column)))
+                .toList();
     }
 
     public Optional<C> column(String name) {

@@ -82,6 +82,11 @@ public record PendingRows<C extends Column>(
         return assignments.filter(text -> text.assigns(column.name())).isPresent();
     }
 
+    /** Whether the column says which rows wait, or is set with the mark. */
+    boolean uses(Column column) {
+        return tests(column) || sets(column) || due.filter(column::equals).isPresent();
+    }
+
     public String pending() {
         return all(condition.stream());
     }
@@ -104,23 +109,6 @@ public record PendingRows<C extends Column>(
                         mark.map(Column::isUnmarked).stream(), conditions.map(part -> "(" + part.text() + ")"))
                 .collect(joining(" AND "));
         return all.isEmpty() ? "true" : all;
-    }
-
-    /**
-     * The condition that a row which isn't pending is marked: it has the mark, or the status that the source would give it. If there is
-     * neither to compare with, any such row may be marked.
-     */
-    String marked(List<? extends Column> columns) {
-        String status = assignments.stream()
-                .flatMap(all -> all.assignments().stream())
-                .filter(one -> columns.stream().anyMatch(column -> tests(column) && one.fixes(column.name())))
-                .map(SqlFragment::text)
-                .collect(joining(" AND "));
-        String marked = Stream.concat(
-                        mark.map(column -> "NOT (" + column.isUnmarked() + ")").stream(),
-                        Stream.of(status).filter(text -> !text.isEmpty()))
-                .collect(joining(" OR "));
-        return marked.isEmpty() ? "true" : marked;
     }
 
     /** What follows SET in the statement that marks rows. */

@@ -16,7 +16,7 @@ public record ReadRows(List<String> columns, List<Id> ids) {
      * One row.
      *
      * @param key the text of each column of the primary key
-     * @param digest a hash of its values, with those of the key
+     * @param digest a hash of its key and of the values that reach its record
      * @param version the transaction that wrote it, which spares hashing it again; empty if unknown
      */
     public record Id(List<String> key, String digest, String version) {}

@@ -91,6 +91,6 @@ public final class RowSearch {
     private static String state(OutboxTable<?> table) {
         PendingRows<?> rows = table.rows();
         return "CASE WHEN " + rows.waiting() + " THEN 'WAITING' WHEN " + rows.pending() + " THEN 'NOT_DUE' WHEN "
-                + rows.marked(table.columns()) + " THEN 'MARKED' ELSE 'EXCLUDED' END";
+                + table.published().condition() + " THEN 'MARKED' ELSE 'EXCLUDED' END";
     }
 }

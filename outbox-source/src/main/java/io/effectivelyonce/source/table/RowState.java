@@ -6,8 +6,8 @@ public enum RowState {
     WAITING,
     /** It will be published when its time has come. */
     NOT_DUE,
-    /** Its mark or the published status is set, by this source or by another relay. */
+    /** It has the published status, or the mark if there is no status, from this source or from another relay. */
     MARKED,
-    /** It doesn't meet the user's condition, as a cancelled row doesn't. */
+    /** It neither waits nor is published: it is cancelled, has failed, or is pending but has a mark. */
     EXCLUDED
 }

@@ -106,6 +106,13 @@ public abstract class StateTables extends OwnTable {
         return statements.toString();
     }
 
+    /** Whether a task of this connector has taken the outbox before. */
+    public boolean isOwner(Connection connection) throws SQLException {
+        String query = "SELECT connector FROM " + owners.sql() + " WHERE outbox = ? AND connector = ?";
+        return exists(connection)
+                && Sql.text(connection, query, outbox, connector).isPresent();
+    }
+
     /** Becomes the owner of an outbox that has none, and returns whether it had none. Throws {@link OptionException} if it has another. */
     public boolean own(Connection connection) throws SQLException {
         boolean first = insertOwner(connection) > 0;

@@ -4,14 +4,21 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 
-/** The advice whose SQL depends on the database. Each statement must be right while rows wait and the application writes. */
+/**
+ * The advice whose SQL depends on the database. Each statement must be right while rows wait and the application writes. None rewrites
+ * the table or holds up inserts while it works. One that needs a lock for a moment waits at most a second for it, because inserts queue
+ * behind it.
+ */
 public interface TableAdvice {
+    /** What to do about that limit. */
+    String REPEAT = "The application can go on writing. If a lock times out, repeat the SQL from that step.";
+
     /** The indexes that would make polls and cleanups fast, and whatever else only this database needs. */
     List<String> onSpeedAndOrder(Connection connection) throws SQLException;
 
     /** Statements that add a column which numbers new rows, and that give pending rows negative numbers in their present order. */
     String addSerial(String column);
 
-    /** Statements that add a column with a UUID for each pending and each new row. */
+    /** Statements that add a column with a UUID for each unpublished and each new row. */
     String addUuid(String column);
 }

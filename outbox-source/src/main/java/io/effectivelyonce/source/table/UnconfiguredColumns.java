@@ -21,7 +21,7 @@ final class UnconfiguredColumns {
 
     static List<String> warnings(OutboxTable<?> table, SourceConfig config) {
         PendingRows<?> rows = table.rows();
-        String fate = config.deletesAtOnce() ? "published and deleted" : "published";
+        String fate = config.retentionMs() >= 0 ? "published and deleted" : "published";
         return table.columns().stream()
                 .filter(column -> !rows.tests(column) && !column.equals(table.order()))
                 .filter(column -> config.router()
@@ -54,6 +54,11 @@ final class UnconfiguredColumns {
                     "may show that your relay gave a row up, but such rows are " + fate + " too" + condition);
         }
         return Optional.empty();
+    }
+
+    /** Whether its name suggests that the column tells sent rows from others. */
+    static boolean looksLikeProgress(Column column) {
+        return hasWord(column, STATUS) || (column.isBoolean() && hasWord(column, MARK));
     }
 
     private static boolean hasWord(Column column, String words) {

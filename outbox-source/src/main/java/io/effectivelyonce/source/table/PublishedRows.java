@@ -1,0 +1,118 @@
+package io.effectivelyonce.source.table;
+
+import static java.util.stream.Collectors.joining;
+
+import io.effectivelyonce.source.config.SqlFragment;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Which rows are published, in SQL: those that look as the source would leave them. That a row isn't pending proves nothing, because it
+ * may have failed. Nor does a time in the mark, which other relays also write at a failure.
+ */
+public final class PublishedRows {
+    /** Mappers and MySQL write the year 0, 1 or 1970 for a time that isn't set. */
+    private static final String AFTER_PLACEHOLDERS = " > '1971-01-01'";
+
+    private final PendingRows<?> rows;
+    private final List<? extends Column> columns;
+    private final Optional<String> status;
+
+    PublishedRows(PendingRows<?> rows, List<? extends Column> columns) {
+        this.rows = rows;
+        this.columns = columns;
+        this.status = statusIn(rows::tests).or(() -> statusIn(UnconfiguredColumns::looksLikeProgress));
+    }
+
+    /** The condition that these columns have the values that the source assigns; empty if it assigns no status to any of them. */
+    private Optional<String> statusIn(Predicate<Column> chosen) {
+        return Optional.of(columns.stream()
+                        .filter(chosen)
+                        .flatMap(column ->
+                                statusOf(column).map(value -> column.sql() + " = (" + value.text() + ")").stream())
+                        .collect(joining(" AND ")))
+                .filter(text -> !text.isEmpty());
+    }
+
+    /** A time, a null, a default or a counter is no status. Nor is a computed value that only takes the place of a null. */
+    private Optional<SqlFragment> statusOf(Column column) {
+        return rows.assignments()
+                .flatMap(all -> all.valueOf(column.name()))
+                .filter(value -> !column.isTimestamp() && !value.text().matches("(?i)null|default"))
+                .filter(value -> !value.mentions(column.name()))
+                .filter(value -> value.dependsOnlyOn(List.of()) || !isFilled(column));
+    }
+
+    /** Whether pending rows have a null in the column, which the source replaces. */
+    private boolean isFilled(Column column) {
+        return rows.conjuncts().stream().anyMatch(part -> part.isNullTestOf(column.name()))
+                && rows.assignments()
+                        .flatMap(all -> all.valueOf(column.name()))
+                        .filter(value -> !value.text().equalsIgnoreCase("null"))
+                        .isPresent();
+    }
+
+    /**
+     * The condition that a row which isn't pending is published. It has the published status. If the source sets none, it has the mark and
+     * still meets those parts of the user's condition that neither the source nor the passing of time changes.
+     */
+    private String evidence() {
+        return status.orElseGet(() -> {
+            List<String> parts = new ArrayList<>();
+            rows.mark()
+                    .map(mark ->
+                            mark.isTimestamp() ? mark.sql() + AFTER_PLACEHOLDERS : "NOT (" + mark.isUnmarked() + ")")
+                    .ifPresent(parts::add);
+            columns.stream().filter(this::isFilled).forEach(column -> parts.add(column.sql() + " IS NOT NULL"));
+            rows.conjuncts().stream().filter(this::outlastsTheMark).forEach(part -> parts.add("(" + part.text() + ")"));
+            return parts.isEmpty() ? "true" : String.join(" AND ", parts);
+        });
+    }
+
+    private boolean outlastsTheMark(SqlFragment part) {
+        boolean constant = part.dependsOnlyOn(columns.stream().map(Column::name).toList());
+        return columns.stream()
+                .filter(column -> part.mentions(column.name()))
+                .noneMatch(column -> rows.sets(column)
+                        || rows.mark().filter(column::equals).isPresent()
+                        || (column.isTimestamp() && !constant));
+    }
+
+    /** The condition for published rows. It is never null. */
+    public String condition() {
+        return "((" + rows.pending() + ") IS NOT TRUE AND (" + evidence() + ") IS TRUE)";
+    }
+
+    /** The condition for rows that are neither pending nor published, such as failed and cancelled ones. */
+    String leftAlone() {
+        return "(" + rows.pending() + ") IS NOT TRUE AND (" + evidence() + ") IS NOT TRUE";
+    }
+
+    /** The condition for those of them that have the pending status, so that only their mark keeps them from being published. */
+    String heldByMark() {
+        return rows.condition()
+                .filter(condition -> status.isPresent())
+                .map(condition -> "(" + condition.text() + ")")
+                .orElse("false");
+    }
+
+    /** Whether the table has a status or the configuration a condition, by which rows are left alone. */
+    public boolean areChosen() {
+        return status.isPresent() || rows.condition().isPresent();
+    }
+
+    /** The mark, if the database sets it too, so that it doesn't show whether a row was published, and no status does. */
+    Optional<? extends Column> unreliableMark() {
+        return rows.mark().filter(mark -> mark.isTimestamp() && mark.hasDefault() && status.isEmpty());
+    }
+
+    /** The condition for rows that were published before this time. */
+    public String before(String time) {
+        String mark = rows.mark().orElseThrow().sql();
+        return unreliableMark().isPresent()
+                ? "false"
+                : mark + " < " + time + " AND " + mark + AFTER_PLACEHOLDERS + " AND (" + evidence() + ") IS TRUE";
+    }
+}
