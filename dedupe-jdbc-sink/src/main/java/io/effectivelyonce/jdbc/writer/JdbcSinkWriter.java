@@ -6,6 +6,7 @@ import io.effectivelyonce.core.metrics.WaitCause;
 import io.effectivelyonce.jdbc.claims.ClaimsCleanerThread;
 import io.effectivelyonce.jdbc.config.BatchOptions;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
+import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.dialect.SessionSource;
 import io.effectivelyonce.jdbc.offsets.JdbcOffsetStore;
 import io.effectivelyonce.jdbc.statement.ExplanationLog;
@@ -173,15 +174,17 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
     }
 
     /**
-     * Drops the waiting records of these partitions, and waits for a COMMIT that has started. Without claims, the COMMIT is cancelled if
-     * it takes too long: its events would not be recognised as duplicates, and could be written after those of the next owner.
+     * Drops the waiting records of these partitions, and waits for a COMMIT that has started. With neither claims nor versions, the COMMIT
+     * is cancelled if it takes too long, because its events could be written after those of the next owner. Otherwise it never is: a COMMIT
+     * that waits for a standby would become visible without it, and the next owner would skip events that a failover can still lose.
      */
     @Override
     public void revoke(Set<PartitionAssignment> revoked, Duration atMost) {
         queues.forEach(BatchQueue::dropRevoked);
         Duration each = atMost.dividedBy(writers.size());
-        writers.forEach(writer ->
-                writer.fence().finishCommits(revoked, each, config.claims().isEmpty()));
+        boolean unprotected = config.claims().isEmpty()
+                && config.table().flatMap(TableConfig::guard).isEmpty();
+        writers.forEach(writer -> writer.fence().finishCommits(revoked, each, unprotected));
     }
 
     @Override
