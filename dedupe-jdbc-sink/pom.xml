@@ -16,7 +16,7 @@
 
   <properties>
     <mutation.classes>*.FailurePolicy*History,*.FailurePolicy,*.FollowerTrial,*.CommitFence</mutation.classes>
-    <mutation.tests>*.VerdictsTest,*.CommitFenceTest,*.FollowerTrialTest,*.RareLivesTest,*.SlowServerTest</mutation.tests>
+    <mutation.tests>*.VerdictsTest,*.CommitFenceTest,*.FollowerTrialTest,*.RareRunsTest,*.SlowServerTest</mutation.tests>
   </properties>
 
   <dependencies>
@@ -108,6 +108,31 @@
       <artifactId>slf4j-simple</artifactId>
       <version>${slf4j.version}</version>
       <scope>test</scope>
+    </dependency>
+    <!-- Kafka's WorkerSinkTask runs the tasks in tests. Of its dependencies it needs only the next one. -->
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>connect-runtime</artifactId>
+      <version>${connect-api.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.maven</groupId>
+      <artifactId>maven-artifact</artifactId>
+      <version>${maven-artifact.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
   </dependencies>
 

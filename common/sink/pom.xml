@@ -84,6 +84,31 @@
       <version>${slf4j.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- Kafka's WorkerSinkTask runs the tasks in tests. Of its dependencies it needs only the next one. -->
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>connect-runtime</artifactId>
+      <version>${connect-api.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.maven</groupId>
+      <artifactId>maven-artifact</artifactId>
+      <version>${maven-artifact.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 
   <build>
@@ -103,7 +128,9 @@
               <includes>
                 <include>io/effectivelyonce/sink/config/ForeignOptionsSection*</include>
                 <include>io/effectivelyonce/sink/config/Option*</include>
+                <include>io/effectivelyonce/sink/simulation/**</include>
                 <include>io/effectivelyonce/sink/testing/**</include>
+                <include>org/apache/kafka/connect/runtime/**</include>
               </includes>
             </configuration>
           </execution>

@@ -8,7 +8,7 @@ import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.effectivelyonce.sink.testing.FakeErrantRecordReporter;
+import io.effectivelyonce.sink.testing.FakeDeadLetterQueue;
 import io.effectivelyonce.sink.testing.FakeSinkTaskContext;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import io.effectivelyonce.sink.testing.TaskScenario;
@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.RetriableException;
@@ -36,8 +37,9 @@ class DeadLetterReporterTest {
         scenario.applies(P0, 1);
         scenario.worker.poll();
 
-        scenario.worker.commit();
-        assertThat(scenario.committed(P0)).as("the report is in progress").isZero();
+        assertThat(scenario.worker.preCommit().get(P0).offset())
+                .as("the report is in progress")
+                .isZero();
         assertThat(scenario.outcomes.of(Outcome.REJECTED)).isZero();
 
         scenario.reporter.only().completes();
@@ -74,8 +76,7 @@ class DeadLetterReporterTest {
         scenario.worker.assign(P0);
         scenario.worker.poll();
         scenario.applies(P0, 0, 2);
-        scenario.worker.commit();
-        assertThat(scenario.committed(P0)).isEqualTo(1);
+        assertThat(scenario.worker.preCommit().get(P0).offset()).isEqualTo(1);
         assertThat(scenario.writer.accepted()).extracting(PendingRecord::offset).containsExactly(0L, 2L);
 
         scenario.reporter.only().completes();
@@ -112,13 +113,15 @@ class DeadLetterReporterTest {
         scenario.applies(P0, 1);
         scenario.reporter.only().fails(new TimeoutException("60000 ms have passed"));
 
-        scenario.worker.commit();
+        assertThat(scenario.worker.preCommit().get(P0).offset()).isZero();
         assertThatThrownBy(() -> scenario.worker.poll())
                 .isInstanceOf(ConnectException.class)
                 .hasMessageContaining("topic orders, partition 0, offset 0")
                 .hasMessageContaining("errors.deadletterqueue.topic.name")
                 .hasCauseInstanceOf(TimeoutException.class);
-        scenario.worker.stop();
+        assertThatThrownBy(() -> scenario.worker.stop())
+                .as("Connect has kept the report too")
+                .hasRootCauseInstanceOf(TimeoutException.class);
 
         assertThat(scenario.committed(P0)).isZero();
         assertThat(scenario.outcomes.of(Outcome.REJECTED)).isZero();
@@ -140,7 +143,7 @@ class DeadLetterReporterTest {
     @Test
     void aReportThatWasNeverSentStopsTheTaskAndNothingIsCommitted() {
         TaskScenario queued = TaskScenario.withDeadLetterQueue();
-        queued.reporter.neverSends();
+        queued.reporter.failsAtOnceWith(new RecordTooLargeException("2 MB"));
         queued.cluster.append(P0, UNREADABLE, OK);
         queued.worker.assign(P0);
 
@@ -161,8 +164,7 @@ class DeadLetterReporterTest {
         queued.cluster.append(P0, UNREADABLE);
         queued.worker.assign(P0);
         pollUntil(queued, () -> queued.reporter.reports().size() == 5);
-        queued.worker.commit();
-        assertThat(queued.committed(P0)).isZero();
+        assertThat(queued.worker.preCommit().get(P0).offset()).isZero();
 
         queued.reporter.reports().get(4).completes();
         queued.worker.commit();
@@ -205,7 +207,7 @@ class DeadLetterReporterTest {
         scenario.cluster.append(P0, UNREADABLE);
         scenario.worker.assign(P0);
         scenario.worker.poll();
-        FakeErrantRecordReporter.Report report = scenario.reporter.only();
+        FakeDeadLetterQueue.Report report = scenario.reporter.only();
         report.completes();
 
         Thread.currentThread().interrupt();
@@ -250,8 +252,8 @@ class DeadLetterReporterTest {
         scenario.reporter.reports().get(0).fails(new TimeoutException("first"));
         scenario.reporter.reports().get(1).fails(new TimeoutException("second"));
 
-        scenario.worker.commit();
-        scenario.worker.commit();
+        scenario.worker.preCommit();
+        scenario.worker.preCommit();
 
         assertThatThrownBy(() -> scenario.worker.poll()).rootCause().hasMessage("first");
         assertThatThrownBy(() -> scenario.worker.poll()).rootCause().hasMessage("first");

@@ -8,24 +8,25 @@ import static io.effectivelyonce.sink.testing.TaskScenario.P2;
 import static io.effectivelyonce.sink.testing.TaskScenario.UNREADABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.effectivelyonce.sink.testing.FakeErrantRecordReporter;
+import io.effectivelyonce.sink.testing.FakeDeadLetterQueue;
 import io.effectivelyonce.sink.testing.TaskScenario;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Runs a task step by step and compares it with a simple model: the set of offsets that have an outcome. No commit may go beyond an offset
+ * Runs a task inside Connect step by step, and keeps the set of offsets that have an outcome. No commit may go beyond an offset
  * that is not in that set.
  *
- * <p>The model is strict: results for an ended assignment don't count, so the record must be delivered again.
+ * <p>The check is strict: results for an ended assignment don't count, so the record must be delivered again.
  */
 final class Interleaving {
     enum Kind {
@@ -40,7 +41,8 @@ final class Interleaving {
         LOSE,
         REBALANCE_EAGERLY,
         COMMIT,
-        COMMIT_IN_VAIN,
+        FAIL_NEXT_COMMIT,
+        PAUSE_OR_RESUME,
         CONNECT_GOES_BACK,
         SERVER_FORGETS,
         ANOTHER_TASK_WORKS,
@@ -59,21 +61,36 @@ final class Interleaving {
     private final TaskScenario scenario = TaskScenario.tolerant(TaskScenario.limitedTo(4));
     private final Map<TopicPartition, Set<Long>> withOutcome = new HashMap<>();
     private final List<PendingRecord<String>> open = new ArrayList<>();
-    private final List<FakeErrantRecordReporter.Report> openReports = new ArrayList<>();
+    private final List<FakeDeadLetterQueue.Report> openReports = new ArrayList<>();
     private final Map<TopicPartition, Long> lastCommitted = new HashMap<>();
+    private boolean failsAwaitedReports;
     private int acceptedBefore;
     private int reportedBefore;
 
     Interleaving() {
+        scenario.reporter.whenAwaited(report -> {
+            if (failsAwaitedReports) {
+                fails(report);
+            } else {
+                completes(report);
+            }
+        });
         for (TopicPartition partition : PARTITIONS) {
-            withOutcome.put(partition, new HashSet<>());
-            lastCommitted.put(partition, 0L);
+            long first = firstOffset(partition);
+            scenario.cluster.beginAt(partition, first);
+            withOutcome.put(partition, LongStream.range(0, first).boxed().collect(Collectors.toSet()));
+            lastCommitted.put(partition, first);
         }
+    }
+
+    private static long firstOffset(TopicPartition partition) {
+        return 3L * partition.partition();
     }
 
     void run(List<Step> script) {
         for (Step step : script) {
-            take(step);
+            failsAwaitedReports = step.pick() % 5 == 4;
+            survive(() -> take(step));
             collectNewRecordsAndReports();
             requireNoCommitBeyondAPendingRecord(step);
         }
@@ -81,13 +98,17 @@ final class Interleaving {
 
     /** Completes all records, and checks that each has an outcome and that the committed offsets are the end offsets. */
     void runToTheEnd() {
+        failsAwaitedReports = false;
+        survive(() -> scenario.worker.setPaused(false));
         for (int round = 0; round < ROUNDS_TO_THE_END && !complete(); round++) {
-            PARTITIONS.forEach(this::assign);
-            survive(() -> scenario.worker.poll(2));
-            collectNewRecordsAndReports();
-            List.copyOf(open).forEach(entry -> settle(entry, Outcome.APPLIED));
-            List.copyOf(openReports).forEach(this::completes);
-            scenario.worker.commit();
+            survive(() -> {
+                PARTITIONS.forEach(this::assign);
+                scenario.worker.poll(2);
+                collectNewRecordsAndReports();
+                List.copyOf(open).forEach(entry -> settle(entry, Outcome.APPLIED));
+                List.copyOf(openReports).forEach(this::completes);
+                scenario.worker.commit();
+            });
             requireNoCommitBeyondAPendingRecord(round);
         }
         for (TopicPartition partition : PARTITIONS) {
@@ -105,7 +126,7 @@ final class Interleaving {
         boolean assigned = scenario.worker.context().assignment().contains(partition);
         switch (step.kind()) {
             case APPEND -> append(partition, step.pick());
-            case POLL -> survive(() -> scenario.worker.poll(step.pick() % 5));
+            case POLL -> scenario.worker.poll(step.pick() % 5);
             case SETTLE -> {
                 if (!open.isEmpty()) {
                     settle(open.get(step.pick() % open.size()), WRITER_OUTCOMES[step.place() % WRITER_OUTCOMES.length]);
@@ -124,7 +145,7 @@ final class Interleaving {
             }
             case REPORT_FAILS -> {
                 if (!openReports.isEmpty()) {
-                    openReports.remove(step.pick() % openReports.size()).fails(new TimeoutException("no broker"));
+                    fails(openReports.get(step.pick() % openReports.size()));
                 }
             }
             case ASSIGN -> assign(partition);
@@ -140,7 +161,8 @@ final class Interleaving {
             }
             case REBALANCE_EAGERLY -> rebalanceEagerly();
             case COMMIT -> scenario.worker.commit();
-            case COMMIT_IN_VAIN -> scenario.worker.preCommit();
+            case FAIL_NEXT_COMMIT -> scenario.worker.failNextCommit();
+            case PAUSE_OR_RESUME -> scenario.worker.setPaused(step.pick() % 2 == 0);
             case CONNECT_GOES_BACK -> scenario.worker.goBackToLastCommitted();
             case SERVER_FORGETS -> {
                 if (assigned) {
@@ -185,13 +207,18 @@ final class Interleaving {
         }
     }
 
-    private void completes(FakeErrantRecordReporter.Report report) {
+    private void completes(FakeDeadLetterQueue.Report report) {
         openReports.remove(report);
         report.completes();
         withOutcome
                 .get(new TopicPartition(
                         report.record().originalTopic(), report.record().originalKafkaPartition()))
                 .add(report.record().originalKafkaOffset());
+    }
+
+    private void fails(FakeDeadLetterQueue.Report report) {
+        openReports.remove(report);
+        report.fails(new TimeoutException("no broker"));
     }
 
     private void assign(TopicPartition partition) {
@@ -214,18 +241,17 @@ final class Interleaving {
      * the task rightly trusts the earlier results.
      */
     private void serverForgets(TopicPartition partition, int pick) {
-        if (!survive(() -> scenario.worker.poll(0))) {
-            return;
-        }
+        scenario.worker.poll(0);
         scenario.worker.commit();
         requireNoCommitBeyondAPendingRecord("the commit before the server forgets");
-        long offset = pick % (Math.min(scenario.committed(partition), firstWithoutOutcome(partition)) + 1);
+        long most = Math.min(scenario.committed(partition), firstWithoutOutcome(partition));
+        long offset = firstOffset(partition) + pick % (most - firstOffset(partition) + 1);
         if (offset == scenario.committed(partition)) {
             return; // no committed offset is affected, so there is nothing to detect
         }
         withOutcome.get(partition).removeIf(one -> one >= offset && needsAnOutcome(partition, one));
         scenario.writer.forgetsFrom(partition, offset);
-        survive(() -> scenario.worker.poll(pick % 3));
+        scenario.worker.poll(pick % 3);
     }
 
     /** For a new partition the writer compares the server's offset with the committed one. */
@@ -245,16 +271,16 @@ final class Interleaving {
         scenario.cluster.commit(partition, to);
     }
 
-    /** If put throws an exception, the task ends: Connect commits once more, and the task is restarted. */
-    private boolean survive(Runnable poll) {
+    /** If the task or Connect fails, Connect tries to commit once more, and the task is restarted. */
+    private void survive(Runnable steps) {
         try {
-            poll.run();
-            return true;
+            steps.run();
         } catch (ConnectException e) {
             collectNewRecordsAndReports();
-            scenario.worker.stop();
-            restart();
-            return false;
+            survive(() -> {
+                scenario.worker.stop();
+                restart();
+            });
         }
     }
 
@@ -269,7 +295,7 @@ final class Interleaving {
         List<PendingRecord<String>> accepted = scenario.writer.accepted();
         open.addAll(accepted.subList(acceptedBefore, accepted.size()));
         acceptedBefore = accepted.size();
-        List<FakeErrantRecordReporter.Report> reports = scenario.reporter.reports();
+        List<FakeDeadLetterQueue.Report> reports = scenario.reporter.reports();
         openReports.addAll(reports.subList(reportedBefore, reports.size()));
         reportedBefore = reports.size();
     }

@@ -15,14 +15,14 @@ import net.jqwik.api.Tuple;
 class InterleavingsTest {
 
     @Property(tries = 2000, seed = "22")
-    void noCommitGoesBeyondAPendingRecordAndAllRecordsAreProcessed(@ForAll("lives") List<Step> life) {
+    void noCommitGoesBeyondAPendingRecordAndAllRecordsAreProcessed(@ForAll("runs") List<Step> steps) {
         Interleaving interleaving = new Interleaving();
-        interleaving.run(life);
+        interleaving.run(steps);
         interleaving.runToTheEnd();
     }
 
     @Provide
-    Arbitrary<List<Step>> lives() {
+    Arbitrary<List<Step>> runs() {
         Arbitrary<Kind> kinds = Arbitraries.frequency(
                 Tuple.of(10, Kind.APPEND),
                 Tuple.of(10, Kind.POLL),
@@ -35,7 +35,8 @@ class InterleavingsTest {
                 Tuple.of(1, Kind.LOSE),
                 Tuple.of(1, Kind.REBALANCE_EAGERLY),
                 Tuple.of(5, Kind.COMMIT),
-                Tuple.of(1, Kind.COMMIT_IN_VAIN),
+                Tuple.of(1, Kind.FAIL_NEXT_COMMIT),
+                Tuple.of(1, Kind.PAUSE_OR_RESUME),
                 Tuple.of(1, Kind.CONNECT_GOES_BACK),
                 Tuple.of(1, Kind.SERVER_FORGETS),
                 Tuple.of(1, Kind.ANOTHER_TASK_WORKS),

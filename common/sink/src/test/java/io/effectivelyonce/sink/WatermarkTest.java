@@ -8,10 +8,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.effectivelyonce.sink.testing.TaskScenario;
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
 
 /** Tests that offsets are committed only up to the first record without an outcome. */
@@ -142,17 +144,16 @@ class WatermarkTest {
     }
 
     /** The offset of such a record can't be tracked, and it could be lost. */
+    /** Connect itself restores the coordinates after the transforms, so the test calls the task directly. */
     @Test
     void aRecordWithoutItsOriginalCoordinatesStopsTheTask() {
-        scenario.cluster.append(P0, OK);
-        scenario.cluster.appendWithoutOriginalCoordinates(P0, "invoices", OK);
         scenario.worker.assign(P0);
+        SinkRecord moved = new SinkRecord("invoices", 0, null, null, null, OK, 1);
 
-        assertThatThrownBy(() -> scenario.worker.poll())
+        assertThatThrownBy(() -> scenario.worker.task().put(List.of(moved)))
                 .isInstanceOf(ConnectException.class)
                 .hasMessageContaining("topic invoices, partition 0, offset 1")
                 .hasMessageContaining("newRecord");
-        scenario.applies(P0, 0);
         scenario.worker.stop();
 
         assertThat(scenario.committed(P0)).isZero();

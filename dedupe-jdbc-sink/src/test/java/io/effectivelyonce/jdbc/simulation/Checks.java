@@ -4,6 +4,7 @@ import io.effectivelyonce.jdbc.simulation.MemoryTable.Deleted;
 import io.effectivelyonce.jdbc.simulation.MemoryTable.Row;
 import io.effectivelyonce.jdbc.simulation.MemoryTable.Trail;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -14,20 +15,24 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.IntPredicate;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.connect.errors.ConnectException;
 
-/** The guarantees. They are checked at each commit, dead letter and failure of a task, and what remains when the life ends. */
+/** The guarantees. They are checked at each commit, dead letter and failure of a task, and what remains when the run ends. */
 final class Checks {
-    private final Life life;
+    private final Run run;
     private final Setup setup;
     private final Map<Integer, Event> events = new TreeMap<>();
     private final Map<Integer, Long> firstDelivery = new HashMap<>();
 
-    /** Also those whose commit was lost afterwards. */
+    /** Those whose commit the sink may rely on, even if it was lost afterwards. */
     private final BitSet everApplied = new BitSet();
 
     private final Map<Integer, Integer> highestVersion = new HashMap<>();
+
+    /** What becomes true once the synchronous standby has the latest commits. */
+    private final List<Runnable> whenSafe = new ArrayList<>();
+
     private final BitSet inQueue = new BitSet();
     private final BitSet waitedInVain = new BitSet();
     private final Set<Object> lost = new HashSet<>();
@@ -38,8 +43,8 @@ final class Checks {
     private LocalDate latestCutoff = LocalDate.MIN;
     private boolean mayFail;
 
-    Checks(Life life, Scenario scenario) {
-        this.life = life;
+    Checks(Run run, Scenario scenario) {
+        this.run = run;
         this.setup = scenario.setup();
         scenario.events().stream().filter(Event::hasEffect).forEach(event -> events.put(event.n(), event));
         // if these are the first, the table seems to refuse all rows
@@ -56,11 +61,11 @@ final class Checks {
     }
 
     void delivered(Event event) {
-        firstDelivery.putIfAbsent(event.n(), life.scheduler.now());
+        firstDelivery.putIfAbsent(event.n(), run.scheduler.now());
     }
 
     void lacksParent(int n) {
-        if (life.scheduler.now() - firstDelivery.getOrDefault(n, 0L) >= Setup.PARENT_WAIT.toNanos() * 3 / 4) {
+        if (run.scheduler.now() - firstDelivery.getOrDefault(n, 0L) >= Setup.PARENT_WAIT.toNanos() * 3 / 4) {
             waitedInVain.set(n);
         }
     }
@@ -73,7 +78,7 @@ final class Checks {
         return event.isInvalid()
                 || waitedInVain.get(event.n())
                 || isOfAnotherSink(event)
-                || Life.TODAY.minusDays(event.age()).isBefore(latestCutoff);
+                || Run.TODAY.minusDays(event.age()).isBefore(latestCutoff);
     }
 
     void rejected(Event event, Throwable error) {
@@ -91,14 +96,14 @@ final class Checks {
 
     void lost(List<Object> keys) {
         lost.addAll(keys);
+        whenSafe.clear();
     }
 
     /**
      * Without claims or versions, a task writes records again that the offsets table has passed. If a failover loses some of that, only this
      * task can notice it, and only while it keeps the partition. The runbook says so.
      */
-    void begunAnew(Partition partition) {
-        int number = partition.name.partition();
+    void begunAnew(int number) {
         if (setup.mode() == Setup.Mode.OVERWRITES
                 && lost.contains(new TopicPartition(Event.TOPIC + " (read again)", number))) {
             toReplay.set(number);
@@ -110,11 +115,27 @@ final class Checks {
         mayFail = true;
     }
 
-    void taskFailed(ConnectException error) {
+    void taskFailed(Throwable error) {
         require(
                 mayFail || (!setup.tolerant() && events.values().stream().anyMatch(this::mayBeRejected)),
                 "a task fails without a reason",
                 error.getMessage());
+    }
+
+    /** Without claims, the next owner of a partition can't tell such a commit from its own, so that an old value could win. */
+    void sendingCommit(Map<Object, Object> writes, IntPredicate hasPartition) {
+        if (setup.mode().claims()) {
+            return;
+        }
+        writes.forEach((key, value) -> {
+            if (key instanceof Row && value instanceof Integer n) {
+                Event event = events.get(n);
+                require(
+                        hasPartition.test(event.partition()),
+                        "a task commits for a partition that it has closed",
+                        event);
+            }
+        });
     }
 
     void committing(Map<Object, Object> writes) {
@@ -124,21 +145,31 @@ final class Checks {
         writes.forEach((key, value) -> {
             if (key instanceof Trail row) {
                 List<Integer> trail = MemoryTable.trail(value);
-                for (int at = MemoryTable.trail(life.database.get(key)).size(); at < trail.size(); at++) {
+                for (int at = MemoryTable.trail(run.database.get(key)).size(); at < trail.size(); at++) {
                     checkWrite(events.get(trail.get(at)), trail.subList(0, at));
                     applied.add(trail.get(at));
-                    highestVersion.merge(row.id(), trail.get(at), Math::max);
+                    written(row.id(), trail.get(at));
                 }
             } else if (key instanceof Deleted row) {
-                highestVersion.merge(row.id(), (Integer) value, Math::max);
+                written(row.id(), (Integer) value);
             } else if (key instanceof MemorySession.Claim claim && value != null) {
                 claimed.add(claim.n());
             } else if (value instanceof LocalDate cutoff && cutoff.isAfter(latestCutoff)) {
                 latestCutoff = cutoff;
             }
         });
-        applied.forEach(everApplied::set);
+        whenSafe.add(() -> applied.forEach(everApplied::set));
         require(!setup.mode().claims() || claimed.equals(applied), "claims and effects differ", claimed, applied);
+    }
+
+    private void written(int key, int version) {
+        whenSafe.add(() -> highestVersion.merge(key, version, Math::max));
+    }
+
+    /** The sink may rely on all commits so far. */
+    void safe() {
+        whenSafe.forEach(Runnable::run);
+        whenSafe.clear();
     }
 
     /** @param before the events that its row has had */
@@ -159,19 +190,13 @@ final class Checks {
     }
 
     private int number(Object key) {
-        return life.database.get(key) instanceof Integer n ? n : 0;
+        return run.database.get(key) instanceof Integer n ? n : 0;
     }
 
-    void offsetCommitted(Partition partition) {
-        for (int offset = partition.begin; offset < partition.committed; offset++) {
-            Event event = partition.events.get(offset);
-            boolean stale =
-                    setup.mode() == Setup.Mode.VERSIONS && highestVersion.getOrDefault(event.key(), 0) >= event.n();
-            require(
-                    !event.hasEffect() || everApplied.get(event.n()) || inQueue.get(event.n()) || stale,
-                    "an offset passes a record without an outcome",
-                    event);
-        }
+    /** A copy of the event in the dead letter queue counts too. */
+    boolean hasOutcome(Event event) {
+        boolean stale = setup.mode() == Setup.Mode.VERSIONS && highestVersion.getOrDefault(event.key(), 0) >= event.n();
+        return !event.hasEffect() || everApplied.get(event.n()) || inQueue.get(event.n()) || stale;
     }
 
     /** What the sink has yet to do; empty if nothing. */
@@ -181,16 +206,12 @@ final class Checks {
                 return Optional.of("an event is lost or never written: " + event);
             }
         }
-        return life.partitions.stream()
-                .filter(partition -> partition.committed < partition.end)
-                .findFirst()
-                .map(partition ->
-                        "an offset is never committed: " + partition.name + " stays at " + partition.committed);
+        return Optional.empty();
     }
 
     private boolean isInDatabase(Event event) {
         if (setup.mode().claims()) {
-            return MemoryTable.trail(life.database.get(new Trail(event.key()))).contains(event.n());
+            return MemoryTable.trail(run.database.get(new Trail(event.key()))).contains(event.n());
         }
         if (toReplay.get(event.partition())) {
             return everApplied.get(event.n());

@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.simulation;
 
+import io.effectivelyonce.sink.simulation.SimulatedScheduler;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;

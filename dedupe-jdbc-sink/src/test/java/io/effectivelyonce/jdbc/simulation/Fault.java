@@ -1,34 +1,35 @@
 package io.effectivelyonce.jdbc.simulation;
 
 /**
- * Something that happens to a life. {@link Life#inject} does it.
+ * Something that happens to a run. {@link Run#inject} does it.
  *
  * @param after how many steps follow the previous fault first; a step is a request, an answer or a call by Connect
  * @param choice from 0; decides whom it hits, and for how long
  */
 record Fault(int after, Kind kind, int choice) {
     enum Kind {
-        /** A worker dies, and another takes its place. */
+        // These are the constants of ConnectFault, which describes them.
         CRASH,
-        /** A task is stopped and started. */
         RESTART,
-        /** A partition goes to another task, or is revoked and assigned again. */
         REBALANCE,
-        /** A worker stands still, is replaced, and then goes on writing. */
+        LOST_PARTITIONS,
         FROZEN_WORKER,
-        /** A task's thread stands still and is replaced, while its writers go on. */
         STUCK_TASK,
-        /** Connect goes back to the committed offsets without telling the task. */
+        PAUSE,
         SEEK_BACK,
+        LOST_OFFSET_COMMIT,
+        SLOW_OFFSET_COMMITS,
+        SLOW_DEAD_LETTERS,
+        REFUSED_DEAD_LETTERS,
+
         /** An operator sets the offset of a partition back. */
         REPLAY,
-        LOST_OFFSET_COMMIT,
-        /** The dead letter queue fails reports, or Connect drops them and reports success. */
-        REFUSED_DEAD_LETTERS,
         LOST_CONNECTION,
         /** The connection breaks after the next COMMIT has been sent. */
         LOST_COMMIT_ANSWER,
         SLOW_COMMIT,
+        /** The synchronous standby falls behind, so that each COMMIT waits. One that is cancelled succeeds without the standby. */
+        SLOW_STANDBY,
         OUTAGE,
         /** The last commits are lost. Behind a pooler, idle connections stay open. */
         FAILOVER,

@@ -1,5 +1,7 @@
 package io.effectivelyonce.jdbc.simulation;
 
+import io.effectivelyonce.sink.simulation.History;
+import io.effectivelyonce.sink.simulation.SimulatedScheduler;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -10,14 +12,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /**
  * A database of keys and values that behaves like PostgreSQL at READ COMMITTED: with row locks, deadlocks, time limits, and a log whose end a
  * failover loses. {@link SessionContract} holds it and the real servers to the same behaviour.
  */
 final class MemoryDatabase {
-    static final long SECOND = 1_000_000_000;
+    static final long SECOND = SimulatedScheduler.SECOND;
     static final ServerError LOST = new ServerError("08006", "");
     static final ServerError DUPLICATE = new ServerError("23505", "nkey");
     static final ServerError TIMEOUT = new ServerError("57014", "");
@@ -26,10 +27,22 @@ final class MemoryDatabase {
     private static final ServerError LOCK_TIMEOUT = new ServerError("55P03", "");
     private static final long IDLE_IN_TRANSACTION = 3 * SECOND;
 
+    /** Sees the writes of each transaction that is committed. */
+    interface Observer {
+        /** A client is about to send COMMIT. */
+        default void sending(SimulatedScheduler.Jvm client, Map<Object, Object> writes) {}
+
+        /** The writes are about to become visible. */
+        default void committing(Map<Object, Object> writes) {}
+
+        /** All commits so far are as safe as the server promises: if there is a synchronous standby, it has them. */
+        default void safe() {}
+    }
+
     private final SimulatedScheduler scheduler;
     private final History history;
     private final SimulatedScheduler.Jvm server = new SimulatedScheduler.Jvm();
-    private final Consumer<Map<Object, Object>> onCommit;
+    private final Observer observer;
     private final Map<Object, Object> rows = new HashMap<>();
     private final List<Client> clients = new ArrayList<>();
 
@@ -43,11 +56,15 @@ final class MemoryDatabase {
 
     long lockWait = SECOND;
 
-    /** @param onCommit gets the writes of each transaction just before they become visible */
-    MemoryDatabase(SimulatedScheduler scheduler, History history, Consumer<Map<Object, Object>> onCommit) {
+    /** Whether a COMMIT waits for a synchronous standby. */
+    boolean hasStandby;
+
+    long standbyBehindUntil;
+
+    MemoryDatabase(SimulatedScheduler scheduler, History history, Observer observer) {
         this.scheduler = scheduler;
         this.history = history;
-        this.onCommit = onCommit;
+        this.observer = observer;
     }
 
     /** The committed value; null if there is none. */
@@ -71,13 +88,17 @@ final class MemoryDatabase {
         return scheduler.now() < downUntil;
     }
 
+    private boolean isStandbyBehind() {
+        return hasStandby && scheduler.now() < standbyBehindUntil;
+    }
+
     void goDown(long nanos) {
         downUntil = scheduler.now() + nanos;
         List.copyOf(clients).forEach(Client::terminate);
     }
 
     /**
-     * Returns the keys that the lost commits had written.
+     * Returns the keys that the lost commits had written. With a synchronous standby, exactly those are lost that it lacks.
      *
      * @param pooled whether connections without a transaction stay open
      */
@@ -85,8 +106,9 @@ final class MemoryDatabase {
         List.copyOf(clients).stream()
                 .filter(client -> !pooled || client.inTransaction)
                 .forEach(Client::terminate);
+        standbyBehindUntil = 0;
         List<Object> lost = new ArrayList<>();
-        for (int i = 0; i < lostCommits && !undo.isEmpty(); i++) {
+        for (int i = 0; (hasStandby || i < lostCommits) && !undo.isEmpty(); i++) {
             history.note("database", "loses a commit", undo.peek().keySet());
             lost.addAll(undo.peek().keySet());
             undo.pop().forEach(this::store);
@@ -97,6 +119,7 @@ final class MemoryDatabase {
     /** The standby has caught up. */
     void replicate() {
         undo.clear();
+        observer.safe();
     }
 
     /** Closes the connections of a process that has died. */
@@ -271,12 +294,15 @@ final class MemoryDatabase {
         }
 
         void commit() throws SQLException {
+            observer.sending(jvm, writes);
             send("commits", "", () -> {
                 if (aborted) {
                     throw new AssertionError(name + " commits a transaction that has failed");
                 }
                 if (takeFault(Fault.Kind.SLOW_COMMIT)) {
-                    commitSlowly();
+                    commitSlowly(scheduler.random().nextLong(4 * SECOND));
+                } else if (isStandbyBehind() && isLogged()) {
+                    commitSlowly(0);
                 } else {
                     apply();
                 }
@@ -284,23 +310,29 @@ final class MemoryDatabase {
                     note("loses the answer to a COMMIT");
                     close();
                 }
-                scheduler.await(() -> closed || !committing, 10 * SECOND);
+                scheduler.await(() -> closed || !committing, 60 * SECOND);
                 return null;
             });
         }
 
         /** The server finishes it even if the client has gone, and at once if it is cancelled. */
-        private void commitSlowly() {
+        private void commitSlowly(long nanos) {
             committing = true;
             scheduler.start(server, () -> {
+                scheduler.await(() -> cancelled || !committing, nanos);
                 scheduler.await(
-                        () -> cancelled || !committing, scheduler.random().nextLong(4 * SECOND));
+                        () -> cancelled || !committing || !isStandbyBehind(), standbyBehindUntil - scheduler.now());
                 if (committing) {
                     committing = false;
-                    note("commits late");
+                    note(isStandbyBehind() ? "commits without the standby" : "commits late");
                     apply();
                 }
             });
+        }
+
+        /** Only a transaction that is in the log waits for the standby. Locking a row is logged too. */
+        private boolean isLogged() {
+            return !writes.isEmpty() || locks.containsValue(true);
         }
 
         private void apply() {
@@ -310,8 +342,13 @@ final class MemoryDatabase {
                 }
                 Map<Object, Object> replaced = new LinkedHashMap<>();
                 undo.push(replaced);
-                onCommit.accept(writes);
+                observer.committing(writes);
                 writes.forEach((key, value) -> replaced.put(key, store(key, value)));
+            }
+            if (!hasStandby) {
+                observer.safe();
+            } else if (isLogged() && !isStandbyBehind()) {
+                replicate();
             }
             endTransaction();
         }

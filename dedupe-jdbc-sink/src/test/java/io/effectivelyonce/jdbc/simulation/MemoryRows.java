@@ -36,7 +36,7 @@ import java.util.function.UnaryOperator;
 
 /** What the real {@link TableWriter} needs of the {@link MemoryTable}. */
 final class MemoryRows implements RowStore {
-    /** So that the small batches of a life are written optimistically. */
+    /** So that the small batches of a run are written optimistically. */
     private static final int BACKLOG = 2;
 
     private final Client client;

@@ -6,6 +6,7 @@ import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.dialect.SessionSource;
 import io.effectivelyonce.jdbc.dialect.WriteSession;
+import io.effectivelyonce.sink.simulation.SimulatedScheduler;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -15,7 +16,7 @@ final class MemorySessionSource implements SessionSource {
     /** A writer that fails to connect this often within a second hasn't paused. */
     private static final int TOO_OFTEN = 25;
 
-    private final Life life;
+    private final Run run;
     private final String name;
     private final SimulatedScheduler.Jvm jvm;
     private final JdbcSinkConfig config;
@@ -23,8 +24,8 @@ final class MemorySessionSource implements SessionSource {
     private MemoryDatabase.Client client;
     private boolean stopped;
 
-    MemorySessionSource(Life life, String name, SimulatedScheduler.Jvm jvm, JdbcSinkConfig config) {
-        this.life = life;
+    MemorySessionSource(Run run, String name, SimulatedScheduler.Jvm jvm, JdbcSinkConfig config) {
+        this.run = run;
         this.name = name;
         this.jvm = jvm;
         this.config = config;
@@ -32,17 +33,17 @@ final class MemorySessionSource implements SessionSource {
 
     @Override
     public WriteSession open(boolean connectedBefore) throws DatabaseException {
-        client = life.database.connect(name, jvm);
+        client = run.database.connect(name, jvm);
         try {
             if (stopped) {
                 client.close();
             }
             client.send("connects", "", () -> null);
             client.rollback();
-            return new MemorySession(client, life.table, life.scheduler, config);
+            return new MemorySession(client, run.table, run.scheduler, config);
         } catch (SQLException e) {
-            failures.add(life.scheduler.now());
-            if (failures.size() > TOO_OFTEN && life.scheduler.now() - failures.remove() < MemoryDatabase.SECOND) {
+            failures.add(run.scheduler.now());
+            if (failures.size() > TOO_OFTEN && run.scheduler.now() - failures.remove() < MemoryDatabase.SECOND) {
                 throw new AssertionError(name + " tries to connect again and again without a pause");
             }
             throw SqlStateClassifier.beforeAnyRecord(DatabaseKind.POSTGRES, "connecting to the database", e);
@@ -63,10 +64,10 @@ final class MemorySessionSource implements SessionSource {
     private void inBackground(boolean cancels) {
         MemoryDatabase.Client running = client;
         if (running != null) {
-            life.scheduler.start(jvm, () -> {
+            run.scheduler.start(jvm, () -> {
                 if (cancels) {
                     running.cancel();
-                    life.scheduler.sleep(life.scheduler.random().nextLong(MemoryDatabase.SECOND / 100));
+                    run.scheduler.sleep(run.scheduler.random().nextLong(MemoryDatabase.SECOND / 100));
                 }
                 running.close();
             });

@@ -3,6 +3,8 @@ package io.effectivelyonce.jdbc.simulation;
 import io.effectivelyonce.core.Scheduler;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.dialect.WriteSession;
+import io.effectivelyonce.sink.simulation.History;
+import io.effectivelyonce.sink.simulation.SimulatedScheduler;
 import java.lang.reflect.Method;
 import java.util.HashMap;
 import java.util.Map;
@@ -15,7 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class MemorySessionTest extends SessionContract {
     private final SimulatedScheduler scheduler = new SimulatedScheduler(1);
     private final History history = new History(scheduler, true, new HashMap<>());
-    private final MemoryDatabase database = new MemoryDatabase(scheduler, history, writes -> {});
+    private final MemoryDatabase database = new MemoryDatabase(scheduler, history, new MemoryDatabase.Observer() {});
     private final MemoryTable table = new MemoryTable(scheduler, database, n -> {});
 
     @RegisterExtension
@@ -43,7 +45,7 @@ class MemorySessionTest extends SessionContract {
 
     @Override
     protected WriteSession open(JdbcSinkConfig config) {
-        database.rows().put(MemorySession.CUTOFF, Life.FIRST_CUTOFF);
+        database.rows().put(MemorySession.CUTOFF, Run.FIRST_CUTOFF);
         return new MemorySession(database.connect("session", new SimulatedScheduler.Jvm()), table, scheduler, config);
     }
 

@@ -4,6 +4,7 @@ import io.effectivelyonce.jdbc.encoding.ColumnType;
 import io.effectivelyonce.jdbc.simulation.MemoryDatabase.Client;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.selector.SelectedValue;
+import io.effectivelyonce.sink.simulation.SimulatedScheduler;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;

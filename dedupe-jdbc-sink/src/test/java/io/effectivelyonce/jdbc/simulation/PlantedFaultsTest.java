@@ -2,6 +2,8 @@ package io.effectivelyonce.jdbc.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.sink.simulation.SimulatedScheduler;
+import io.effectivelyonce.sink.simulation.WithoutLog;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -16,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The checks can fail: each case compiles one class of the sink with a mistake, which the lives of the build must find. */
+/** The checks can fail: each case compiles one class of the sink with a mistake, which the runs of the build must find. */
 @ExtendWith(WithoutLog.class)
 class PlantedFaultsTest {
     @TempDir
@@ -37,7 +39,7 @@ class PlantedFaultsTest {
             overtaking a waiting record     # WaitingRecords     # blocked.add(record.assignment());                # ;
             a dead letter that is trusted   # DeadLetterReporter # tolerance.hasQueue() && future.isDone()          # false
             """)
-    void theLivesFind(String fault, String type, String right, String wrong) throws Exception {
+    void theRunsFind(String fault, String type, String right, String wrong) throws Exception {
         String source = Files.readString(sourceOf(type));
         assertThat(source)
                 .as("the place of the fault; if it has changed, plant the fault anew")
@@ -47,13 +49,13 @@ class PlantedFaultsTest {
                         .run(null, System.out, System.out, "-proc:none", "-d", changed.toString(), file.toString()))
                 .isZero();
 
-        Supplier<?> lives = (Supplier<?>) new ChangedSink()
-                .loadClass(Lives.class.getName())
+        Supplier<?> runs = (Supplier<?>) new ChangedSink()
+                .loadClass(Runs.class.getName())
                 .getConstructor()
                 .newInstance();
 
-        // with a cause, it would be an exception that has ended the life, and not a check
-        assertThat((AssertionError) lives.get()).as(fault).isNotNull().hasNoCause();
+        // with a cause, it would be an exception that has ended the run, and not a check
+        assertThat((AssertionError) runs.get()).as(fault).isNotNull().hasNoCause();
     }
 
     private static Path sourceOf(String type) throws IOException {
@@ -66,13 +68,13 @@ class PlantedFaultsTest {
         }
     }
 
-    /** Gives the first guarantee that a life breaks; null if none. */
-    public static final class Lives implements Supplier<AssertionError> {
+    /** Gives the first guarantee that a run breaks; null if none. */
+    public static final class Runs implements Supplier<AssertionError> {
         @Override
         public AssertionError get() {
             Simulation simulation = new Simulation(SimulatedScheduler.POOL);
             long first = SimulationTest.USUAL_SEED * SimulationTest.SEEDS_APART;
-            return LongStream.range(first, first + SimulationTest.LIVES)
+            return LongStream.range(first, first + SimulationTest.RUNS)
                     .mapToObj(seed -> simulation.run(Scenario.random(seed)))
                     .filter(Optional::isPresent)
                     .map(Optional::get)

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * All that determines a life. Its text can be read back.
+ * All that determines a run. Its text can be read back.
  *
  * @param schedule the seed for the order of threads and for the length of each step
  */
@@ -64,7 +64,7 @@ record Scenario(long schedule, Setup setup, List<Event> events, List<Fault> faul
         };
     }
 
-    /** Each life has few kinds of faults, so that rare combinations of them come often. */
+    /** Each run has few kinds of faults, so that rare combinations of them come often. */
     private static List<Fault> faults(SplittableRandom random, Setup setup, int events) {
         List<Fault.Kind> kinds = someOf(random, 6, Fault.Kind.values());
         kinds.add(setup.retention() ? Fault.Kind.CLEANUP : Fault.Kind.CRASH);
@@ -74,9 +74,10 @@ record Scenario(long schedule, Setup setup, List<Event> events, List<Fault> faul
         }
         if (setup.mode() == Setup.Mode.OVERWRITES) {
             // only claims and versions protect against a task that was replaced
-            kinds.removeAll(List.of(Fault.Kind.FROZEN_WORKER, Fault.Kind.STUCK_TASK));
+            kinds.removeAll(List.of(Fault.Kind.FROZEN_WORKER, Fault.Kind.STUCK_TASK, Fault.Kind.LOST_PARTITIONS));
         }
-        List<Fault> faults = new ArrayList<>();
+        kinds.remove(Fault.Kind.SLOW_STANDBY);
+        List<Fault> faults = new ArrayList<>(opening(random, setup, events));
         for (int left = random.nextInt(7); left > 0; left--) {
             Fault.Kind kind = kinds.get(random.nextInt(kinds.size()));
             faults.add(new Fault(random.nextInt(random.nextBoolean() ? 8 : 8 + 3 * events), kind, random.nextInt(12)));
@@ -88,13 +89,33 @@ record Scenario(long schedule, Setup setup, List<Event> events, List<Fault> faul
         return faults;
     }
 
+    /** Some runs begin with a long fault and another one during it, because chance alone would seldom put these together. */
+    private static List<Fault> opening(SplittableRandom random, Setup setup, int events) {
+        if (setup.standby()) {
+            return during(random, Fault.Kind.SLOW_STANDBY, Fault.Kind.REBALANCE, 12);
+        }
+        if (random.nextInt(3) > 0) {
+            return List.of();
+        }
+        if (setup.retention() || setup.begin() > 0) {
+            return during(random, Fault.Kind.REFUSED_DEAD_LETTERS, Fault.Kind.FAILOVER, 8 + 3 * events);
+        }
+        return during(random, Fault.Kind.LOCKED_ROW, Fault.Kind.REBALANCE, 12);
+    }
+
+    private static List<Fault> during(SplittableRandom random, Fault.Kind lasting, Fault.Kind second, int steps) {
+        return List.of(
+                new Fault(random.nextInt(8), lasting, random.nextInt(10, 12)),
+                new Fault(random.nextInt(2, steps), second, random.nextInt(12)));
+    }
+
     private static <T> List<T> someOf(SplittableRandom random, int oneIn, T[] all) {
         List<T> some = new ArrayList<>(List.of(all));
         some.removeIf(each -> random.nextInt(oneIn) > 0);
         return some;
     }
 
-    /** The same life with another schedule, and with its faults a little earlier or later. Variant 0 is this one. */
+    /** The same run with another schedule, and with its faults a little earlier or later. Variant 0 is this one. */
     Scenario variant(int number) {
         SplittableRandom random = new SplittableRandom(schedule + number);
         List<Fault> moved = new ArrayList<>();

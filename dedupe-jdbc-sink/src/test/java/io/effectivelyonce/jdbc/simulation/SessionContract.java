@@ -77,7 +77,8 @@ public abstract class SessionContract {
     }
 
     private WriteSession session(Mode mode, boolean retention) throws DatabaseException {
-        Map<String, String> props = new Setup(mode, 1, 1, 100, 0, true, retention, true, false, 0).properties();
+        Map<String, String> props =
+                new Setup(mode, 1, 1, 100, 0, true, retention, true, false, 0, 0, false, false).properties();
         props.remove("session.replication.role");
         props.putAll(connection());
         config = JdbcSinkConfig.of(props);

@@ -8,12 +8,15 @@ import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * How the sink of a life is configured and run.
+ * How the sink of a run is configured and run.
  *
- * @param offsets whether offsets are stored in the database; if not, no failover loses commits
+ * @param offsets whether offsets are stored in the database; if not, a failover loses no commit that the sink may rely on
  * @param tolerant whether there is a dead letter queue; if not, an invalid record stops the task until the table takes it
  * @param slow whether the database is always too slow for a full batch
- * @param begin the offset of partition 0 below which another sink has applied the events
+ * @param begin how many events of partition 0 another sink has applied
+ * @param first the offset at which each partition begins
+ * @param renames whether a transform renames the topic
+ * @param standby whether each COMMIT waits for a synchronous standby
  */
 record Setup(
         Mode mode,
@@ -25,11 +28,14 @@ record Setup(
         boolean retention,
         boolean tolerant,
         boolean slow,
-        int begin) {
+        int begin,
+        int first,
+        boolean renames,
+        boolean standby) {
     static final Duration PARENT_WAIT = Duration.ofSeconds(1);
     static final int RETENTION_DAYS = 5;
 
-    /** Parsing takes longer than a life. */
+    /** Parsing takes longer than a run. */
     private static final Map<Map<String, String>, JdbcSinkConfig> CONFIGS = new ConcurrentHashMap<>();
 
     enum Mode {
@@ -48,12 +54,13 @@ record Setup(
     }
 
     static Setup plain(Mode mode) {
-        return new Setup(mode, 1, 1, 5_000, 0, true, false, true, false, 0);
+        return new Setup(mode, 1, 1, 5_000, 0, true, false, true, false, 0, 0, false, false);
     }
 
     static Setup random(SplittableRandom random) {
         Mode mode = Mode.values()[Math.max(0, random.nextInt(-1, Mode.values().length))];
-        boolean offsets = random.nextInt(6) > 0;
+        boolean standby = random.nextInt(mode == Mode.OVERWRITES ? 2 : 10) == 0;
+        boolean offsets = random.nextInt(standby ? 2 : 8) > 0;
         boolean tolerant = random.nextInt(6) > 0;
         return new Setup(
                 mode,
@@ -65,17 +72,27 @@ record Setup(
                 mode.claims() && tolerant && random.nextInt(3) == 0,
                 tolerant,
                 random.nextInt(25) == 0,
-                mode.claims() && tolerant && offsets && random.nextInt(6) == 0 ? 2 : 0);
+                mode.claims() && tolerant && offsets && random.nextInt(6) == 0 ? 2 : 0,
+                random.nextInt(3) == 0 ? 100 : 0,
+                random.nextInt(4) == 0,
+                standby);
     }
 
     JdbcSinkConfig config() {
         return CONFIGS.computeIfAbsent(properties(), JdbcSinkConfig::of);
     }
 
+    /** The options that Connect reads. */
+    Map<String, String> ofConnect() {
+        Map<String, String> props = new HashMap<>(Map.of("name", "simulated", "topics", Event.TOPIC));
+        if (tolerant) {
+            props.putAll(Map.of("errors.tolerance", "all", "errors.deadletterqueue.topic.name", "dead"));
+        }
+        return props;
+    }
+
     Map<String, String> properties() {
-        Map<String, String> props = new HashMap<>();
-        props.put("name", "simulated");
-        props.put("topics", Event.TOPIC);
+        Map<String, String> props = ofConnect();
         props.put("connection.url", "jdbc:postgresql:simulated");
         props.put("writers", Integer.toString(writers));
         props.put("batch.size", Integer.toString(batch));
@@ -87,10 +104,6 @@ record Setup(
             props.put("dedupe.mode", "none");
         } else if (tolerant) {
             props.put("behavior.on.too.old", "reject");
-        }
-        if (tolerant) {
-            props.put("errors.tolerance", "all");
-            props.put("errors.deadletterqueue.topic.name", "dead");
         }
         if (retention) {
             props.put("event.time.from", "header.time");

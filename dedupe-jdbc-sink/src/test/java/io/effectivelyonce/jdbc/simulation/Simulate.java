@@ -13,13 +13,13 @@ import java.util.concurrent.Executors;
 /** The program of {@code bin/simulate}. */
 public final class Simulate {
     private static final String USAGE = """
-            Usage: bin/simulate [--lives N] [--seed FIRST]   runs N lives (10000), and shrinks the first that breaks a guarantee
-                   bin/simulate --show SEED|FILE             prints the history of one life""";
+            Usage: bin/simulate [--runs N] [--seed FIRST]   makes N runs (10000), and shrinks the first that breaks a guarantee
+                   bin/simulate --show SEED|FILE             prints the history of one run""";
 
     private Simulate() {}
 
     public static void main(String[] args) throws Exception {
-        // the tests' settings turn it on, and many lives would log a loss
+        // the tests' settings turn it on, and many runs would log a loss
         System.setProperty("org.slf4j.simpleLogger.log.io.effectivelyonce.jdbc.offsets.LostCommitDetector", "off");
         Map<String, String> options = new HashMap<>();
         for (int i = 0; i + 1 < args.length; i += 2) {
@@ -27,7 +27,7 @@ public final class Simulate {
         }
         String show = options.remove("--show");
         if (args.length % 2 != 0
-                || !Set.of("--lives", "--seed").containsAll(options.keySet())
+                || !Set.of("--runs", "--lives", "--seed").containsAll(options.keySet())
                 || !options.values().stream().allMatch(value -> value.matches("\\d{1,18}"))
                 || (show != null && !show.matches("\\d{1,18}") && !Files.isRegularFile(Path.of(show)))) {
             System.err.println(USAGE);
@@ -41,10 +41,10 @@ public final class Simulate {
             return;
         }
         long first = Long.parseLong(options.getOrDefault("--seed", Long.toString(System.currentTimeMillis())));
-        long lives = Long.parseLong(options.getOrDefault("--lives", "10000"));
+        long runs = Long.parseLong(options.getOrDefault("--runs", options.getOrDefault("--lives", "10000")));
         ExecutorService threads = threads();
         System.exit(
-                threads.submit(() -> run(new Simulation(threads), first, lives)).get() ? 0 : 1);
+                threads.submit(() -> run(new Simulation(threads), first, runs)).get() ? 0 : 1);
     }
 
     /** Virtual threads take turns several times as fast. Before Java 24 they would keep their carrier inside a monitor. */
@@ -56,11 +56,11 @@ public final class Simulate {
                 : Executors.newCachedThreadPool();
     }
 
-    private static boolean run(Simulation simulation, long first, long lives) {
-        System.out.printf("Running %,d lives from seed %d.%n", lives, first);
+    private static boolean run(Simulation simulation, long first, long runs) {
+        System.out.printf("Making %,d runs from seed %d.%n", runs, first);
         long begin = System.nanoTime();
         long lastShown = begin;
-        for (long done = 0; done < lives; done++) {
+        for (long done = 0; done < runs; done++) {
             Scenario scenario = Scenario.random(first + done);
             Optional<AssertionError> broken = simulation.run(scenario);
             if (broken.isPresent()) {
@@ -74,11 +74,11 @@ public final class Simulate {
             if (now - lastShown > Duration.ofSeconds(10).toNanos()) {
                 lastShown = now;
                 double seconds = (now - begin) / 1e9;
-                System.out.printf("%,d lives, %.0f s left%n", done + 1, seconds / (done + 1) * (lives - done - 1));
+                System.out.printf("%,d runs, %.0f s left%n", done + 1, seconds / (done + 1) * (runs - done - 1));
             }
         }
         System.out.printf(
-                "All guarantees have held in %,d lives, in %.0f s.%n", lives, (System.nanoTime() - begin) / 1e9);
+                "All guarantees have held in %,d runs, in %.0f s.%n", runs, (System.nanoTime() - begin) / 1e9);
         return true;
     }
 }

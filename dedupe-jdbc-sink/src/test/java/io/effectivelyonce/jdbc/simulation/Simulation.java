@@ -1,5 +1,7 @@
 package io.effectivelyonce.jdbc.simulation;
 
+import io.effectivelyonce.sink.simulation.History;
+import io.effectivelyonce.sink.simulation.SimulatedScheduler;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -10,9 +12,9 @@ import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Runs lives, and shrinks one that breaks a guarantee. Not thread-safe. */
+/** Runs runs, and shrinks one that breaks a guarantee. Not thread-safe. */
 final class Simulation {
-    /** A smaller life has other steps, so that its faults have to be tried at several places. */
+    /** A smaller run has other steps, so that its faults have to be tried at several places. */
     private static final int VARIANTS = 60;
 
     private final Executor threads;
@@ -22,15 +24,15 @@ final class Simulation {
         this.threads = threads;
     }
 
-    /** How often each thing has happened in the lives so far. */
+    /** How often each thing has happened in the runs so far. */
     Map<String, Long> seen() {
         return new TreeMap<>(seen);
     }
 
-    /** The guarantee that the life breaks; empty if none. */
+    /** The guarantee that the run breaks; empty if none. */
     Optional<AssertionError> run(Scenario scenario) {
         SimulatedScheduler scheduler = new SimulatedScheduler(scenario.schedule(), threads);
-        return new Life(scenario, scheduler, new History(scheduler, false, seen)).run();
+        return new Run(scenario, scheduler, new History(scheduler, false, seen)).run();
     }
 
     /** A scenario that breaks the same guarantee, and of which no single part can be left out. */
@@ -101,10 +103,10 @@ final class Simulation {
 
     /** The scenario, what happens in it, and how it ends. Of a long history only the beginning is shown. */
     static String report(Scenario scenario) {
-        Life life = Life.of(scenario);
-        Optional<AssertionError> broken = life.run();
+        Run run = Run.of(scenario);
+        Optional<AssertionError> broken = run.run();
         return scenario + "\n\n"
-                + life.history.lines().stream().limit(200).collect(Collectors.joining("\n")) + "\n\n"
+                + run.history.lines().stream().limit(200).collect(Collectors.joining("\n")) + "\n\n"
                 + broken.map(error -> "Broken: " + error.getMessage()
                                 + (error.getCause() == null
                                         ? ""

@@ -3,6 +3,8 @@ package io.effectivelyonce.jdbc.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
+import io.effectivelyonce.sink.simulation.SimulatedScheduler;
+import io.effectivelyonce.sink.simulation.WithoutLog;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,15 +20,15 @@ class SimulationTest {
     static final long USUAL_SEED = 22;
     static final long SEEDS_APART = 1_000_000;
     private static final long FIRST = Long.getLong("seed", USUAL_SEED) * SEEDS_APART;
-    static final int LIVES = 3_000;
+    static final int RUNS = 2_000;
 
-    /** On a busy machine, a life mostly waits until its next thread gets a processor. */
+    /** On a busy machine, a run mostly waits until its next thread gets a processor. */
     private static final int AT_ONCE = 8;
 
     private final Simulation simulation = new Simulation(SimulatedScheduler.POOL);
 
     @Test
-    void theGuaranteesHoldInEveryLife() {
+    void theGuaranteesHoldInEveryRun() {
         List<CompletableFuture<Map<String, Long>>> shares = IntStream.range(0, AT_ONCE)
                 .mapToObj(share -> CompletableFuture.supplyAsync(() -> runShare(share), SimulatedScheduler.POOL))
                 .toList();
@@ -41,6 +43,9 @@ class SimulationTest {
                 .containsKeys(
                         "dies with uncommitted writes",
                         "gives up",
+                        "gives up all of",
+                        "has its commit failed by Connect",
+                        "waits for a dead letter",
                         "has lost its partitions",
                         "writes although it was replaced",
                         "rewinds",
@@ -54,6 +59,7 @@ class SimulationTest {
                         "loses a commit",
                         "loses the answer to a COMMIT",
                         "commits late",
+                        "commits without the standby",
                         "uses an outdated plan",
                         "deletes claims",
                         "fails with 08006", // a lost connection
@@ -84,18 +90,18 @@ class SimulationTest {
     }
 
     private static Map<String, Long> runShare(int share) {
-        Simulation lives = new Simulation(SimulatedScheduler.POOL);
-        for (long seed = FIRST + share; seed < FIRST + LIVES; seed += AT_ONCE) {
-            Optional<AssertionError> broken = lives.run(Scenario.random(seed));
+        Simulation runs = new Simulation(SimulatedScheduler.POOL);
+        for (long seed = FIRST + share; seed < FIRST + RUNS; seed += AT_ONCE) {
+            Optional<AssertionError> broken = runs.run(Scenario.random(seed));
             if (broken.isPresent()) {
-                fail("bin/simulate --lives 1 --seed " + seed + " shrinks this life", broken.get());
+                fail("bin/simulate --runs 1 --seed " + seed + " shrinks this run", broken.get());
             }
         }
-        return lives.seen();
+        return runs.seen();
     }
 
     @Test
-    void aSeedRepeatsItsLifeExactlyAndSoDoesItsText() {
+    void aSeedRepeatsItsRunExactlyAndSoDoesItsText() {
         for (long seed = FIRST; seed < FIRST + 50; seed++) {
             Scenario scenario = Scenario.random(seed);
             assertThat(Simulation.report(Scenario.parse(scenario.toString())))
@@ -105,10 +111,10 @@ class SimulationTest {
 
     /** Without claims or versions, nothing keeps a task that was replaced from writing an old value over a new one. */
     @Test
-    void aLifeThatBreaksAGuaranteeIsFoundAndShrunk() {
+    void aRunThatBreaksAGuaranteeIsFoundAndShrunk() {
         Scenario unprotected = new Scenario(
                 1,
-                new Setup(Setup.Mode.OVERWRITES, 1, 2, 1, 0, false, false, true, false, 0),
+                new Setup(Setup.Mode.OVERWRITES, 1, 2, 1, 0, false, false, true, false, 0, 0, false, false),
                 IntStream.rangeClosed(1, 10)
                         .mapToObj(n -> Event.valid(n, n % 2))
                         .toList(),

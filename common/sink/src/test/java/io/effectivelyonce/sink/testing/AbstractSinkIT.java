@@ -117,6 +117,75 @@ public abstract class AbstractSinkIT {
         assertThat(effectsIn(target)).isEqualTo(1);
     }
 
+    /** If {@code put} throws a RetriableException here, Connect drops the records at the rebalance and commits their offsets. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRebalanceAfterTheFirstPollOfATopicThatBeginsLaterPassesNoRecord(boolean renames) {
+        TopicPartition partition = new TopicPartition(topic.name(), 0);
+        FakeCluster cluster = new FakeCluster();
+        cluster.beginAt(partition, 100);
+        for (int offset = 100; offset < 105; offset++) {
+            cluster.append(placed(partition, offset, renames));
+        }
+        config.put("consumer.override.client.id", target);
+        disconnect();
+        try (RecordsLead lead = new RecordsLead(target, partition, 5);
+                SinkTaskHarness running = SinkTaskHarness.start(task, new FakeSinkTaskContext(config, cluster))) {
+            running.assignAndPoll(partition);
+            running.revokeAndAssignAgain(partition);
+            assertThat(running.poll().poll().committable()).isEqualTo(100);
+
+            reconnect();
+            assertThat(running.awaitOutcomes().committable()).isEqualTo(105);
+        }
+        assertThat(effectsIn(target)).isEqualTo(5);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void noOffsetPassesARecordWithoutAnOutcomeWhateverConnectDoes(boolean renames) {
+        config.put(idOption, "header.reference");
+        RandomSteps.Sink sink = new RandomSteps.Sink() {
+            @Override
+            public SinkRecord record(TopicPartition partition, long offset, boolean valid) {
+                SinkRecord record = placed(partition, offset, renames);
+                return valid ? record : withoutReference(record);
+            }
+
+            @Override
+            public long effects() {
+                return effectsIn(target);
+            }
+
+            @Override
+            public void setConnected(boolean connected) {
+                if (connected) {
+                    reconnect();
+                } else {
+                    disconnect();
+                }
+            }
+        };
+        try (RandomSteps steps =
+                new RandomSteps(task, config, sink, 2 * Long.getLong("seed", 22) + (renames ? 1 : 0))) {
+            steps.take(80);
+            steps.finish();
+        }
+    }
+
+    /** An event of its own for each offset, as it arrives with or without a transform that renames topics. */
+    private SinkRecord placed(TopicPartition partition, long offset, boolean renames) {
+        int number = (int) offset * 10 + partition.partition();
+        topic.offset(offset).header("reference", "reference-" + number);
+        SinkRecord record = SinkRecords.at(partition, event(number, "Placed"));
+        return renames ? SinkRecords.renamed("renamed." + partition.topic(), record) : record;
+    }
+
+    private static SinkRecord withoutReference(SinkRecord record) {
+        record.headers().remove("reference");
+        return record;
+    }
+
     @Test
     void aTemplateNamesTheTarget() {
         config.putAll(writingTo("copy_${topic.table}"));

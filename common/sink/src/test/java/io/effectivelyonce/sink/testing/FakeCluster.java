@@ -1,6 +1,7 @@
 package io.effectivelyonce.sink.testing;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -12,6 +13,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 /** The records of the topics and the committed offsets, which outlive a task. */
 public final class FakeCluster {
     private final Map<TopicPartition, List<SinkRecord>> records = new HashMap<>();
+    private final Map<TopicPartition, BitSet> gaps = new HashMap<>();
     private final Map<TopicPartition, Long> firstOffsets = new HashMap<>();
     private final Map<TopicPartition, Long> committed = new HashMap<>();
 
@@ -33,13 +35,40 @@ public final class FakeCluster {
     /** Appends these records at their offsets. */
     public FakeCluster append(Collection<SinkRecord> records) {
         for (SinkRecord record : records) {
-            TopicPartition partition = new TopicPartition(record.originalTopic(), record.originalKafkaPartition());
+            TopicPartition partition = partitionOf(record);
             while (end(partition) < record.originalKafkaOffset()) {
-                appendDroppedByConnect(partition);
+                appendGap(partition);
             }
             log(partition).add(record);
         }
         return this;
+    }
+
+    public static TopicPartition partitionOf(SinkRecord record) {
+        return new TopicPartition(record.originalTopic(), record.originalKafkaPartition());
+    }
+
+    /** Makes an empty partition begin at this offset, because retention has removed the earlier records before the sink was created. */
+    public void beginAt(TopicPartition partition, long offset) {
+        while (end(partition) < offset) {
+            appendGap(partition);
+        }
+        commit(partition, offset);
+    }
+
+    /** Appends an offset that has no record, such as that of a transaction's marker. */
+    public void appendGap(TopicPartition partition) {
+        gaps(partition).set(log(partition).size());
+        log(partition).add(null);
+    }
+
+    private BitSet gaps(TopicPartition partition) {
+        return gaps.computeIfAbsent(partition, p -> new BitSet());
+    }
+
+    /** The first offset from this one on that is no gap. */
+    public long nextRecord(TopicPartition partition, long from) {
+        return from >= end(partition) ? from : gaps(partition).nextClearBit((int) from);
     }
 
     public FakeCluster append(SinkRecord... records) {
@@ -78,24 +107,12 @@ public final class FakeCluster {
                         offset));
     }
 
-    /** Appends a record that a transform has created without the original coordinates. */
-    public void appendWithoutOriginalCoordinates(TopicPartition partition, String topicAfterTransforms, String value) {
-        log(partition)
-                .add(new SinkRecord(
-                        topicAfterTransforms,
-                        partition.partition(),
-                        null,
-                        null,
-                        null,
-                        value,
-                        log(partition).size()));
-    }
-
     /** Appends a record that a converter or transform drops, so that the task never sees its offset. */
     public void appendDroppedByConnect(TopicPartition partition) {
         log(partition).add(null);
     }
 
+    /** The records by offset, with null for a gap and for a record that Connect drops. */
     public List<SinkRecord> log(TopicPartition partition) {
         return records.computeIfAbsent(partition, p -> new ArrayList<>());
     }

@@ -3,32 +3,40 @@ package io.effectivelyonce.sink.testing;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Future;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.metrics.PluginMetrics;
-import org.apache.kafka.connect.errors.IllegalWorkerStateException;
+import org.apache.kafka.connect.runtime.WorkerSinkTaskContext;
 import org.apache.kafka.connect.sink.ErrantRecordReporter;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.sink.SinkTaskContext;
 
-/** The context of a sink task. As in Connect, only the task thread may use it, and only for assigned partitions. */
+/**
+ * The context of a task in a test. It supplies the configuration, the metrics and the dead letter queue, and requires that only the task's
+ * thread uses it. In a {@link SinkTaskHarness} it passes every request on to Connect's own context. A test of a part of a task can use it
+ * without a harness, and then pauses, rewinds and requested commits have no effect.
+ */
 public final class FakeSinkTaskContext implements SinkTaskContext {
     private final List<DeadLetter> deadLetters = Collections.synchronizedList(new ArrayList<>());
     private final FakePluginMetrics metrics = new FakePluginMetrics();
-    private final Set<TopicPartition> pausedByTask = new HashSet<>();
-    private final Map<TopicPartition, Long> requestedRewinds = new HashMap<>();
-    private final FakeConsumer consumer;
+    private final Set<TopicPartition> assignedByTest = new LinkedHashSet<>();
+    private final FakeCluster cluster;
     private volatile Map<String, String> config;
-    private ErrantRecordReporter reporter = this::report;
+    private ErrantRecordReporter queue = this::send;
+    private SentReport lastSent = new SentReport();
     private Error missingMetrics;
     private Thread taskThread = Thread.currentThread();
     private RuntimeException pauseRefusal;
     private long timeout = -1;
+    private int rewinds;
     private boolean commitRequested;
+
+    /** Null without a harness. */
+    private WorkerSinkTaskContext connect;
 
     public FakeSinkTaskContext(Map<String, String> config) {
         this(config, new FakeCluster());
@@ -36,12 +44,12 @@ public final class FakeSinkTaskContext implements SinkTaskContext {
 
     public FakeSinkTaskContext(Map<String, String> config, FakeCluster cluster) {
         this.config = config;
-        this.consumer = new FakeConsumer(cluster);
+        this.cluster = cluster;
     }
 
-    /** Sets the reporter, which is null in Connect if there is neither a dead letter queue nor an error log. */
+    /** Sets where Connect sends dead letters. With null the task gets no reporter, as if there were neither a queue nor an error log. */
     public FakeSinkTaskContext withReporter(ErrantRecordReporter other) {
-        reporter = other;
+        queue = other;
         return this;
     }
 
@@ -53,13 +61,18 @@ public final class FakeSinkTaskContext implements SinkTaskContext {
 
     /** Assigns partitions, for a test that runs the task without a harness. */
     public FakeSinkTaskContext assign(Collection<TopicPartition> partitions) {
-        consumer.assign(partitions);
+        assignedByTest.addAll(partitions);
         return this;
     }
 
-    private SentReport report(SinkRecord record, Throwable error) {
+    private SentReport send(SinkRecord record, Throwable error) {
         deadLetters.add(new DeadLetter(record, error));
-        return new SentReport();
+        lastSent = new SentReport();
+        return lastSent;
+    }
+
+    void attach(WorkerSinkTaskContext ofConnect) {
+        connect = ofConnect;
     }
 
     /** Makes the current thread the task thread. */
@@ -67,8 +80,12 @@ public final class FakeSinkTaskContext implements SinkTaskContext {
         taskThread = Thread.currentThread();
     }
 
-    FakeConsumer consumer() {
-        return consumer;
+    FakeCluster cluster() {
+        return cluster;
+    }
+
+    ErrantRecordReporter queue() {
+        return queue;
     }
 
     /** Changes the configuration, as when a config provider returns another value. */
@@ -84,35 +101,34 @@ public final class FakeSinkTaskContext implements SinkTaskContext {
         return metrics;
     }
 
-    /** Pauses the partitions again that the task had paused before a rebalance and still has. */
-    void pauseAgain() {
-        pausedByTask.retainAll(consumer.assignment());
-        consumer.paused().addAll(pausedByTask);
-    }
-
-    /** Returns and clears the rewinds that the task has requested. */
-    Map<TopicPartition, Long> takeRewinds() {
-        Map<TopicPartition, Long> taken = Map.copyOf(requestedRewinds);
-        requestedRewinds.clear();
-        return taken;
+    /** The number of rewinds that the task has requested. */
+    int rewinds() {
+        return rewinds;
     }
 
     /** Returns and clears whether the task has requested a commit. */
     public boolean takeCommitRequest() {
-        boolean taken = commitRequested;
+        enter();
+        boolean taken = commitRequested();
         commitRequested = false;
+        request(() -> connect.clearCommitRequest());
         return taken;
     }
 
     public boolean commitRequested() {
-        return commitRequested;
+        return connect == null ? commitRequested : connect.isCommitRequested();
+    }
+
+    /** The rewinds that Connect will carry out before its next poll. */
+    Set<TopicPartition> rewinding() {
+        return connect.offsets().keySet();
     }
 
     void clearTimeout() {
         timeout = -1;
     }
 
-    /** The timeout of Connect's next poll in milliseconds; -1 if it may last until the next commit. */
+    /** The poll timeout in milliseconds that the task has set since the last {@code put} began; -1 if it has set none. */
     public long timeout() {
         return timeout;
     }
@@ -128,8 +144,8 @@ public final class FakeSinkTaskContext implements SinkTaskContext {
 
     @Override
     public void offset(Map<TopicPartition, Long> offsets) {
-        requireTaskThread();
-        requestedRewinds.putAll(offsets);
+        rewinds += offsets.size();
+        request(() -> connect.offset(offsets));
     }
 
     @Override
@@ -139,46 +155,44 @@ public final class FakeSinkTaskContext implements SinkTaskContext {
 
     @Override
     public void timeout(long millis) {
-        requireTaskThread();
         timeout = millis;
+        request(() -> connect.timeout(millis));
     }
 
     @Override
     public Set<TopicPartition> assignment() {
-        return Collections.unmodifiableSet(consumer.assignment());
+        return connect == null ? Collections.unmodifiableSet(assignedByTest) : connect.assignment();
     }
 
     @Override
     public void pause(TopicPartition... partitions) {
-        requireAssigned(partitions);
         if (pauseRefusal != null) {
             throw pauseRefusal;
         }
-        pausedByTask.addAll(List.of(partitions));
-        consumer.paused().addAll(List.of(partitions));
+        request(() -> connect.pause(partitions));
     }
 
     @Override
     public void resume(TopicPartition... partitions) {
-        requireAssigned(partitions);
-        List.of(partitions).forEach(pausedByTask::remove);
-        List.of(partitions).forEach(consumer.paused()::remove);
+        request(() -> connect.resume(partitions));
     }
 
     @Override
     public void requestCommit() {
-        requireTaskThread();
         commitRequested = true;
+        request(() -> connect.requestCommit());
     }
 
     @Override
     public ErrantRecordReporter errantRecordReporter() {
-        return reporter == null
-                ? null
-                : (record, error) -> {
-                    requireTaskThread();
-                    return reporter.report(record, error);
-                };
+        return queue == null ? null : this::report;
+    }
+
+    private Future<Void> report(SinkRecord record, Throwable error) {
+        requireTaskThread();
+        Future<Void> report = (connect == null ? queue : connect.errantRecordReporter()).report(record, error);
+        lastSent.returnedToTask();
+        return report;
     }
 
     @Override
@@ -189,10 +203,10 @@ public final class FakeSinkTaskContext implements SinkTaskContext {
         return metrics;
     }
 
-    private void requireAssigned(TopicPartition... partitions) {
+    private void request(Runnable ofConnect) {
         requireTaskThread();
-        if (!consumer.assignment().containsAll(List.of(partitions))) {
-            throw new IllegalWorkerStateException("not assigned: " + List.of(partitions));
+        if (connect != null) {
+            ofConnect.run();
         }
     }
 

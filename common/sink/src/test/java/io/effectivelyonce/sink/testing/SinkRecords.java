@@ -199,6 +199,18 @@ public final class SinkRecords {
                 timestamp);
     }
 
+    /** The same record after a transform has changed its topic. */
+    public static SinkRecord renamed(String topic, SinkRecord record) {
+        return record.newRecord(
+                topic,
+                record.kafkaPartition(),
+                record.keySchema(),
+                record.key(),
+                record.valueSchema(),
+                record.value(),
+                record.timestamp());
+    }
+
     /** The same record with this key. */
     public static SinkRecord keyed(Object key, SinkRecord record) {
         return record.newRecord(

@@ -11,17 +11,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.WakeupException;
 import org.apache.kafka.connect.errors.ConnectException;
-import org.apache.kafka.connect.errors.RetriableException;
+import org.apache.kafka.connect.runtime.SinkTaskRuntime;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.sink.SinkTask;
 import org.awaitility.core.ConditionFactory;
 
 /**
- * Runs a sink task in the same steps as Connect 3.9 to 4.3, but one at a time, so that a test can do something between them. It is stricter
- * in one respect: it never waits for dead letter reports before it calls {@code preCommit}.
+ * Runs a sink task inside Kafka's own {@code WorkerSinkTask}, one poll at a time, so that a test can do something between the polls. Connect's
+ * clock stands still, so it commits only when the test or the task requests that. What the task throws reaches the test unwrapped.
  *
  * <p>Records come either from the test, with {@link #put}, or from the {@link FakeCluster}, with {@link #poll()}. Only the latter can
  * deliver a record again when the task requests it.
@@ -29,17 +31,19 @@ import org.awaitility.core.ConditionFactory;
 public final class SinkTaskHarness extends SinkTaskResults implements AutoCloseable {
     private final Supplier<? extends SinkTask> newTask;
     private final SinkTask task;
-    private final FakeConsumer consumer;
+    private final HarnessedTask harnessed;
+    private final ScriptedConsumer consumer;
+    private final SinkTaskRuntime runtime;
     private boolean stopped;
-    private int rewinds;
 
     private SinkTaskHarness(Supplier<? extends SinkTask> newTask, FakeSinkTaskContext context) {
         super(context);
         this.newTask = newTask;
         this.task = newTask.get();
-        this.consumer = context.consumer();
-        task.initialize(context);
-        task.start(context.configs());
+        this.harnessed = new HarnessedTask(task, context);
+        this.consumer = new ScriptedConsumer(context.cluster());
+        this.runtime = new SinkTaskRuntime(harnessed, context.configs(), consumer, context.queue(), () -> 0);
+        harnessed.step(false, runtime::start);
     }
 
     public static SinkTaskHarness start(Supplier<? extends SinkTask> task, Map<String, String> config) {
@@ -50,71 +54,68 @@ public final class SinkTaskHarness extends SinkTaskResults implements AutoClosea
         return new SinkTaskHarness(task, context);
     }
 
-    /** Assigns partitions in a rebalance. Partitions that the task had paused and still has stay paused. */
+    /** Assigns partitions in a rebalance. */
     public SinkTaskHarness assign(TopicPartition... partitions) {
-        beginPoll();
-        open(List.of(partitions));
+        pollWithoutPut(() -> consumer.completeRebalance(List.of(partitions)));
         return this;
+    }
+
+    /** Assigns partitions in a poll that also returns their first records, so that no commit comes between the two. */
+    public void assignAndPoll(TopicPartition... partitions) {
+        iterate(false, () -> {
+            consumer.completeRebalance(List.of(partitions));
+            return consumer.fetch(Integer.MAX_VALUE);
+        });
     }
 
     /** Assigns partitions without telling the task, as Connect does if the connector is paused at that moment. */
     public SinkTaskHarness assignWithoutOpen(TopicPartition... partitions) {
-        beginPoll();
-        consumer.assign(List.of(partitions));
+        pollWithoutPut(() -> consumer.assignUntilWokenUp(List.of(partitions)));
         return this;
     }
 
-    /** Revokes partitions in a rebalance: {@code preCommit} is called, the task closes the partitions, and their offsets are committed. */
+    /** Revokes partitions in a cooperative rebalance: {@code preCommit} is called, the task closes them, and their offsets are committed. */
     public void revoke(TopicPartition... partitions) {
-        beginPoll();
-        closeAndCommit(List.of(partitions));
-        consumer.unassign(List.of(partitions));
+        pollWithoutPut(() -> {
+            consumer.revoke(List.of(partitions));
+            consumer.completeRebalance(List.of());
+        });
     }
 
     public void revokeAll() {
         revoke(consumer.assignment().toArray(TopicPartition[]::new));
     }
 
-    /** Revokes partitions and assigns them again, as in an eager rebalance. */
+    /** Revokes partitions and assigns them again, as in an eager rebalance. Those that the task had paused stay paused. */
     public void revokeAndAssignAgain(TopicPartition... partitions) {
-        revoke(partitions);
-        open(List.of(partitions));
+        pollWithoutPut(() -> {
+            consumer.revoke(List.of(partitions));
+            consumer.completeRebalance(List.of(partitions));
+        });
     }
 
     /** The task loses partitions, which the group has already assigned to another member. It closes them, and no offsets are committed. */
     public void lose(TopicPartition... partitions) {
-        beginPoll();
-        task.close(List.of(partitions));
-        consumer.forget(List.of(partitions));
-        consumer.unassign(List.of(partitions));
+        pollWithoutPut(() -> consumer.lose(List.of(partitions)));
     }
 
-    /** Connect first checks for a requested commit, and rewinds partitions right before it polls. */
-    private void beginPoll() {
-        context.enter();
-        if (context.takeCommitRequest()) {
-            commit();
-        }
-        rewind();
+    /** Pauses or resumes the connector. Connect goes on calling {@code put} while it is paused, but without records. */
+    public void setPaused(boolean paused) {
+        runtime.setPaused(paused);
+        poll(0);
     }
 
-    private void rewind() {
-        Map<TopicPartition, Long> requested = context.takeRewinds();
-        rewinds += requested.size();
-        requested.forEach((partition, offset) -> {
-            if (consumer.cluster().log(partition).isEmpty()) {
-                throw new AssertionError("the task requests " + partition + " from offset " + offset
-                        + " on again, which only a cluster can deliver");
-            }
-            consumer.seek(partition, offset);
+    /** Connect calls {@code put} after each poll, unless the consumer is woken up. */
+    private void pollWithoutPut(Runnable rebalance) {
+        iterate(false, () -> {
+            rebalance.run();
+            throw new WakeupException();
         });
     }
 
-    private void open(Collection<TopicPartition> partitions) {
-        consumer.assign(partitions);
-        context.pauseAgain();
-        task.open(partitions);
-        rewind();
+    private void iterate(boolean hideFailure, Supplier<List<ConsumerRecord<byte[], byte[]>>> poll) {
+        consumer.inNextPoll(poll);
+        harnessed.step(hideFailure, runtime::iterate);
     }
 
     /** Polls all records. */
@@ -124,34 +125,26 @@ public final class SinkTaskHarness extends SinkTaskResults implements AutoClosea
 
     /** Polls at most this many records and calls {@code put}, even if there are none. */
     public SinkTaskHarness poll(int atMost) {
-        beginPoll();
-        deliver(consumer.poll(atMost));
-        consumer.delivered();
+        requireRecordsToRewindTo();
+        iterate(false, () -> consumer.fetch(harnessed.putFailed() ? 0 : atMost));
         return this;
     }
 
-    private void deliver(Collection<SinkRecord> records) {
-        context.clearTimeout();
-        try {
-            task.put(records);
-        } catch (RetriableException e) {
-            throw new AssertionError("Connect would deliver records again that the task has already accepted", e);
+    private void requireRecordsToRewindTo() {
+        for (TopicPartition partition : context.rewinding()) {
+            if (context.cluster().log(partition).isEmpty()) {
+                throw new AssertionError("the task requests " + partition + " again, which only a cluster can deliver");
+            }
         }
     }
 
     /**
-     * Delivers exactly these records, as in one poll. If a partition isn't assigned yet, it is assigned at the offset of the record. The
-     * current offset is that after the last record, even if the task stops at one of them.
+     * Delivers exactly these records in one poll. If a partition isn't assigned yet, it is assigned at the offset of the record. The current
+     * offset is that after the last record even if the task stops at one of them, so that it doesn't matter how quickly a writer fails.
      */
     public SinkTaskHarness put(Collection<SinkRecord> records) {
-        beginPoll();
-        Set<TopicPartition> added = consumer.commitUpTo(records);
-        if (!added.isEmpty()) {
-            open(added);
-        }
-        consumer.fetch(records);
-        consumer.delivered();
-        deliver(records);
+        requireRecordsToRewindTo();
+        iterate(true, () -> harnessed.putFailed() ? List.of() : consumer.fetch(records));
         return this;
     }
 
@@ -198,9 +191,8 @@ public final class SinkTaskHarness extends SinkTaskResults implements AutoClosea
     }
 
     private boolean isCommittable(Collection<TopicPartition> partitions) {
-        Map<TopicPartition, OffsetAndMetadata> delivered = consumer.currentOffsets(partitions);
-        return withoutNotes(task.preCommit(consumer.currentOffsets(partitions))).equals(delivered)
-                && consumer.atEnd(partitions);
+        return withoutNotes(task.preCommit(currentOffsets(partitions))).equals(currentOffsets(partitions))
+                && partitions.stream().allMatch(consumer::isAtEnd);
     }
 
     /** Polls until the task fails, and returns the exception. */
@@ -235,30 +227,36 @@ public final class SinkTaskHarness extends SinkTaskResults implements AutoClosea
         return Waiting.await().pollInterval(Duration.ofMillis(5));
     }
 
-    /** The periodic commit. */
+    /** The periodic commit. Connect first waits for the dead letters that were reported before. */
     public void commit() {
         context.enter();
-        context.takeCommitRequest();
-        Map<TopicPartition, OffsetAndMetadata> current = consumer.currentOffsets(consumer.assignment());
-        consumer.commit(current, task.preCommit(consumer.currentOffsets(consumer.assignment())));
+        context.requestCommit();
+        pollWithoutPut(() -> {});
     }
 
-    /** Rewinds to the last committed offsets, as Connect does if {@code preCommit} throws an exception. */
+    /** Makes the broker fail the next commit, whether it is periodic or part of a rebalance. */
+    public void failNextCommit() {
+        consumer.failNextCommit();
+    }
+
+    /** Makes Connect see an exception from {@code preCommit}, so that it rewinds to the last committed offsets. */
     public void goBackToLastCommitted() {
-        preCommit();
-        consumer.seekToLastCommitted();
+        if (!currentOffsets(consumer.assignment()).isEmpty()) {
+            harnessed.failNextPreCommit();
+            commit();
+        }
     }
 
-    /** The result of {@code preCommit}, for a commit that never reaches the broker. */
+    /** What the task would let Connect commit now. Nothing is committed, and no dead letter is awaited. */
     public Map<TopicPartition, OffsetAndMetadata> preCommit() {
         context.enter();
-        return withoutNotes(task.preCommit(consumer.currentOffsets(consumer.assignment())));
+        return withoutNotes(task.preCommit(currentOffsets(consumer.assignment())));
     }
 
     /** The notes that such a commit would contain. */
     public List<TaskNote> notes() {
         context.enter();
-        return task.preCommit(consumer.currentOffsets(consumer.assignment())).values().stream()
+        return task.preCommit(currentOffsets(consumer.assignment())).values().stream()
                 .flatMap(offset -> TaskNote.parse(offset.metadata()).stream())
                 .toList();
     }
@@ -272,12 +270,12 @@ public final class SinkTaskHarness extends SinkTaskResults implements AutoClosea
     /** Commits, and returns the committed offset of the partition. */
     public long committable(TopicPartition partition) {
         commit();
-        return consumer.cluster().committed(partition);
+        return context.cluster().committed(partition);
     }
 
     /** Commits, and returns the committed offset of the only partition. */
     public long committable() {
-        Set<TopicPartition> all = consumer.currentOffsets().keySet();
+        Set<TopicPartition> all = currentOffsets().keySet();
         if (all.size() > 1) {
             throw new IllegalStateException("choose one of " + all);
         }
@@ -288,16 +286,14 @@ public final class SinkTaskHarness extends SinkTaskResults implements AutoClosea
     public void stop() {
         if (!stopped) {
             stopped = true;
-            context.enter();
-            closeAndCommit(consumer.currentOffsets().keySet());
-            task.stop();
+            harnessed.step(false, runtime::finish);
         }
     }
 
     /** Stops the task and starts another one with the same cluster and configuration, but without partitions. */
     public SinkTaskHarness restart() {
         stop();
-        return start(newTask, new FakeSinkTaskContext(context.configs(), consumer.cluster()));
+        return start(newTask, new FakeSinkTaskContext(context.configs(), context.cluster()));
     }
 
     @Override
@@ -305,21 +301,19 @@ public final class SinkTaskHarness extends SinkTaskResults implements AutoClosea
         stop();
     }
 
-    private void closeAndCommit(Collection<TopicPartition> partitions) {
-        List<TopicPartition> closing = List.copyOf(partitions);
-        Map<TopicPartition, OffsetAndMetadata> current = consumer.currentOffsets(closing);
-        Map<TopicPartition, OffsetAndMetadata> committable;
-        try {
-            committable = task.preCommit(current);
-        } finally {
-            task.close(closing);
-        }
-        consumer.commit(current, committable);
-    }
-
     /** The offsets that the last commit would pass to {@code preCommit}. */
     public Map<TopicPartition, OffsetAndMetadata> currentOffsets() {
-        return consumer.currentOffsets();
+        return new HashMap<>(runtime.currentOffsets());
+    }
+
+    private Map<TopicPartition, OffsetAndMetadata> currentOffsets(Collection<TopicPartition> partitions) {
+        Map<TopicPartition, OffsetAndMetadata> offsets = currentOffsets();
+        offsets.keySet().retainAll(Set.copyOf(partitions));
+        return offsets;
+    }
+
+    public Set<TopicPartition> paused() {
+        return consumer.paused();
     }
 
     public SinkTask task() {
@@ -328,6 +322,6 @@ public final class SinkTaskHarness extends SinkTaskResults implements AutoClosea
 
     /** The number of rewinds that the task has requested. */
     public int rewinds() {
-        return rewinds;
+        return context.rewinds();
     }
 }

@@ -2,10 +2,8 @@ package io.effectivelyonce.sink.testing;
 
 import io.effectivelyonce.sink.Outcome;
 import java.util.List;
-import java.util.Set;
-import org.apache.kafka.common.TopicPartition;
 
-/** The results of a task that a test can check: metrics, dead letters and paused partitions. */
+/** The results of a task that a test can check: metrics and dead letters. */
 abstract class SinkTaskResults {
     final FakeSinkTaskContext context;
 
@@ -15,10 +13,6 @@ abstract class SinkTaskResults {
 
     public FakeSinkTaskContext context() {
         return context;
-    }
-
-    public Set<TopicPartition> paused() {
-        return Set.copyOf(context.consumer().paused());
     }
 
     public List<DeadLetter> deadLetters() {

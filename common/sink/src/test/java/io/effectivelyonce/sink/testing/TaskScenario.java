@@ -35,7 +35,7 @@ public final class TaskScenario {
     public static final Limits WIDE = new Limits(1000, 1_000_000, Duration.ZERO, CLOSE);
 
     public final FakeCluster cluster = new FakeCluster();
-    public final FakeErrantRecordReporter reporter = new FakeErrantRecordReporter();
+    public final FakeDeadLetterQueue reporter = new FakeDeadLetterQueue();
     private final Limits limits;
     private final Map<String, String> config;
     public FakeSinkWriter writer;

@@ -2,13 +2,15 @@ package io.effectivelyonce.jdbc.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.sink.simulation.SimulatedScheduler;
+import io.effectivelyonce.sink.simulation.WithoutLog;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Lives that few seeds have. Each runs with many schedules, because a change to the sink moves its steps. */
+/** Runs that few seeds have. Each runs with many schedules, because a change to the sink moves its steps. */
 @ExtendWith(WithoutLog.class)
-class RareLivesTest {
+class RareRunsTest {
     private static void holds(int schedules, String text) {
         Simulation simulation = new Simulation(SimulatedScheduler.POOL);
         Scenario scenario = Scenario.parse(text);
@@ -24,7 +26,7 @@ class RareLivesTest {
     void aWriterGoesOnIfTheRecordAtWhichItHasStoppedIsRevokedBeforeTheTaskLearnsOfIt() {
         holds(100, """
                 Schedule[seed=-5134122069963288397]
-                Setup[mode=ROWS, tasks=1, writers=1, batch=2, linger=0, offsets=true, retention=false, tolerant=false, slow=false, begin=0]
+                Setup[mode=ROWS, tasks=1, writers=1, batch=2, linger=0, offsets=true, retention=false, tolerant=false, slow=false, begin=0, first=0, renames=false, standby=false]
                 Event[n=1, partition=0, key=6, kind=VALID, parent=0, age=0]
                 Event[n=3, partition=0, key=0, kind=BREAKS_CHECK, parent=0, age=0]
                 Event[n=4, partition=0, key=4, kind=VALID, parent=0, age=0]
@@ -36,7 +38,7 @@ class RareLivesTest {
     void anEventThatNoPartitionTakesFailsNoTaskBecauseItWasSentTwice() {
         holds(5, """
                 Schedule[seed=1]
-                Setup[mode=STATEMENTS, tasks=1, writers=1, batch=2, linger=20, offsets=true, retention=false, tolerant=true, slow=false, begin=0]
+                Setup[mode=STATEMENTS, tasks=1, writers=1, batch=2, linger=20, offsets=true, retention=false, tolerant=true, slow=false, begin=0, first=0, renames=false, standby=false]
                 Event[n=1, partition=0, key=1, kind=NO_PARTITION, parent=0, age=0]
                 Event[n=1, partition=0, key=1, kind=NO_PARTITION, parent=0, age=0]""");
     }
@@ -45,7 +47,7 @@ class RareLivesTest {
     void theMarkerOfAReplacedTaskHidesNoLostCommit() {
         holds(300, """
                 Schedule[seed=41]
-                Setup[mode=STATEMENTS, tasks=1, writers=2, batch=1, linger=0, offsets=true, retention=false, tolerant=true, slow=false, begin=0]
+                Setup[mode=STATEMENTS, tasks=1, writers=2, batch=1, linger=0, offsets=true, retention=false, tolerant=true, slow=false, begin=0, first=0, renames=false, standby=false]
                 Event[n=2, partition=0, key=1, kind=VALID, parent=0, age=0]
                 Event[n=3, partition=0, key=1, kind=VALID, parent=0, age=0]
                 Event[n=4, partition=0, key=1, kind=VALID, parent=0, age=0]
@@ -58,7 +60,7 @@ class RareLivesTest {
     void aClockThatIsBehindThatOfTheLastOwnerHidesNoLostCommit() {
         holds(300, """
                 Schedule[seed=1]
-                Setup[mode=STATEMENTS, tasks=1, writers=2, batch=1, linger=0, offsets=true, retention=false, tolerant=true, slow=false, begin=0]
+                Setup[mode=STATEMENTS, tasks=1, writers=2, batch=1, linger=0, offsets=true, retention=false, tolerant=true, slow=false, begin=0, first=0, renames=false, standby=false]
                 Event[n=1, partition=0, key=1, kind=VALID, parent=0, age=0]
                 Event[n=2, partition=0, key=1, kind=VALID, parent=0, age=0]
                 Event[n=3, partition=0, key=1, kind=VALID, parent=0, age=0]
@@ -71,7 +73,7 @@ class RareLivesTest {
     void aRewindDoesNotPassAnOldEventWhoseDeadLetterIsOnItsWay() {
         holds(100, """
                 Schedule[seed=998064]
-                Setup[mode=STATEMENTS, tasks=1, writers=1, batch=16, linger=0, offsets=true, retention=true, tolerant=true, slow=false, begin=0]
+                Setup[mode=STATEMENTS, tasks=1, writers=1, batch=16, linger=0, offsets=true, retention=true, tolerant=true, slow=false, begin=0, first=0, renames=false, standby=false]
                 Event[n=10, partition=0, key=0, kind=WRONG_TYPE, parent=0, age=6]
                 Event[n=14, partition=0, key=0, kind=VALID, parent=0, age=3]
                 Event[n=15, partition=0, key=0, kind=BREAKS_CHECK, parent=0, age=3]
@@ -82,7 +84,7 @@ class RareLivesTest {
     void deletionsDoNotShowThatATableTakesRows() {
         holds(10, """
                 Schedule[seed=538537]
-                Setup[mode=VERSIONS, tasks=1, writers=1, batch=1, linger=0, offsets=true, retention=false, tolerant=true, slow=false, begin=0]
+                Setup[mode=VERSIONS, tasks=1, writers=1, batch=1, linger=0, offsets=true, retention=false, tolerant=true, slow=false, begin=0, first=0, renames=false, standby=false]
                 Event[n=4, partition=0, key=1, kind=VALID, parent=100, age=0]
                 Event[n=5, partition=0, key=3, kind=DELETION, parent=0, age=0]
                 Event[n=7, partition=0, key=5, kind=DELETION, parent=0, age=0]
@@ -93,7 +95,7 @@ class RareLivesTest {
     void offsetsAreStoredAlthoughTheRecordsThatWouldHaveCarriedThemAreRevoked() {
         holds(10, """
                 Schedule[seed=436634]
-                Setup[mode=OVERWRITES, tasks=2, writers=2, batch=16, linger=0, offsets=true, retention=false, tolerant=true, slow=false, begin=0]
+                Setup[mode=OVERWRITES, tasks=2, writers=2, batch=16, linger=0, offsets=true, retention=false, tolerant=true, slow=false, begin=0, first=0, renames=false, standby=false]
                 Event[n=1, partition=1, key=1, kind=VALID, parent=0, age=0]
                 Event[n=5, partition=0, key=0, kind=VALID, parent=0, age=0]
                 Fault[after=22, kind=CRASH, choice=2]
@@ -105,7 +107,7 @@ class RareLivesTest {
     void theOffsetOfARevokedPartitionIsNotStoredUnchecked() {
         holds(30, """
                 Schedule[seed=103678]
-                Setup[mode=ROWS, tasks=1, writers=1, batch=4, linger=0, offsets=true, retention=false, tolerant=true, slow=false, begin=0]
+                Setup[mode=ROWS, tasks=1, writers=1, batch=4, linger=0, offsets=true, retention=false, tolerant=true, slow=false, begin=0, first=0, renames=false, standby=false]
                 Event[n=11, partition=2, key=2, kind=VALID, parent=0, age=0]
                 Fault[after=28, kind=FAILOVER, choice=2]
                 Fault[after=4, kind=CRASH, choice=7]
@@ -116,7 +118,7 @@ class RareLivesTest {
     void aRowThatAnotherTaskHasJustDeletedIsNotInsertedAgainByABatchThatAlsoDeletesIt() {
         holds(300, """
                 Schedule[seed=141543]
-                Setup[mode=VERSIONS, tasks=1, writers=1, batch=8, linger=0, offsets=false, retention=false, tolerant=true, slow=false, begin=0]
+                Setup[mode=VERSIONS, tasks=1, writers=1, batch=8, linger=0, offsets=false, retention=false, tolerant=true, slow=false, begin=0, first=0, renames=false, standby=false]
                 Event[n=13, partition=0, key=4, kind=VALID, parent=0, age=0]
                 Event[n=14, partition=0, key=4, kind=DELETION, parent=0, age=0]
                 Fault[after=6, kind=STUCK_TASK, choice=8]""");
@@ -126,7 +128,7 @@ class RareLivesTest {
     void aTaskWithoutClaimsOrVersionsNoticesTheLossOfWhatItHasWrittenAgain() {
         holds(60, """
                 Schedule[seed=934172]
-                Setup[mode=OVERWRITES, tasks=1, writers=1, batch=4, linger=0, offsets=true, retention=false, tolerant=false, slow=false, begin=0]
+                Setup[mode=OVERWRITES, tasks=1, writers=1, batch=4, linger=0, offsets=true, retention=false, tolerant=false, slow=false, begin=0, first=0, renames=false, standby=false]
                 Event[n=1, partition=0, key=100, kind=VALID, parent=0, age=0]
                 Event[n=2, partition=0, key=2, kind=VALID, parent=0, age=0]
                 Event[n=7, partition=0, key=1, kind=VALID, parent=0, age=0]
@@ -142,7 +144,7 @@ class RareLivesTest {
     void aRebalanceBeforeItNoticesThatLossCostsOnlyWhatTheRunbookSays() {
         holds(60, """
                 Schedule[seed=934172]
-                Setup[mode=OVERWRITES, tasks=1, writers=1, batch=4, linger=0, offsets=true, retention=false, tolerant=false, slow=false, begin=0]
+                Setup[mode=OVERWRITES, tasks=1, writers=1, batch=4, linger=0, offsets=true, retention=false, tolerant=false, slow=false, begin=0, first=0, renames=false, standby=false]
                 Event[n=1, partition=0, key=100, kind=VALID, parent=0, age=0]
                 Event[n=2, partition=0, key=2, kind=VALID, parent=0, age=0]
                 Event[n=7, partition=0, key=1, kind=VALID, parent=0, age=0]
@@ -158,7 +160,7 @@ class RareLivesTest {
     void anIdleSinkPausesBetweenItsAttemptsToReachADatabaseThatIsDown() {
         holds(5, """
                 Schedule[seed=1]
-                Setup[mode=STATEMENTS, tasks=1, writers=1, batch=2, linger=0, offsets=true, retention=false, tolerant=true, slow=false, begin=0]
+                Setup[mode=STATEMENTS, tasks=1, writers=1, batch=2, linger=0, offsets=true, retention=false, tolerant=true, slow=false, begin=0, first=0, renames=false, standby=false]
                 Event[n=1, partition=0, key=1, kind=VALID, parent=0, age=0]
                 Fault[after=100, kind=OUTAGE, choice=11]""");
     }

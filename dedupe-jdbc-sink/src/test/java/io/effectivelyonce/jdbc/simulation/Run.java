@@ -2,21 +2,25 @@ package io.effectivelyonce.jdbc.simulation;
 
 import static io.effectivelyonce.jdbc.simulation.MemoryDatabase.SECOND;
 
-import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
+import io.effectivelyonce.sink.simulation.ConnectFault;
+import io.effectivelyonce.sink.simulation.History;
+import io.effectivelyonce.sink.simulation.SimulatedConnect;
+import io.effectivelyonce.sink.simulation.SimulatedScheduler;
+import io.effectivelyonce.sink.testing.FakeCluster;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.connect.sink.SinkRecord;
 
 /** One run of the real sink through a {@link Scenario}: the faults come one after the other, then they stop, and the sink must finish. */
-final class Life {
+final class Run {
     static final LocalDate TODAY = LocalDate.ofInstant(SimulatedScheduler.BEGIN, ZoneOffset.UTC);
     static final LocalDate FIRST_CUTOFF = TODAY.minusDays(Setup.RETENTION_DAYS);
 
@@ -31,62 +35,83 @@ final class Life {
     final Checks checks;
     final MemoryDatabase database;
     final MemoryTable table;
-    final JdbcSinkConfig config;
-    final Map<String, String> properties;
-    final List<Partition> partitions = new ArrayList<>();
-
-    int mostInPoll = 12;
-    long refusesDeadLettersUntil;
-    boolean dropsDeadLetters;
+    final SimulatedConnect connect;
 
     private final Scenario scenario;
+    private final FakeCluster cluster = new FakeCluster();
+    private final List<TopicPartition> partitions = new ArrayList<>();
     private final SimulatedScheduler.Jvm others = new SimulatedScheduler.Jvm();
-    private final Worker[] tasks;
-    private final List<Worker> workers = new ArrayList<>();
 
-    Life(Scenario scenario, SimulatedScheduler scheduler, History history) {
+    Run(Scenario scenario, SimulatedScheduler scheduler, History history) {
         Setup setup = scenario.setup();
         this.scenario = scenario;
         this.scheduler = scheduler;
         this.history = history;
-        this.properties = setup.properties();
-        this.config = setup.config();
         this.checks = new Checks(this, scenario);
-        this.database = new MemoryDatabase(scheduler, history, this::committing);
+        this.database = new MemoryDatabase(scheduler, history, new Commits());
         this.table = new MemoryTable(scheduler, database, checks::lacksParent);
-        this.tasks = new Worker[setup.tasks()];
+        database.hasStandby = setup.standby();
         table.slowUntil = setup.slow() ? Long.MAX_VALUE : 0;
-        for (Event event : scenario.events()) {
-            while (partitions.size() <= event.partition()) {
-                partitions.add(new Partition(partitions.size()));
-            }
-            partitions.get(event.partition()).add(event, setup.mode());
-        }
-        partitions.forEach(partition -> partition.task = partition.name.partition() % tasks.length);
-        Partition first = partitions.get(0);
-        first.begin = (int) first.events.stream()
+        RunSink sink = new RunSink(this, setup.config());
+        scenario.events().forEach(event -> append(event, sink));
+        long ofAnotherSink = scenario.events().stream()
                 .filter(event -> event.n() <= setup.begin())
                 .count();
-        first.committed = first.begin;
-    }
-
-    /** A life that keeps the text of its history. */
-    static Life of(Scenario scenario) {
-        SimulatedScheduler scheduler = new SimulatedScheduler(scenario.schedule());
-        return new Life(scenario, scheduler, new History(scheduler, true, new HashMap<>()));
-    }
-
-    private void committing(Map<Object, Object> writes) {
-        checks.committing(writes);
-        if (writes.keySet().stream()
-                .anyMatch(
-                        key -> key instanceof TopicPartition row && row.topic().endsWith("(writer 2)"))) {
-            history.note("database", "stores the marker of a second writer", "");
+        cluster.commit(partitions.get(0), setup.first() + ofAnotherSink);
+        this.connect =
+                new SimulatedConnect(scheduler, history, cluster, partitions, setup.ofConnect(), setup.tasks(), sink);
+        if (setup.renames()) {
+            connect.renameTopics();
         }
-        if (partitions.stream().anyMatch(each -> writes.containsKey(each.name) && database.get(each.name) == null)) {
-            // without its first row, a partition whose commits were lost looks like one that the consumer has yet to
-            // begin
-            database.replicate();
+    }
+
+    private void append(Event event, RunSink sink) {
+        while (partitions.size() <= event.partition()) {
+            partitions.add(new TopicPartition(Event.TOPIC, partitions.size()));
+            cluster.beginAt(
+                    partitions.get(partitions.size() - 1), scenario.setup().first());
+        }
+        TopicPartition partition = partitions.get(event.partition());
+        if (event.kind() == Event.Kind.GAP) {
+            cluster.appendGap(partition);
+        } else {
+            SinkRecord record =
+                    event.record(cluster.end(partition), scenario.setup().mode());
+            cluster.append(record);
+            sink.add(record, event);
+        }
+    }
+
+    /** A run that keeps the text of its history. */
+    static Run of(Scenario scenario) {
+        SimulatedScheduler scheduler = new SimulatedScheduler(scenario.schedule());
+        return new Run(scenario, scheduler, new History(scheduler, true, new HashMap<>()));
+    }
+
+    private final class Commits implements MemoryDatabase.Observer {
+        @Override
+        public void sending(SimulatedScheduler.Jvm client, Map<Object, Object> writes) {
+            checks.sendingCommit(writes, partition -> connect.isOpen(client, partitions.get(partition)));
+        }
+
+        @Override
+        public void committing(Map<Object, Object> writes) {
+            checks.committing(writes);
+            if (writes.keySet().stream()
+                    .anyMatch(key ->
+                            key instanceof TopicPartition row && row.topic().endsWith("(writer 2)"))) {
+                history.note("database", "stores the marker of a second writer", "");
+            }
+            if (partitions.stream().anyMatch(each -> writes.containsKey(each) && database.get(each) == null)) {
+                // Without its first row, a partition whose commits were lost looks like one that the consumer has yet
+                // to begin.
+                database.replicate();
+            }
+        }
+
+        @Override
+        public void safe() {
+            checks.safe();
         }
     }
 
@@ -115,9 +140,7 @@ final class Life {
             checks.committing(cutoff);
             database.rows().putAll(cutoff);
         }
-        for (int task = 0; task < tasks.length; task++) {
-            replace(task, 0);
-        }
+        connect.start();
     }
 
     /** After a while, an operator also mends what the sink may wait for. The result must then last. */
@@ -130,83 +153,30 @@ final class Life {
                 table.hasParent |= !scenario.setup().tolerant();
                 table.hasCheck = scenario.setup().tolerant();
             }
-            Optional<String> unfinished = checks.unfinished();
+            Optional<String> unfinished = checks.unfinished().or(connect::unfinished);
             if (second > seconds && unfinished.isPresent()) {
                 throw new AssertionError(unfinished.get());
             }
-            boolean replacedRuns =
-                    workers.stream().anyMatch(worker -> worker.stopping && !worker.ended && !worker.jvm.dead);
-            if (second > seconds && replacedRuns) {
-                throw new AssertionError("a task doesn't stop");
-            }
-            finished = unfinished.isEmpty() && !database.isDown() && !replacedRuns ? finished + 1 : 0;
+            finished = unfinished.isEmpty() && !database.isDown() ? finished + 1 : 0;
         }
-    }
-
-    private void replace(int task, long delay) {
-        Worker worker = new Worker(this, task, "task " + (char) ('A' + workers.size() % 26));
-        tasks[task] = worker;
-        workers.add(worker);
-        scheduler.start(worker.jvm, () -> {
-            scheduler.sleep(delay);
-            worker.run();
-        });
-    }
-
-    /** Called when a task has ended. */
-    void restartLater(int task, Worker ended) {
-        if (tasks[task] == ended) {
-            replace(task, scheduler.random().nextLong(SECOND / 2));
-        }
-    }
-
-    private void expel(int task, long delay) {
-        Worker worker = tasks[task];
-        worker.expelled = true;
-        worker.jvm.replaced = true;
-        worker.stopping = true;
-        partitions.stream().filter(each -> each.holder == worker).forEach(each -> each.holder = null);
-        replace(task, delay);
     }
 
     void inject(Fault.Kind fault, int choice) {
-        int task = choice % tasks.length;
-        Worker worker = tasks[task];
-        Partition partition = partitions.get(choice % partitions.size());
-        // from a millisecond to four seconds
-        long length = (SECOND / 500) << choice;
+        long length = SimulatedConnect.length(choice);
         long until = scheduler.now() + length;
         switch (fault) {
-            case CRASH -> {
-                worker.jvm.dead = true;
-                if (choice < 9) { // otherwise its machine has gone, and the database doesn't notice
-                    database.disconnect(worker.jvm);
-                }
-                expel(task, length / 4);
-            }
-            case RESTART -> worker.stopping = true;
-            case REBALANCE -> {
-                partition.task = (partition.task + 1) % tasks.length;
-                worker.revokesAll = tasks.length == 1 || choice >= 9;
-            }
-            case FROZEN_WORKER -> {
-                worker.jvm.frozenUntil = until;
-                expel(task, 0);
-            }
-            case STUCK_TASK -> {
-                worker.stuckUntil = until;
-                expel(task, 0);
-            }
-            case SEEK_BACK -> worker.seeksBack = true;
-            case REPLAY -> replay(partition, choice / 3);
+            case REPLAY -> replay(partitions.get(choice % partitions.size()), choice / 3);
             case REFUSED_DEAD_LETTERS -> {
                 checks.allowFailure();
-                refusesDeadLettersUntil = until;
-                dropsDeadLetters = choice % 2 == 0;
+                connect.inject(ConnectFault.REFUSED_DEAD_LETTERS, choice);
             }
+            case SLOW_STANDBY -> database.standbyBehindUntil = until + length;
             case OUTAGE -> database.goDown(choice == 11 ? LONG_OUTAGE : length);
-            case FAILOVER ->
-                checks.lost(database.failOver(scenario.setup().offsets() ? 1 + choice / 2 : 0, choice % 2 == 0));
+            case FAILOVER -> {
+                boolean losesCommits =
+                        scenario.setup().offsets() || scenario.setup().standby();
+                checks.lost(database.failOver(losesCommits ? 1 + choice / 2 : 0, choice % 2 == 0));
+            }
             case LOCKED_ROW -> inBackground(client -> hold(client, new MemoryTable.Row(choice % 2), length));
             case SLOW_SERVER -> table.slowUntil = Math.max(table.slowUntil, until);
             case MIGRATION ->
@@ -224,8 +194,9 @@ final class Life {
             }
             case PARENT_ARRIVES -> table.hasParent = true;
             case CLEANUP -> inBackground(client -> cleanUp(client, 1 + choice / 4));
-            case LOST_OFFSET_COMMIT, LOST_CONNECTION, LOST_COMMIT_ANSWER, SLOW_COMMIT, DEADLOCK, COMBINED_WRITE_FAILS ->
+            case LOST_CONNECTION, LOST_COMMIT_ANSWER, SLOW_COMMIT, DEADLOCK, COMBINED_WRITE_FAILS ->
                 database.arm(fault);
+            default -> connect.inject(ConnectFault.valueOf(fault.name()), choice);
         }
     }
 
@@ -280,26 +251,28 @@ final class Life {
     }
 
     /** As through Connect's REST API: the connector is stopped, and the offset is set in the table and then in Kafka. */
-    private void replay(Partition partition, int quarters) {
-        List<Worker> running = List.of(tasks);
-        Arrays.fill(tasks, null);
-        running.forEach(worker -> worker.stopping = true);
-        scheduler.await(() -> running.stream().allMatch(worker -> worker.ended), 60 * SECOND);
-        OffsetUpdates.Row row = (OffsetUpdates.Row) database.get(partition.name);
+    private void replay(TopicPartition partition, int quarters) {
+        connect.stop();
+        long committed = cluster.committed(partition);
+        OffsetUpdates.Row row = (OffsetUpdates.Row) database.get(partition);
         // never forward, not even past commits that were lost
-        int offset = (int) Math.min(partition.committed, row == null ? partition.committed : row.next()) * quarters / 4;
+        long most = Math.min(committed, row == null ? committed : row.next());
+        // Users replay to offset 0 also if the topic begins later.
+        long offset = quarters == 0
+                ? 0
+                : Math.min(
+                        most,
+                        scenario.setup().first() + (most - scenario.setup().first()) * quarters / 4);
         boolean set = !scenario.setup().offsets()
                 || (row != null
                         && asOperator(client -> {
                             client.send("sets an offset", offset, () -> {
-                                client.write(partition.name, new OffsetUpdates.Row(offset, 0));
+                                client.write(partition, new OffsetUpdates.Row(offset, 0));
                                 return null;
                             });
                             client.commit();
                         }));
-        partition.committed = set ? offset : partition.committed;
-        for (int task = 0; task < tasks.length; task++) {
-            replace(task, 0);
-        }
+        cluster.commit(partition, set ? offset : committed);
+        connect.start();
     }
 }

@@ -1,4 +1,4 @@
-package io.effectivelyonce.jdbc.simulation;
+package io.effectivelyonce.sink.simulation;
 
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -6,7 +6,7 @@ import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** Drops the log during a test, because each life warns of its faults. */
+/** Drops the log during a test, because each run warns of its faults. */
 public final class WithoutLog implements BeforeEachCallback, AfterEachCallback {
     private PrintStream log;
 

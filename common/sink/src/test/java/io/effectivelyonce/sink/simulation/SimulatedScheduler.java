@@ -1,4 +1,4 @@
-package io.effectivelyonce.jdbc.simulation;
+package io.effectivelyonce.sink.simulation;
 
 import io.effectivelyonce.core.Scheduler;
 import io.effectivelyonce.core.TaskThread;
@@ -20,8 +20,10 @@ import org.apache.kafka.connect.errors.ConnectException;
  * can, the clock jumps. So a seed repeats a run exactly, and an hour of waiting takes no time.
  */
 public final class SimulatedScheduler implements Scheduler {
+    public static final long SECOND = 1_000_000_000;
+
     /** In the past, because the sink refuses events from the future by the real clock. */
-    static final Instant BEGIN = Instant.parse("2025-01-20T12:00:00Z");
+    public static final Instant BEGIN = Instant.parse("2025-01-20T12:00:00Z");
 
     /** Reading the clock takes this long, so that a loop which watches it ends. */
     private static final long TICK = 100;
@@ -29,16 +31,16 @@ public final class SimulatedScheduler implements Scheduler {
     /** A run that reads the clock or waits more often than this is taken for an endless loop. */
     private static final int MOST_STEPS = 3_000_000;
 
-    static final Executor POOL = Executors.newCachedThreadPool(TaskThread.factory("simulated"));
+    public static final Executor POOL = Executors.newCachedThreadPool(TaskThread.factory("simulated"));
 
     /** Threads that die or freeze together. */
-    static final class Jvm {
-        boolean dead;
-        boolean replaced;
-        long frozenUntil;
+    public static final class Jvm {
+        public boolean dead;
+        public boolean replaced;
+        public long frozenUntil;
 
         /** How far its wall clock is ahead. */
-        long skew;
+        public long skew;
     }
 
     /** Unwinds a thread of a dead process. */
@@ -77,7 +79,7 @@ public final class SimulatedScheduler implements Scheduler {
         this(seed, POOL);
     }
 
-    SimulatedScheduler(long seed, Executor threads) {
+    public SimulatedScheduler(long seed, Executor threads) {
         this.random = new SplittableRandom(seed);
         this.threads = threads;
     }
@@ -108,8 +110,27 @@ public final class SimulatedScheduler implements Scheduler {
         }
     }
 
+    /** Ends the run with this failure, even if the caller's callers catch all errors, as Connect does. */
+    public void fail(Throwable error) {
+        if (!(error instanceof Killed)) {
+            failure = failure == null ? error : failure;
+            over = true;
+        }
+        throw new Killed();
+    }
+
+    /** Runs a check in a place where Connect would catch its error. */
+    public void check(Runnable check) {
+        checkAlive();
+        try {
+            check.run();
+        } catch (AssertionError broken) {
+            fail(broken);
+        }
+    }
+
     /** The nanoseconds since the beginning. Unlike {@link #nanoTime}, it takes no time. */
-    long now() {
+    public long now() {
         return now;
     }
 
@@ -135,7 +156,7 @@ public final class SimulatedScheduler implements Scheduler {
         return await(condition, atMost.toNanos());
     }
 
-    boolean await(BooleanSupplier condition, long nanos) {
+    public boolean await(BooleanSupplier condition, long nanos) {
         if (nanos > 0 && !condition.getAsBoolean()) {
             suspend(condition, nanos);
         }
@@ -160,7 +181,7 @@ public final class SimulatedScheduler implements Scheduler {
         });
     }
 
-    Started start(Jvm jvm, Runnable work) {
+    public Started start(Jvm jvm, Runnable work) {
         Strand strand = new Strand(jvm);
         strand.unstarted = work;
         strands.add(strand);
@@ -168,7 +189,7 @@ public final class SimulatedScheduler implements Scheduler {
     }
 
     /** Ends the calling thread if its process is dead, so that its {@code finally} blocks have no effect outside. */
-    void checkAlive() {
+    public void checkAlive() {
         if (over || current.jvm.dead) {
             throw new Killed();
         }

@@ -5,13 +5,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
 import org.apache.kafka.connect.sink.ErrantRecordReporter;
 import org.apache.kafka.connect.sink.SinkRecord;
 
-/** A dead letter queue whose reports the test completes, fails or refuses. */
-public final class FakeErrantRecordReporter implements ErrantRecordReporter {
+/** The producer of a dead letter queue, behind Connect's own reporter. The test completes, fails or refuses its reports. */
+public final class FakeDeadLetterQueue implements ErrantRecordReporter {
 
-    public record Report(SinkRecord record, Throwable error, PatientFuture future) {
+    public record Report(SinkRecord record, Throwable error, CompletableFuture<Void> future) {
         public void completes() {
             future.complete(null);
         }
@@ -22,11 +23,16 @@ public final class FakeErrantRecordReporter implements ErrantRecordReporter {
     }
 
     /** Like the futures of Kafka's producer, it checks for an interrupt before it checks whether it is complete. */
-    public static final class PatientFuture extends CompletableFuture<Void> {
+    private final class ProducerFuture extends CompletableFuture<Void> {
+        private Report report;
+
         @Override
         public Void get() throws InterruptedException, ExecutionException {
             if (Thread.interrupted()) {
                 throw new InterruptedException();
+            }
+            if (!isDone()) {
+                whenAwaited.accept(report);
             }
             return super.get();
         }
@@ -36,13 +42,18 @@ public final class FakeErrantRecordReporter implements ErrantRecordReporter {
     private RuntimeException refusal;
     private RuntimeException immediateFailure;
     private int completedAtOnce;
+    private Consumer<Report> whenAwaited = report -> {
+        throw new AssertionError("Connect waits for a report that the test has not completed: " + report.error());
+    };
 
     @Override
     public Future<Void> report(SinkRecord record, Throwable error) {
         if (refusal != null) {
             throw refusal;
         }
-        Report report = new Report(record, error, new PatientFuture());
+        ProducerFuture future = new ProducerFuture();
+        Report report = new Report(record, error, future);
+        future.report = report;
         reports.add(report);
         if (immediateFailure != null) {
             report.fails(immediateFailure);
@@ -63,9 +74,9 @@ public final class FakeErrantRecordReporter implements ErrantRecordReporter {
         immediateFailure = why;
     }
 
-    /** From now on reports return a completed future, as Connect does if the producer refuses a record. */
-    public void neverSends() {
-        completedAtOnce = Integer.MAX_VALUE;
+    /** Says how a report ends that is still in progress when Connect waits for it before a commit. */
+    public void whenAwaited(Consumer<Report> ending) {
+        whenAwaited = ending;
     }
 
     /** The given number of reports complete before they return. */
