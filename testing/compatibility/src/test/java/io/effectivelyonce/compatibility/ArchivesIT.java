@@ -66,6 +66,24 @@ class ArchivesIT {
 
     @ParameterizedTest
     @MethodSource("plugins")
+    void theManifestNamesTheLicenceOfEachLibrary(Archive archive) throws IOException {
+        Map<String, String> otherThanApache = Map.of(
+                "mariadb-java-client", "LGPL-2.1-or-later",
+                "postgresql", "BSD-2-Clause",
+                "jmustache", "BSD-3-Clause",
+                "reactive-streams", "MIT-0");
+        Map<String, byte[]> files = archive.files();
+        String folder = archive.name().replaceAll("\\.(zip|tar\\.gz)$", "/");
+        JsonNode manifest = new ObjectMapper().readTree(files.get(folder + "manifest.json"));
+
+        assertThat(manifest.path("license").findValuesAsText("name"))
+                .hasSameElementsAs(names(files, folder + "lib/")
+                        .map(jar -> otherThanApache.getOrDefault(jar.replaceFirst("-\\d.*", ""), "Apache-2.0"))
+                        .toList());
+    }
+
+    @ParameterizedTest
+    @MethodSource("plugins")
     void theArchiveContainsTheGuidesAndFilesForAnOperator(Archive archive) throws IOException {
         String folder = archive.name().replaceAll("\\.(zip|tar\\.gz)$", "/");
 
