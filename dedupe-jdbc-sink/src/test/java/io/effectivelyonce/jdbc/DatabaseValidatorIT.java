@@ -58,13 +58,23 @@ class DatabaseValidatorIT {
         assertThat(setup.problems()).isEmpty();
     }
 
-    @Test
-    void aParameterWithoutATypeIsReportedWithTheRemedy() {
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SELECT jsonb_build_object('a', :amount)",
+                "INSERT INTO payments (amount) VALUES (-:amount)",
+                "INSERT INTO payments (amount) VALUES (:price * :quantity)",
+                "SELECT date_trunc('day', :at)",
+                "SELECT extract(year FROM :at)",
+                "SELECT unnest(:items)",
+                "SELECT to_jsonb(:amount)",
+                "SELECT 1 WHERE :amount IS NULL"
+            })
+    void aParameterWithoutATypeIsReportedWithTheRemedy(String sql) {
         assertThat(onlyProblem(
-                        JdbcSinkProperties.payments(postgres)
-                                .set("statements.payment.sql", "SELECT jsonb_build_object('a', :amount)"),
+                        JdbcSinkProperties.payments(postgres).set("statements.payment.sql", sql),
                         "statements.payment.sql"))
-                .contains("add a cast");
+                .containsPattern("a cast.*:name::");
     }
 
     @Test

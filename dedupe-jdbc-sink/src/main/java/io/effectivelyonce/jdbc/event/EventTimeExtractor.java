@@ -135,6 +135,8 @@ public final class EventTimeExtractor {
                             : OffsetDateTime.parse(text).toInstant());
         }
         throw new RecordException(
-                selector + " is not a time: it is neither a string nor an integer nor a timestamp" + REMEDY);
+                selector + " is not a time: it is neither a string nor an integer nor a timestamp. Seconds with a"
+                        + " fraction, as Jackson can write an Instant, are not read: let the producer send a text such as"
+                        + " 2026-11-30T10:00:00Z" + REMEDY);
     }
 }

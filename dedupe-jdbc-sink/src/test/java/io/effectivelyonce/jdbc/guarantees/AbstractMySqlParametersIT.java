@@ -90,6 +90,7 @@ abstract class AbstractMySqlParametersIT extends SuitePart {
             SET at = adddate(at, :v)                                | 1.5                         | concat(at) | !fraction
             SET at = date_add(:v, INTERVAL -1 HOUR)                 | "2026-03-04T10:00:00Z"      | concat(at) | 2026-03-04 09:00:00
             SET at = from_unixtime(:v / 1000)                       | 1772611200000               | concat(at) | 2026-03-04 08:00:00
+            SET at = from_unixtime(:v)                              | 1772611200.123456000        | concat(at) | 2026-03-04 08:00:00
             SET at = str_to_date(:v, '%Y-%m-%dT%H:%i:%sZ')          | "2026-03-04T08:00:00Z"      | concat(at) | 2026-03-04 08:00:00
             SET at = elt(1, :v)                                     | "2026-03-04T08:00:00Z"      | concat(at) | !cast(:name as datetime(6))
             SET at = elt(1, cast(:v as datetime(6)))                | "2026-03-04T08:00:00Z"      | concat(at) | 2026-03-04 08:00:00

@@ -9,6 +9,7 @@ import io.effectivelyonce.sink.json.ExactJsonConverter;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -125,6 +126,13 @@ class ValuesIT {
                 .singleElement()
                 .asString()
                 .contains(":20.123");
+        assertThat(stored(
+                        "timestamptz",
+                        "INSERT INTO held (v) VALUES (to_timestamp(:v))",
+                        Map.of("v", new BigDecimal("1700000000.123456000"))))
+                .singleElement()
+                .asString()
+                .contains(":20.123456");
     }
 
     @Test

@@ -38,7 +38,8 @@ final class MySqlTimes {
                 && !LogicalType.of(selected.schema()).isTemporal()) {
             throw type.refusal(
                     "a bare number, whose unit is unknown,",
-                    "use a converter that keeps schemas, or state the unit in a statement, as in from_unixtime(:name / 1000)");
+                    "use a converter that keeps schemas, or state the unit in a statement, as in from_unixtime(:name) for seconds"
+                            + " with or without a fraction, or from_unixtime(:name / 1000) for milliseconds");
         }
         try {
             return type.family() == MySqlType.Family.TIME

@@ -42,7 +42,8 @@ final class NumberEncoder {
     private static RecordException withoutUnit(PostgresType type) {
         return new RecordException("a bare number can't be bound where the database expects " + type.name()
                 + ", because its unit is unknown; use a converter that keeps schemas, or state the unit in the statement, as"
-                + " in to_timestamp(:name / 1000.0) or :name * interval '1 microsecond'");
+                + " in to_timestamp(:name) for seconds with or without a fraction, to_timestamp(:name / 1000.0) for milliseconds,"
+                + " or :name * interval '1 microsecond' for a duration");
     }
 
     /** The server's integer types accept neither a decimal point nor an exponent. */
