@@ -21,7 +21,7 @@ import picocli.CommandLine.Spec;
 /** {@code bin/stack}: runs the stack of the demo in the background, for trying configurations by hand. */
 @Command(
         name = "stack",
-        synopsisSubcommandLabel = "(up | down | status)",
+        synopsisSubcommandLabel = "(up | down | status | env)",
         description =
                 "Runs PostgreSQL, Kafka, Elasticsearch and a Connect worker with the plugins of this checkout in the background.")
 public final class StackCommand implements Runnable {
@@ -57,7 +57,7 @@ public final class StackCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "The command is missing: up, down or status");
+        throw new ParameterException(spec.commandLine(), "The command is missing: up, down, status or env");
     }
 
     @Command(description = "Starts the stack with empty databases and topics, and returns when it is ready.")
@@ -101,11 +101,28 @@ public final class StackCommand implements Runnable {
     }
 
     @Command(
+            description =
+                    "Prints the shell commands that set the manual's variables, and put Kafka's scripts on the PATH.")
+    int env() {
+        Optional<StackState.Running> running = state().running();
+        if (running.isEmpty()) {
+            spec.commandLine().getErr().println("Nothing runs. bin/stack up starts it.");
+            return 1;
+        }
+        running.get()
+                .variables()
+                .forEach((name, value) -> out.println("export " + name + "=" + KafkaScripts.quoted(value)));
+        out.println("export PATH=" + KafkaScripts.quoted(scripts().toString()) + ":\"$PATH\"");
+        return 0;
+    }
+
+    @Command(
             hidden = true,
             description = "Runs the stack until the process is ended. The command up starts this in the background.")
     void keep() throws IOException, SQLException, InterruptedException {
         try (Pipeline pipeline = Pipeline.start(Checkout.find(), folder.resolve("servers"))) {
             pipeline.createQueues();
+            KafkaScripts.write(Checkout.find(), scripts());
             state().remember(pipeline);
             new CountDownLatch(1).await();
         }
@@ -130,6 +147,10 @@ public final class StackCommand implements Runnable {
 
     private StackState state() {
         return new StackState(folder.resolve("state.json"));
+    }
+
+    private Path scripts() {
+        return folder.resolve("bin").toAbsolutePath();
     }
 
     private Path log() {

@@ -4,10 +4,13 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.effectivelyonce.endtoend.environment.Pipeline;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /** The addresses and the process of the stack in the background, in a file that exists while it runs. */
@@ -21,19 +24,7 @@ final class StackState {
 
     /** Writes the file for a pipeline that runs in this process. */
     void remember(Pipeline pipeline) throws IOException {
-        Running running = new Running(
-                ProcessHandle.current().pid(),
-                startOf(ProcessHandle.current()),
-                pipeline.stack().connect().url(),
-                pipeline.stack().kafka().bootstrapServers(),
-                pipeline.shop().jdbcUrl(),
-                pipeline.business().jdbcUrl(),
-                pipeline.stack().postgres().user(),
-                pipeline.stack().postgres().password(),
-                pipeline.stack().elasticsearch().url(),
-                pipeline.mail().url() + "/emails",
-                pipeline.mail().apiKey(),
-                pipeline.stack().logs().toString());
+        Running running = Running.of(pipeline);
         // so that a reader finds either the whole file or none
         Path draft = file.resolveSibling("state.draft");
         json.writeValue(draft.toFile(), running);
@@ -80,6 +71,41 @@ final class StackState {
             String mailKey,
             String logs) {
 
+        /** The stack of a pipeline that runs in this process. */
+        static Running of(Pipeline pipeline) {
+            return new Running(
+                    ProcessHandle.current().pid(),
+                    startOf(ProcessHandle.current()),
+                    pipeline.stack().connect().url(),
+                    pipeline.stack().kafka().bootstrapServers(),
+                    pipeline.shop().jdbcUrl(),
+                    pipeline.business().jdbcUrl(),
+                    pipeline.stack().postgres().user(),
+                    pipeline.stack().postgres().password(),
+                    pipeline.stack().elasticsearch().url(),
+                    pipeline.mail().url() + "/emails",
+                    pipeline.mail().apiKey(),
+                    pipeline.stack().logs().toString());
+        }
+
+        /** The variables that the commands of the manual use. */
+        Map<String, String> variables() {
+            URI postgres = URI.create(shop.substring("jdbc:".length()));
+            Map<String, String> variables = new LinkedHashMap<>();
+            variables.put("CONNECT", connect);
+            variables.put("KAFKA", kafka);
+            variables.put("POSTGRES", postgres.getAuthority());
+            variables.put("PGHOST", postgres.getHost());
+            variables.put("PGPORT", Integer.toString(postgres.getPort()));
+            variables.put("PGDATABASE", "postgres");
+            variables.put("PGUSER", user);
+            variables.put("PGPASSWORD", password);
+            variables.put("ELASTICSEARCH_URL", elasticsearch);
+            variables.put("MAIL_API_URL", mails.substring(0, mails.lastIndexOf('/')));
+            variables.put("MAIL_API_KEY", mailKey);
+            return variables;
+        }
+
         boolean keepsRunning() {
             return ProcessHandle.of(pid)
                     .filter(process -> process.isAlive() && startOf(process) == began)
@@ -97,8 +123,11 @@ final class StackState {
             out.println("               " + business + "?user=" + user + "&password=" + password);
             out.println("Elasticsearch  " + elasticsearch);
             out.println("Mails          " + mails);
+            out.println("Mail API key   " + mailKey);
             out.println("Logs           " + logs);
             out.println();
+            out.println("Set the variables that the manual uses:");
+            out.println("  eval \"$(bin/stack env)\"");
             out.println("Register a connector:");
             out.println("  curl -H 'Content-Type: application/json' -d @connect-configs/source-outbox.json " + connect
                     + "/connectors");

@@ -1,25 +1,57 @@
 package io.effectivelyonce.endtoend;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.effectivelyonce.endtoend.environment.Pipeline;
+import io.effectivelyonce.localstack.Prerequisites;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Map;
+import java.time.Duration;
 
 /**
- * The programs that the commands of the manual need. Kafka's scripts are only in Kafka's archive, so these scripts start the same classes.
- * And curl repeats a request that a worker answers with 409, as docs/operating/errors.md says.
+ * The programs that the commands of the manual need: {@link KafkaScripts}, and a curl that repeats a request that a worker answers with 409,
+ * as docs/operating/errors.md says.
  */
 final class CommandLineTools {
-    private static final Map<String, String> CLASSES =
-            Map.of("kafka-topics.sh", "TopicCommand", "kafka-console-producer.sh", "ConsoleProducer");
-
+    private static final Duration LIMIT = Duration.ofMinutes(5);
     private static final String CURL_OPTIONS = "fail\nretry = 60\nretry-all-errors\nretry-delay = 1\n";
 
     private static Path folder;
 
     private CommandLineTools() {}
+
+    /** Skips the test unless these programs are installed. */
+    static void require(String... programs) throws IOException, InterruptedException {
+        for (String program : programs) {
+            Prerequisites.require(
+                    new ProcessBuilder("sh", "-c", "command -v " + program)
+                                    .start()
+                                    .waitFor()
+                            == 0,
+                    program + " is not installed");
+        }
+    }
+
+    /** A process without a command yet, whose environment has the variables of {@code bin/stack env} for this pipeline. */
+    static ProcessBuilder shell(Pipeline pipeline) throws IOException {
+        ProcessBuilder shell = new ProcessBuilder();
+        shell.environment().putAll(StackState.Running.of(pipeline).variables());
+        shell.environment().put("PATH", path(Checkout.find()));
+        return shell;
+    }
+
+    /** Runs commands, which must succeed, in such a shell, and returns their standard output. */
+    static String paste(String commands, Pipeline pipeline, Path folder) throws IOException, InterruptedException {
+        // Progress and warnings are shown only if a command fails.
+        String script = "set -euo pipefail; errors=$(mktemp); exec 2>$errors\n"
+                + "trap '[ $? = 0 ] || cat $errors; rm $errors' EXIT\n" + commands;
+        ProgramOutput output =
+                ProgramOutput.of(shell(pipeline).command("bash", "-c", script).directory(folder.toFile()), LIMIT);
+        assertThat(output.code()).as(commands + output.text()).isZero();
+        return output.text();
+    }
 
     /** Adds the programs to the PATH of a shell. */
     static void equip(ProcessBuilder shell, Checkout checkout) throws IOException {
@@ -38,17 +70,7 @@ final class CommandLineTools {
         if (folder == null) {
             Path made =
                     Files.createDirectories(checkout.target().resolve("tests").resolve("tools"));
-            for (Map.Entry<String, String> tool : CLASSES.entrySet()) {
-                Path script = made.resolve(tool.getKey());
-                Files.writeString(
-                        script,
-                        "#!/bin/sh\nexec '%s' -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp '%s/*' org.apache.kafka.tools.%s \"$@\"\n"
-                                .formatted(
-                                        Path.of(System.getProperty("java.home"), "bin", "java"),
-                                        checkout.root().resolve("testing/local-stack/parts/broker/target/lib"),
-                                        tool.getValue()));
-                Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwxr-xr-x"));
-            }
+            KafkaScripts.write(checkout, made);
             Files.writeString(made.resolve(".curlrc"), CURL_OPTIONS);
             folder = made;
         }

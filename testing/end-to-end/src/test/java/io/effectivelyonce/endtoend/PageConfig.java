@@ -47,6 +47,15 @@ record PageConfig(String name, Map<String, String> options) {
         return Files.readString(Checkout.find().root().resolve("docs").resolve(page));
     }
 
+    /** The code blocks of a page in this language, in their order. */
+    static List<String> blocks(String page, String language) throws IOException {
+        return Pattern.compile("```" + language + "\n(.*?)```", Pattern.DOTALL)
+                .matcher(text(page))
+                .results()
+                .map(block -> block.group(1))
+                .toList();
+    }
+
     /** The first output that a page shows. */
     static String output(String page) throws IOException {
         return OUTPUT.matcher(text(page)).results().findFirst().orElseThrow().group(1);

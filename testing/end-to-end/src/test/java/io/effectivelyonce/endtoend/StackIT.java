@@ -13,6 +13,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -57,6 +58,7 @@ class StackIT {
                         state.path("kafka").asText(),
                         state.path("elasticsearch").asText(),
                         state.path("mails").asText(),
+                        state.path("mailKey").asText(),
                         "curl");
         assertThat(post(worker, checkout.connector(Connector.SINK_BUSINESS))).isEqualTo(201);
         long keeper = state.path("pid").asLong();
@@ -69,6 +71,18 @@ class StackIT {
                 .isEqualTo(keeper);
         assertThat(stack("status")).isZero();
         assertThat(said()).contains(worker);
+
+        assertThat(stack("env")).isZero();
+        String useVariables = """
+                set -e
+                kafka-topics.sh --bootstrap-server $KAFKA --list
+                curl -fsS $MAIL_API_URL/emails -H "Authorization: Bearer $MAIL_API_KEY" -H 'Idempotency-Key: 1' \\
+                  -d '{"from": "a@example.com", "to": "b@example.com", "subject": "Hello", "text": "Hello"}'
+                """;
+        ProgramOutput used =
+                ProgramOutput.of(new ProcessBuilder("sh", "-c", said() + useVariables), Duration.ofMinutes(3));
+        assertThat(used.code()).as(used.text()).isZero();
+        assertThat(used.text()).contains("dead-letters.business");
 
         assertThat(stack("down")).isZero();
         assertThat(ProcessHandle.of(keeper)).isEmpty();
