@@ -6,6 +6,7 @@ import io.effectivelyonce.jdbc.sql.NamedParameter;
 import io.effectivelyonce.jdbc.sql.ParsedSql;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.filter.TypeCondition;
+import io.effectivelyonce.sink.filter.TypeMatcher;
 import io.effectivelyonce.sink.json.UnavailableValue;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import io.effectivelyonce.sink.selector.Selector;
@@ -83,8 +84,9 @@ public record StatementConfig(
         }
     }
 
-    public boolean matches(SinkRecord record) {
-        return when.holds(record);
+    /** Creates the matcher that says which records of one task run this statement. */
+    public TypeMatcher newMatcher() {
+        return new TypeMatcher(StatementOptions.whenInOf(name), when);
     }
 
     /** The elements for which the statement runs; a single missing one if it runs once. */

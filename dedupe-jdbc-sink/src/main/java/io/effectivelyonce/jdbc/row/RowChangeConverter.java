@@ -7,8 +7,9 @@ import io.effectivelyonce.jdbc.config.ValueOptions;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.RecordException.Reaction;
 import io.effectivelyonce.sink.event.VersionExtractor;
+import io.effectivelyonce.sink.filter.TypeCondition;
+import io.effectivelyonce.sink.filter.TypeMatcher;
 import io.effectivelyonce.sink.json.UnavailableValue;
-import io.effectivelyonce.sink.selector.IdText;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import io.effectivelyonce.sink.selector.SelectorRoot;
 import java.util.ArrayList;
@@ -33,6 +34,7 @@ public final class RowChangeConverter {
     private final RowKeyExtractor keyExtractor;
     private final Optional<VersionExtractor> versions;
     private final UnavailableValue unavailable;
+    private final Optional<TypeMatcher> deletions;
     private final SourceWarnings sourceWarnings = new SourceWarnings();
     private boolean warned;
 
@@ -41,6 +43,10 @@ public final class RowChangeConverter {
         this.keyExtractor = new RowKeyExtractor(config);
         this.versions = config.guard().map(guard -> new VersionExtractor(guard.from(), Reaction.REJECT));
         this.unavailable = new UnavailableValue(config.unavailable(), ValueOptions.UNAVAILABLE);
+        this.deletions = config.deletes()
+                .filter(deletes -> !deletes.whenIn().isEmpty())
+                .map(deletes -> new TypeMatcher(
+                        TableModeOptions.DELETE_WHEN_IN, new TypeCondition(deletes.whenFrom(), deletes.whenIn())));
     }
 
     /**
@@ -97,10 +103,8 @@ public final class RowChangeConverter {
      * the event's value.
      */
     public boolean repeatsDeletion(SinkRecord record) {
-        boolean inValue =
-                config.deletes().filter(deletes -> !deletes.whenIn().isEmpty()).isPresent();
         return record.value() == null
-                && inValue
+                && deletions.isPresent()
                 && (config.keyMode() == TableConfig.KeyMode.RECORD_VALUE
                         || config.guard()
                                 .filter(guard -> guard.from().root() == SelectorRoot.VALUE)
@@ -108,18 +112,8 @@ public final class RowChangeConverter {
     }
 
     private boolean deletes(SinkRecord record) {
-        if (record.value() == null) {
-            return true;
-        }
-        TableConfig.Deletes deletes = config.deletes().orElse(null);
-        if (deletes == null || deletes.whenIn().isEmpty()) {
-            return false;
-        }
-        SelectedValue operation = deletes.whenFrom().select(record);
-        if (!operation.hasValue()) {
-            warnOfMissingOperation(deletes);
-        }
-        return operation.hasValue() && deletes.whenIn().contains(IdText.ofKind(deletes.whenFrom(), operation));
+        return record.value() == null
+                || (deletions.isPresent() && deletions.get().matches(record));
     }
 
     private void warnOfTombstone() {
@@ -128,16 +122,6 @@ public final class RowChangeConverter {
             LOG.warn(
                     "Ignored a tombstone because {} is false (counted as filtered). Set it to true to delete rows.",
                     TableModeOptions.DELETE_ENABLED);
-        }
-    }
-
-    private void warnOfMissingOperation(TableConfig.Deletes deletes) {
-        if (!warned) {
-            warned = true;
-            LOG.warn(
-                    "A record has no value at {}, where {} looks for deletions. This record and others like it aren't treated as deletions.",
-                    deletes.whenFrom(),
-                    TableModeOptions.DELETE_WHEN_IN);
         }
     }
 

@@ -14,6 +14,7 @@ import io.effectivelyonce.sink.RecordException.Reaction;
 import io.effectivelyonce.sink.event.EventId;
 import io.effectivelyonce.sink.event.EventIdExtractor;
 import io.effectivelyonce.sink.filter.FilteredTypes;
+import io.effectivelyonce.sink.filter.TypeMatcher;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 public final class JdbcRecordConverter implements RecordConverter<JdbcEvent> {
 
     private final List<StatementConfig> statements;
+    private final List<TypeMatcher> matchers;
     private final Optional<RowChangeConverter> rows;
     private final EventIdExtractor ids;
     private final boolean needsId;
@@ -36,6 +38,7 @@ public final class JdbcRecordConverter implements RecordConverter<JdbcEvent> {
 
     public JdbcRecordConverter(JdbcSinkConfig config) {
         this.statements = config.statements();
+        this.matchers = statements.stream().map(StatementConfig::newMatcher).toList();
         this.rows = config.table().map(RowChangeConverter::new);
         this.ids = config.eventId();
         this.needsId = config.claims().isPresent();
@@ -74,9 +77,9 @@ public final class JdbcRecordConverter implements RecordConverter<JdbcEvent> {
 
     private List<StatementConfig> matching(SinkRecord record) {
         List<StatementConfig> matching = new ArrayList<>(statements.size());
-        for (StatementConfig statement : statements) {
-            if (statement.matches(record)) {
-                matching.add(statement);
+        for (int i = 0; i < statements.size(); i++) {
+            if (matchers.get(i).matches(record)) {
+                matching.add(statements.get(i));
             }
         }
         return matching;

@@ -240,8 +240,7 @@ class FollowedTableIT {
                 assertThat(task.count(Outcome.FILTERED)).isEqualTo(1);
                 assertThat(lines.text()).doesNotContain("__deleted");
                 task.write(next(2, "v", Schema.INT64_SCHEMA, 8L));
-                assertThat(lines.text())
-                        .contains("no value at value.__deleted, where delete.when.in looks for deletions");
+                assertThat(lines.text()).contains("no value at value.__deleted, so delete.when.in matches neither");
                 task.write(next(2, "v", Schema.INT64_SCHEMA, 9L, "__deleted", text, "true"));
             }
             assertThat(postgres.count("people")).isZero();

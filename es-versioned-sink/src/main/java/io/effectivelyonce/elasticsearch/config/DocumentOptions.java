@@ -25,7 +25,7 @@ public final class DocumentOptions {
 
     public static final String ON_NULL = "behavior.on.null.values";
     static final String DELETE_WHEN_FROM = "delete.when.from";
-    static final String DELETE_WHEN_IN = "delete.when.in";
+    public static final String DELETE_WHEN_IN = "delete.when.in";
     static final String DELETE_MODE = "delete.mode";
     static final String SOFT_DELETE_FIELD = "soft.delete.field";
 

@@ -10,11 +10,12 @@ import io.effectivelyonce.sink.RecordConverter;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.RecordException.Reaction;
 import io.effectivelyonce.sink.event.VersionExtractor;
+import io.effectivelyonce.sink.filter.TypeCondition;
+import io.effectivelyonce.sink.filter.TypeMatcher;
 import io.effectivelyonce.sink.selector.IdText;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import io.effectivelyonce.sink.selector.Selector;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.ToLongFunction;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.slf4j.Logger;
@@ -38,7 +39,7 @@ public final class DocumentConverter implements RecordConverter<BulkOperation> {
     private final ToLongFunction<SinkRecord> version;
     private final NullValues onNull;
     private final Optional<Selector> deleteWhenFrom;
-    private final Set<String> deleteWhenIn;
+    private final Optional<TypeMatcher> deletions;
     private final Optional<Selector> routingFrom;
     private final BulkOperationSerializer writer;
     private final boolean comparesOffsets;
@@ -55,7 +56,8 @@ public final class DocumentConverter implements RecordConverter<BulkOperation> {
                 : new VersionExtractor(config.versionFrom(), config.onMissingVersion())::of;
         this.onNull = config.onNull();
         this.deleteWhenFrom = config.deleteWhenFrom();
-        this.deleteWhenIn = config.deleteWhenIn();
+        this.deletions = deleteWhenFrom.map(from ->
+                new TypeMatcher(DocumentOptions.DELETE_WHEN_IN, new TypeCondition(from, config.deleteWhenIn())));
         this.routingFrom = config.routingFrom();
 
         this.writer = new BulkOperationSerializer(
@@ -70,10 +72,9 @@ public final class DocumentConverter implements RecordConverter<BulkOperation> {
     @Override
     public Conversion<BulkOperation> convert(SinkRecord record) {
         marks.ifPresent(offsets -> offsets.read(record));
-        boolean delete = deleteWhenFrom
-                .map(from -> from.select(record).value())
-                .filter(type -> deleteWhenIn.contains(type.toString()))
-                .isPresent();
+        Optional<String> type =
+                deleteWhenFrom.map(from -> from.select(record).value()).map(Object::toString);
+        boolean delete = deletions.isPresent() && deletions.get().lists(type, record);
         if (record.value() == null && !delete) {
             if (onNull != NullValues.DELETE) {
                 return nullValue();

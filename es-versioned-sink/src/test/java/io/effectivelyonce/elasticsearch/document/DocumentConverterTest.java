@@ -124,6 +124,14 @@ class DocumentConverterTest {
     }
 
     @Test
+    void aMisspeltTypeOfDeletesCausesAWarning() {
+        Map<String, String> misspelt = Map.of("delete.when.from", "value.type", "delete.when.in", "Removd");
+
+        assertThat(LogCapture.during(() -> read(misspelt, "p1", Map.of("type", "Removed"))))
+                .contains("delete.when.in lists the type 'Removd'", "similar type 'Removed'");
+    }
+
+    @Test
     void anIdConvertedByTheHeaderConverterIsRefused() {
         assertThatThrownBy(() -> read(Map.of("document.id.from", "header.version"), "p1", Map.of()))
                 .isInstanceOf(RecordException.class)

@@ -116,6 +116,13 @@ public final class Misspellings {
         return d[a.length()][b.length()];
     }
 
+    /** Whether two words differ only in case and punctuation, and by at most two letters that are at most half of the shorter word. */
+    public static boolean areSimilarWords(String word, String other) {
+        String a = word.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N}]", "");
+        String b = other.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N}]", "");
+        return distance(a, b) <= Math.min(NEAR, Math.min(a.length(), b.length()) / 2);
+    }
+
     /** Whether two names of fields differ only in case, underscores and hyphens, or, if they aren't short, also by one letter. */
     public static boolean areAlike(String name, String other) {
         String a = name.toLowerCase(Locale.ROOT).replaceAll("[-_]", "");

@@ -24,11 +24,13 @@ public final class EventFilter<E> implements RecordConverter<E> {
     private static final Pattern NOT_A_LIST = Pattern.compile("[|;*\"\\[]");
 
     private final TypeCondition condition;
+    private final TypeMatcher matcher;
     private final RecordConverter<E> converter;
     private final FilteredTypes filtered = new FilteredTypes(IN);
 
     private EventFilter(TypeCondition condition, RecordConverter<E> converter) {
         this.condition = condition;
+        this.matcher = new TypeMatcher(IN, condition);
         this.converter = converter;
     }
 
@@ -82,7 +84,7 @@ public final class EventFilter<E> implements RecordConverter<E> {
     @Override
     public Conversion<E> convert(SinkRecord record) {
         // what a filtered tombstone deletes would stay for ever
-        if (condition.holds(record)
+        if (matcher.matches(record)
                 || (record.value() == null && condition.typeOf(record).isEmpty())) {
             return converter.convert(record);
         }

@@ -24,6 +24,11 @@ public final class FilteredTypes {
         this.option = option;
     }
 
+    /** Whether a record's type may be logged. */
+    static boolean isTypeName(String type) {
+        return TYPE_NAME.matcher(type).matches();
+    }
+
     /** To be called with each record that was filtered because a condition doesn't hold. */
     public void add(SinkRecord record, TypeCondition condition) {
         if (logged.size() == MAX_TYPES) {
@@ -31,9 +36,7 @@ public final class FilteredTypes {
         }
         String found = condition
                         .typeOf(record)
-                        .map(type -> TYPE_NAME.matcher(type).matches()
-                                ? "the type '" + type + "'"
-                                : "a text that is no name of a type")
+                        .map(type -> isTypeName(type) ? "the type '" + type + "'" : "a text that is no name of a type")
                         .orElse("no value")
                 + " at " + condition.from();
         if (logged.add(found)) {

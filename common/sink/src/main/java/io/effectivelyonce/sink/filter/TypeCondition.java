@@ -14,10 +14,6 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * @param in the types for which it holds; empty for all records
  */
 public record TypeCondition(Selector from, Set<String> in) {
-    public boolean holds(SinkRecord record) {
-        return in.isEmpty() || typeOf(record).filter(in::contains).isPresent();
-    }
-
     /** The record's type; empty if it has none. */
     public Optional<String> typeOf(SinkRecord record) {
         SelectedValue type = from.select(record);

@@ -35,6 +35,11 @@ class EventFilterTest {
     }
 
     @Test
+    void aListedTypeThatNeverComesIsNamedWithTheSimilarOne() {
+        assertThat(logOf(Stream.of("PLACED"))).contains("when.in lists the type 'Placed'", "similar type 'PLACED'");
+    }
+
+    @Test
     void theNumberOfWarningsIsBounded() {
         String log = logOf(IntStream.range(0, 1_000).mapToObj(number -> "Type" + number));
 
