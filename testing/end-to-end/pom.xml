@@ -210,6 +210,38 @@
         </executions>
       </plugin>
       <plugin>
+        <!-- The example has a POM of its own, so it is no module. Only builds that run the tests build and check it. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-invoker-plugin</artifactId>
+        <version>3.10.1</version>
+        <executions>
+          <execution>
+            <id>spring-orders</id>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <skipInvocation>${maven.test.skip}</skipInvocation>
+              <pom>${project.root}/examples/spring-orders/pom.xml</pom>
+              <goals>
+                <goal>--quiet</goal>
+                <goal>verify</goal>
+              </goals>
+              <profiles>
+                <profile>lint</profile>
+              </profiles>
+              <properties>
+                <error-prone.version>${error-prone.version}</error-prone.version>
+                <palantir-java-format.version>${palantir-java-format.version}</palantir-java-format.version>
+              </properties>
+              <noLog>true</noLog>
+              <streamLogs>true</streamLogs>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
       </plugin>

@@ -1,25 +1,31 @@
 package io.effectivelyonce.endtoend;
 
 import io.effectivelyonce.endtoend.control.ReferenceSinkPlugin;
+import io.effectivelyonce.endtoend.environment.MailProvider;
 import io.effectivelyonce.endtoend.environment.Pipeline;
+import io.effectivelyonce.localstack.connect.ConnectWorker;
 import io.effectivelyonce.localstack.connect.WorkerSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.sql.SQLException;
+import java.util.List;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
  * One pipeline for all test classes that don't stop its servers. Each class uses its own topics and connectors. Its worker also has the
- * Avro converter. There are two more Connect clusters, a {@link SecuredWorker} and a {@link SpareCluster}.
+ * Avro converter. There are three more Connect clusters: a {@link SecuredWorker}, a {@link SpareCluster} and a {@link KillableWorker}.
  */
 final class SharedPipeline implements ParameterResolver {
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
         Class<?> type = parameter.getParameter().getType();
-        return type == Pipeline.class || type == SecuredWorker.class || type == SpareCluster.class;
+        return type == Pipeline.class
+                || type == SecuredWorker.class
+                || type == SpareCluster.class
+                || type == KillableWorker.class;
     }
 
     @Override
@@ -31,6 +37,9 @@ final class SharedPipeline implements ParameterResolver {
         if (type == SecuredWorker.class) {
             return started.secured;
         }
+        if (type == KillableWorker.class) {
+            return started.killable;
+        }
         return type == SpareCluster.class ? started.spare : started.pipeline;
     }
 
@@ -38,6 +47,7 @@ final class SharedPipeline implements ParameterResolver {
         private final Pipeline pipeline;
         private final SecuredWorker secured;
         private final SpareCluster spare;
+        private final KillableWorker killable;
 
         Started() {
             Checkout checkout = Checkout.find();
@@ -48,6 +58,7 @@ final class SharedPipeline implements ParameterResolver {
                 Path avro = AvroPlugin.in(checkout, Folder.emptied(tests.resolve("avro-plugin")));
                 SecuredWorker.Setup setup = SecuredWorker.setUp(checkout, Folder.emptied(tests.resolve("secured")));
                 SpareCluster.Setup spares = SpareCluster.setUp(checkout, Folder.emptied(tests.resolve("spare")));
+                MailProvider mail = MailProvider.withKeys();
                 pipeline = Pipeline.start(
                         checkout,
                         folder,
@@ -59,16 +70,18 @@ final class SharedPipeline implements ParameterResolver {
                                 // no test kills it, and it must keep its tasks if the machine stalls for a moment
                                 .set("session.timeout.ms", 30_000)
                                 .set("consumer.session.timeout.ms", 30_000),
-                        plan -> spares.applyTo(plan.connect(setup::applyTo).connect(worker -> {
-                            setup.applyTo(worker);
-                            worker.later();
-                        })));
-                secured = setup.started(
-                        pipeline.stack().workers().get(1),
-                        pipeline.stack().workers().get(2));
-                spare = spares.started(pipeline.stack()
-                        .workers()
-                        .subList(3, pipeline.stack().workers().size()));
+                        plan -> {
+                            plan.connect(setup::applyTo).connect(worker -> {
+                                setup.applyTo(worker);
+                                worker.later();
+                            });
+                            plan.connect(worker -> KillableWorker.configure(worker, checkout, mail));
+                            spares.applyTo(plan);
+                        });
+                List<ConnectWorker> workers = pipeline.stack().workers();
+                secured = setup.started(workers.get(1), workers.get(2));
+                killable = new KillableWorker(workers.get(3), mail);
+                spare = spares.started(workers.subList(4, workers.size()));
             } catch (SQLException | IOException | GeneralSecurityException e) {
                 throw new IllegalStateException("The shared pipeline did not start", e);
             }
@@ -83,7 +96,9 @@ final class SharedPipeline implements ParameterResolver {
 
         @Override
         public void close() {
-            pipeline.close();
+            try (MailProvider mail = killable.mail()) {
+                pipeline.close();
+            }
         }
     }
 }
