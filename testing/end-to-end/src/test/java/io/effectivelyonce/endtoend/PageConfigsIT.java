@@ -36,13 +36,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Runs the connectors of the manual unchanged, except for the addresses of the servers. Each sink reads its topic twice. The sinks that
- * replace another vendor's sink get records without event ids and versions.
+ * Runs the connectors of the manual unchanged, except for the addresses of the servers. Each sink reads its topic twice.
  */
 @ExtendWith(SharedPipeline.class)
 class PageConfigsIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
-    private static final Pattern SQL = Pattern.compile("```sql\n(.*?)```", Pattern.DOTALL);
     private static final String PAYMENT = """
             {"schema": {"type": "struct", "fields": [{"field": "payment", "type": "string"}, {"field": "cents", "type": "int32"}]},
              "payload": {"payment": "%s", "cents": 1990}}
@@ -100,6 +98,45 @@ class PageConfigsIT {
         assertThat(PageConfig.text(page)).contains("```text\n" + String.join("\n", values("order-stats", 2)) + "\n```");
     }
 
+    @Test
+    void aMisspeltTypeIsWarnedOfAndItsStatementThenRunsOnceForEachPastEvent() throws Exception {
+        String page = "runbook/backfill-statement.md";
+        Database business = database("page_backfill", Checkout.find().sql("business"));
+        String topic = "backfill-orders";
+        pipeline.stack().kafka().createTopic(topic, 1);
+        RawTopic orders = new RawTopic(pipeline.stack().kafka().bootstrapServers(), topic);
+        Map.Entry<String, String> paid = Map.entry("eventType", "OrderPaid");
+        Map.Entry<String, String> repeated = id();
+        String order = "{\"orderId\": \"%s\", \"customer\": \"ann\", \"totalCents\": 100, \"lines\": []}";
+        Map<String, String> sample = Checkout.find().config(Connector.SINK_BUSINESS);
+        sample.putAll(Map.of(
+                "topics", topic,
+                "tasks.max", "1",
+                "errors.deadletterqueue.topic.name", "dead-letters.backfill",
+                "statements.invoice.when.in", "OrderPayed"));
+        PageConfig sink = new PageConfig("misspelt-business", sample).at(business.jdbcUrl(), pipeline);
+        send(topic, "o-1", order.formatted("o-1"), paid, repeated);
+        send(topic, "o-1", order.formatted("o-1"), paid, repeated);
+        orders.awaitReadBy(register(sink));
+        assertThat(business.rows("select order_id from invoices")).isEmpty();
+        assertThat(Files.readString(pipeline.stack().connect().log()))
+                .containsIgnoringWhitespaces(PageConfig.output(page));
+
+        pipeline.rest().stop(sink.name());
+        send(topic, "o-2", order.formatted("o-2"), paid, id());
+        business.run(sql(page).get(0));
+        sink.options().put("statements.invoice.when.in", "OrderPaid");
+        pipeline.rest().put(sink.name(), sink.options());
+        pipeline.rest().resume(sink.name());
+        orders.awaitReadBy(sink.name());
+        PageConfig backfill = PageConfig.of(page).get(0).at(business.jdbcUrl(), pipeline);
+        backfill.options().put("topics", topic);
+        orders.awaitReadBy(register(backfill));
+
+        assertThat(business.rows("select order_id from invoices order by 1")).containsExactly("o-1", "o-2");
+        assertThat(business.rows("select order_id from ledger order by 1")).containsExactly("o-1", "o-2");
+    }
+
     /** The values of a topic with one partition, once it has at least this many. */
     private List<String> values(String topic, int count) {
         Map<String, Object> settings = Map.of(
@@ -142,12 +179,15 @@ class PageConfigsIT {
                     value.replace(":3306/", ":" + mysql.server().port() + "/"));
             options.put("topics", name);
             pipeline.stack().kafka().createTopic(name, 1);
-            send(name, null, "{\"orderId\": \"order-1\", \"amount\": 42.50}");
+            String sale = "{\"eventId\": \"%s\", \"orderId\": \"%s\", \"amount\": %s}";
+            String repeated = sale.formatted(UUID.randomUUID(), "order-1", "42.50");
+            send(name, null, repeated);
+            send(name, null, repeated);
 
             register(new PageConfig(name, options));
             awaitPrinted(shop, "select * from invoices", "guides/mysql.md");
             readAgain(name);
-            send(name, null, "{\"orderId\": \"order-2\", \"amount\": 1}");
+            send(name, null, sale.formatted(UUID.randomUUID(), "order-2", "1"));
 
             awaitRows(shop, "select * from invoices order by 1", "order-1 42.50", "order-2 1.00");
         }
@@ -245,12 +285,14 @@ class PageConfigsIT {
     void confluentsJdbcSinkBecomesOneThatWritesEachRecordOnce() throws Exception {
         Database shop = database("page_payments");
         pipeline.stack().kafka().createTopic("payments", 1);
-        send("payments", null, PAYMENT.formatted("p-1"));
+        Map.Entry<String, String> repeated = id();
+        send("payments", null, PAYMENT.formatted("p-1"), repeated);
+        send("payments", null, PAYMENT.formatted("p-1"), repeated);
 
         String sink = replace("guides/from-jdbc-sinks.md", 0, shop.jdbcUrl());
         awaitRows(shop, "select payment || ' ' || cents from payments", "p-1 1990");
         readAgain(sink);
-        send("payments", null, PAYMENT.formatted("p-2"));
+        send("payments", null, PAYMENT.formatted("p-2"), id());
 
         awaitRows(shop, "select payment || ' ' || cents from payments order by 1", "p-1 1990", "p-2 1990");
     }
@@ -343,13 +385,15 @@ class PageConfigsIT {
             config.options().replace("topics", "crm-orders"); // another test uses the topic orders
             String first = "{\"orderId\": \"o-1\"}";
             String second = "{\"orderId\": \"o-2\"}";
-            send("crm-orders", "ann", first);
+            Map.Entry<String, String> repeated = id();
+            send("crm-orders", "ann", first, repeated);
+            send("crm-orders", "ann", first, repeated);
 
             String sink = register(config);
             await().atMost(LIMIT).until(() -> service.keys().containsKey(first));
             readAgain(sink);
             // records with the same key are sent in order, so the first one is repeated before this one
-            send("crm-orders", "ann", second);
+            send("crm-orders", "ann", second, id());
             await().atMost(LIMIT).until(() -> service.keys().containsKey(second));
 
             Map<String, List<String>> keys = service.keys();
@@ -373,10 +417,7 @@ class PageConfigsIT {
 
     /** The SQL blocks of a page. */
     private static List<String> sql(String page) throws IOException {
-        return SQL.matcher(PageConfig.text(page))
-                .results()
-                .map(block -> block.group(1))
-                .toList();
+        return PageConfig.blocks(page, "sql");
     }
 
     /** The statement on the page that adds a column to a table of Debezium's sink. */

@@ -59,14 +59,7 @@ class StartPageIT {
 
     @BeforeAll
     static void startStockWorker() throws IOException, InterruptedException {
-        for (String program : List.of("psql", "curl", "jq")) {
-            Prerequisites.require(
-                    new ProcessBuilder("sh", "-c", "command -v " + program)
-                                    .start()
-                                    .waitFor()
-                            == 0,
-                    program + " is not installed");
-        }
+        CommandLineTools.require("psql", "curl", "jq");
         Prerequisites.require(MySqlVersion.MARIADB.isAvailable(), MySqlVersion.MARIADB.missing());
         stack = LocalStack.in(folder.resolve("stack"))
                 .postgres()
@@ -109,10 +102,13 @@ class StartPageIT {
     }
 
     @Test
-    void theReadmesConfigurationWorksToo() throws Exception {
+    void theReadmesConfigurationWritesOneRowForAnEventThatIsSentTwice() throws Exception {
+        Matcher event = Pattern.compile("The record `(.*?)`")
+                .matcher(Files.readString(CHECKOUT.root().resolve("README.md")));
+        assertThat(event.find()).isTrue();
         typed("psql -c 'create table payments (order_id text, amount numeric)'\n"
                 + "kafka-topics.sh --bootstrap-server $KAFKA --create --topic payments\n"
-                + "echo '{\"orderId\": \"order-1\", \"amount\": 42.50}' |"
+                + "printf '%s\\n' '" + event.group(1) + "' '" + event.group(1) + "' |"
                 + " kafka-console-producer.sh --bootstrap-server $KAFKA --topic payments");
         String config = blocks("README.md", "").stream()
                 .filter(block -> block.language().equals("json"))
@@ -125,9 +121,8 @@ class StartPageIT {
 
         typed("curl -f -H 'Content-Type: application/json' --data @- $CONNECT/connectors <<END\n" + config + "END\n");
 
-        await().atMost(LIMIT)
-                .untilAsserted(() -> assertThat(typed("psql -At -c 'select * from payments'"))
-                        .isEqualTo("order-1|42.50\n"));
+        new RawTopic(stack.kafka().bootstrapServers(), "payments").awaitReadBy("payments");
+        assertThat(typed("psql -At -c 'select * from payments'")).isEqualTo("order-1|42.50\n");
     }
 
     @Test

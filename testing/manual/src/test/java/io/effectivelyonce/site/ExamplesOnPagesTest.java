@@ -1,0 +1,101 @@
+package io.effectivelyonce.site;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Tests that the pages show code that has run, and begin with the safe way. */
+class ExamplesOnPagesTest {
+    private static final Pattern BLOCK = Pattern.compile("(?s)```(\\w+)\n(.*?)```");
+    private static final Pattern SPRING_OR_JPA =
+            Pattern.compile("@(Transactional|Entity|Version|Lock)\\b|[eE]ntityManager|[jJ]dbc(Template|Client)");
+    private static final Pattern EVENT_ID = Pattern.compile("event\\.id\\.from\"?\\s*[:=]\\s*(\\S+)");
+    private static final Path EXAMPLE = Sources.ROOT.resolve("examples/spring-orders");
+
+    @Test
+    void eachBlockOfTheSpringPageIsTakenFromTheExample() throws IOException {
+        List<String> blocks = blocks(Sources.page("guides/spring.md"), "java|sql|json|properties|sh");
+
+        assertThat(blocks).hasSizeGreaterThan(5);
+        assertTakenFrom(EXAMPLE, blocks);
+    }
+
+    @Test
+    void springAndJpaCodeOnEveryPageIsTakenFromTheExample() throws IOException {
+        List<String> blocks = new ArrayList<>();
+        for (Path page : pages()) {
+            blocks.addAll(blocks(Files.readString(page), "java"));
+        }
+        blocks.removeIf(SPRING_OR_JPA.asPredicate().negate());
+
+        assertThat(blocks).isNotEmpty();
+        assertTakenFrom(EXAMPLE, blocks);
+    }
+
+    @Test
+    void theStatementsOfTheJoinedDocumentAreThoseOfItsSample() throws IOException {
+        List<String> statements = blocks(Sources.page("guides/joined-document.md"), "sql");
+
+        assertThat(statements).hasSize(2);
+        assertTakenFrom(Sources.ROOT.resolve("connect-configs/joined"), statements);
+    }
+
+    /** An id from the offset doesn't recognise an event that its producer sends twice. */
+    @Test
+    void theFirstEventIdInTheCodeOfEachPageIsTheProducers() throws IOException {
+        List<String> firstIds = new ArrayList<>();
+        for (Path page : pages()) {
+            EVENT_ID.matcher(String.join("\n", blocks(Files.readString(page), "json|sh|properties|yaml")))
+                    .results()
+                    .map(MatchResult::group)
+                    .findFirst()
+                    .ifPresent(id -> firstIds.add(page.getFileName() + ": " + id));
+        }
+
+        assertThat(firstIds).hasSizeGreaterThan(5).noneMatch(id -> id.contains("offset\"") || id.contains(",offset"));
+    }
+
+    /** Each block must be one piece of one file. Only its line breaks and its indentation may differ. */
+    private static void assertTakenFrom(Path folder, List<String> blocks) throws IOException {
+        List<String> texts = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(folder)) {
+            for (Path file : files.filter(file -> !file.startsWith(folder.resolve("target")))
+                    .filter(Files::isRegularFile)
+                    .toList()) {
+                texts.add(oneLine(Files.readString(file)));
+            }
+        }
+        assertThat(blocks)
+                .filteredOn(block -> texts.stream().noneMatch(text -> text.contains(oneLine(block))))
+                .as("blocks that are in no file of %s", folder)
+                .isEmpty();
+    }
+
+    private static String oneLine(String text) {
+        return text.strip().replaceAll("\\s+", " ");
+    }
+
+    private static List<String> blocks(String page, String languages) {
+        return BLOCK.matcher(page)
+                .results()
+                .filter(block -> block.group(1).matches(languages))
+                .map(block -> block.group(2))
+                .toList();
+    }
+
+    private static List<Path> pages() throws IOException {
+        try (Stream<Path> files = Files.walk(Sources.ROOT.resolve("docs"))) {
+            return Stream.concat(Stream.of(Sources.ROOT.resolve("README.md")), files)
+                    .filter(file -> file.toString().endsWith(".md"))
+                    .toList();
+        }
+    }
+}
