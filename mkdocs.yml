@@ -48,8 +48,10 @@ nav:
       - getting-started/worked-example.md
   - Guides:
       - Whole pipelines:
+          - guides/spring.md
           - guides/outbox-to-email.md
           - guides/kafka-to-kafka.md
+          - guides/joined-document.md
       - Outbox:
           - guides/outbox-recipe.md
           - guides/polling-outbox.md
@@ -92,6 +94,7 @@ nav:
   - Runbook:
       - runbook/README.md
       - runbook/failover.md
+      - runbook/backfill-statement.md
       - runbook/fewer-rebalances.md
       - runbook/grow-partitions.md
       - runbook/growing-events.md
