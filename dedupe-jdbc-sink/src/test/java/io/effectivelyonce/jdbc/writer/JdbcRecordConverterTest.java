@@ -118,7 +118,9 @@ class JdbcRecordConverterTest {
                     .contains("offset 0: the record is counted as filtered", "statements.NAME.when.in");
             converter.convert(SinkRecords.record(0, new ConnectHeaders(), ORDER));
             converter.convert(SinkRecords.record(1, new ConnectHeaders(), ORDER));
-            assertThat(log.text()).containsOnlyOnce("no value at header.eventType");
+            assertThat(log.text())
+                    .containsOnlyOnce("because it has no value at header.eventType")
+                    .containsOnlyOnce("so statements.line.when.in matches neither");
         }
     }
 
