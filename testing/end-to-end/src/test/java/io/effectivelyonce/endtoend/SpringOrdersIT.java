@@ -8,8 +8,10 @@ import io.effectivelyonce.endtoend.environment.Mail;
 import io.effectivelyonce.endtoend.environment.Pipeline;
 import io.effectivelyonce.localstack.connect.ConnectRest;
 import io.effectivelyonce.localstack.database.Database;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -128,6 +131,37 @@ class SpringOrdersIT {
         awaitDelivery();
 
         assertEffects(paid);
+    }
+
+    @Test
+    void theScriptThatTestsTheConnectorsPasses() throws Exception {
+        ProgramOutput output = testConnectors(SpringOrders.FOLDER.resolve("connectors"));
+
+        assertThat(output.code()).as(output.text()).isZero();
+        assertThat(output.text()).contains("The connectors passed.");
+    }
+
+    /** Every record still has its expected outcome, so only the comparison of the rows can notice this mistake. */
+    @Test
+    void theScriptThatTestsTheConnectorsNoticesAWrongBalance(@TempDir Path copy) throws Exception {
+        Files.createDirectory(copy.resolve("test"));
+        for (String file : List.of("ledger.sql", "orders-ledger.json", "test/test.sh", "test/ledger.jsonl")) {
+            String text = Files.readString(SpringOrders.FOLDER.resolve("connectors/" + file));
+            Files.writeString(copy.resolve(file), text.replace("balances.owed + excluded.owed", "excluded.owed"));
+        }
+
+        ProgramOutput output = testConnectors(copy);
+
+        assertThat(output.code()).as(output.text()).isEqualTo(1);
+        assertThat(output.text()).contains("> ada@example.com|-30.00");
+    }
+
+    private static ProgramOutput testConnectors(Path connectors) throws IOException, InterruptedException {
+        ProcessBuilder shell =
+                shell().command("bash", connectors.resolve("test/test.sh").toString());
+        Path cli = Checkout.find().root().resolve("cli/target/unpacked/unpacked/bin");
+        shell.environment().merge("PATH", cli.toString(), (others, own) -> own + File.pathSeparator + others);
+        return ProgramOutput.of(shell, LIMIT);
     }
 
     /** Each order has two lines and is paid in full. One further line of the same customer stays unpaid. */
