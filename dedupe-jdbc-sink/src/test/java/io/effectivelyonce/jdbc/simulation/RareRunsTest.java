@@ -3,6 +3,7 @@ package io.effectivelyonce.jdbc.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.sink.simulation.SimulatedScheduler;
+import io.effectivelyonce.sink.simulation.Simulation;
 import io.effectivelyonce.sink.simulation.WithoutLog;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

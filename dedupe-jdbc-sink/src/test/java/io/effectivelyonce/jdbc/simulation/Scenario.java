@@ -1,23 +1,25 @@
 package io.effectivelyonce.jdbc.simulation;
 
-import java.lang.reflect.Constructor;
+import io.effectivelyonce.sink.simulation.History;
+import io.effectivelyonce.sink.simulation.ScenarioText;
+import io.effectivelyonce.sink.simulation.Simulated;
+import io.effectivelyonce.sink.simulation.SimulatedScheduler;
+import io.effectivelyonce.sink.simulation.Simulation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * All that determines a run. Its text can be read back.
  *
  * @param schedule the seed for the order of threads and for the length of each step
  */
-record Scenario(long schedule, Setup setup, List<Event> events, List<Fault> faults) {
+record Scenario(long schedule, Setup setup, List<Event> events, List<Fault> faults) implements Simulated<Scenario> {
     static final int PARENT = 100;
 
-    private static final Pattern VALUE = Pattern.compile("=([^,\\]]+)");
+    private static final List<String> PLAIN_SETTINGS =
+            List.of("tasks=1", "writers=1", "writers=2", "linger=0", "slow=false", "first=0", "renames=false");
 
     static Scenario random(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
@@ -115,8 +117,8 @@ record Scenario(long schedule, Setup setup, List<Event> events, List<Fault> faul
         return some;
     }
 
-    /** The same run with another schedule, and with its faults a little earlier or later. Variant 0 is this one. */
-    Scenario variant(int number) {
+    @Override
+    public Scenario variant(int number) {
         SplittableRandom random = new SplittableRandom(schedule + number);
         List<Fault> moved = new ArrayList<>();
         for (Fault fault : faults) {
@@ -127,56 +129,52 @@ record Scenario(long schedule, Setup setup, List<Event> events, List<Fault> faul
     }
 
     @Override
+    public Optional<AssertionError> run(SimulatedScheduler scheduler, History history) {
+        return new Run(this, scheduler, history).run();
+    }
+
+    @Override
+    public List<Scenario> smaller() {
+        List<Scenario> all = new ArrayList<>();
+        for (List<Fault> fewer : Simulation.shorter(faults)) {
+            all.add(new Scenario(schedule, setup, events, fewer));
+        }
+        for (List<Event> fewer : Simulation.shorter(events)) {
+            if (!fewer.isEmpty()) {
+                all.add(new Scenario(schedule, setup, inOrder(fewer), faults));
+            }
+        }
+        for (String plain : PLAIN_SETTINGS) {
+            Setup simpler = ScenarioText.with(Setup.class, setup, plain);
+            if (!simpler.equals(setup) && simpler.writers() <= setup.writers()) {
+                all.add(new Scenario(schedule, simpler, events, faults));
+            }
+        }
+        return all;
+    }
+
+    /** Without its original, a duplicate would be an event out of order. */
+    private static List<Event> inOrder(List<Event> events) {
+        List<Event> kept = new ArrayList<>();
+        for (Event event : events) {
+            if (kept.contains(event) || kept.stream().allMatch(earlier -> earlier.n() < event.n())) {
+                kept.add(event);
+            }
+        }
+        return kept;
+    }
+
+    @Override
     public String toString() {
-        return Stream.of(List.of("Schedule[seed=" + schedule + "]", setup), events, faults)
-                .flatMap(List::stream)
-                .map(Object::toString)
-                .collect(Collectors.joining("\n"));
+        return ScenarioText.of(schedule, setup, events, faults);
     }
 
     /** Reads what {@link #toString} writes, and ignores other lines. */
     static Scenario parse(String text) {
         return new Scenario(
-                lines(text, Schedule.class).get(0).seed(),
-                lines(text, Setup.class).get(0),
-                lines(text, Event.class),
-                lines(text, Fault.class));
-    }
-
-    record Schedule(long seed) {}
-
-    private static <T> List<T> lines(String text, Class<T> type) {
-        return text.lines()
-                .filter(line -> line.startsWith(type.getSimpleName() + "["))
-                .map(line -> record(type, line))
-                .toList();
-    }
-
-    /** The record of which the line is the text. */
-    static <T> T record(Class<T> type, String line) {
-        Constructor<?> constructor = type.getDeclaredConstructors()[0];
-        Matcher values = VALUE.matcher(line);
-        List<Object> arguments = new ArrayList<>();
-        while (values.find()) {
-            arguments.add(value(constructor.getParameterTypes()[arguments.size()], values.group(1)));
-        }
-        try {
-            return type.cast(constructor.newInstance(arguments.toArray()));
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalArgumentException(line, e);
-        }
-    }
-
-    private static Object value(Class<?> type, String text) {
-        return switch (type.getName()) {
-            case "int" -> Integer.valueOf(text);
-            case "long" -> Long.valueOf(text);
-            case "boolean" -> Boolean.valueOf(text);
-            default ->
-                Stream.of(type.getEnumConstants())
-                        .filter(constant -> constant.toString().equals(text))
-                        .findFirst()
-                        .orElseThrow();
-        };
+                ScenarioText.schedule(text),
+                ScenarioText.lines(text, Setup.class).get(0),
+                ScenarioText.lines(text, Event.class),
+                ScenarioText.lines(text, Fault.class));
     }
 }

@@ -1,15 +1,12 @@
 package io.effectivelyonce.jdbc.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.fail;
 
 import io.effectivelyonce.sink.simulation.SimulatedScheduler;
+import io.effectivelyonce.sink.simulation.Simulation;
 import io.effectivelyonce.sink.simulation.WithoutLog;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -22,18 +19,11 @@ class SimulationTest {
     private static final long FIRST = Long.getLong("seed", USUAL_SEED) * SEEDS_APART;
     static final int RUNS = 2_000;
 
-    /** On a busy machine, a run mostly waits until its next thread gets a processor. */
-    private static final int AT_ONCE = 8;
-
     private final Simulation simulation = new Simulation(SimulatedScheduler.POOL);
 
     @Test
     void theGuaranteesHoldInEveryRun() {
-        List<CompletableFuture<Map<String, Long>>> shares = IntStream.range(0, AT_ONCE)
-                .mapToObj(share -> CompletableFuture.supplyAsync(() -> runShare(share), SimulatedScheduler.POOL))
-                .toList();
-        Map<String, Long> seen = new HashMap<>();
-        shares.forEach(share -> seen.putAll(share.join()));
+        Map<String, Long> seen = Simulation.runAll("bin/simulate", Scenario::random, FIRST, RUNS);
 
         assertThat(seen)
                 .as("the faults")
@@ -87,17 +77,6 @@ class SimulationTest {
                         "looks for parents",
                         "stores where a partition begins",
                         "reports a dead letter");
-    }
-
-    private static Map<String, Long> runShare(int share) {
-        Simulation runs = new Simulation(SimulatedScheduler.POOL);
-        for (long seed = FIRST + share; seed < FIRST + RUNS; seed += AT_ONCE) {
-            Optional<AssertionError> broken = runs.run(Scenario.random(seed));
-            if (broken.isPresent()) {
-                fail("bin/simulate --runs 1 --seed " + seed + " shrinks this run", broken.get());
-            }
-        }
-        return runs.seen();
     }
 
     @Test
