@@ -13,11 +13,13 @@ import io.effectivelyonce.jdbc.writer.JdbcEvent;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.inspect.Effect;
 import io.effectivelyonce.sink.selector.SelectedValue;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.errors.ConnectException;
 
@@ -46,12 +48,16 @@ final class JdbcPreview {
                     .toList();
         }
         List<StatementExplanation> explanations = described.explain(config.runOrder());
-        return event.runs().stream()
-                .map(run -> statement(
-                        run,
-                        described.arguments(run),
-                        explanations.get(run.statement().position()).toString()))
-                .toList();
+        // the explanations say so themselves if events are kept apart
+        String way = described.sharedState().isEmpty()
+                ? " " + config.transactionPerEvent().explain(Optional.empty())
+                : "";
+        List<Effect> effects = new ArrayList<>();
+        for (StatementRun run : event.runs()) {
+            String note = explanations.get(run.statement().position()) + (effects.isEmpty() ? way : "");
+            effects.add(statement(run, described.arguments(run), note));
+        }
+        return effects;
     }
 
     private static Effect statement(StatementRun run, List<String> arguments, String note) {

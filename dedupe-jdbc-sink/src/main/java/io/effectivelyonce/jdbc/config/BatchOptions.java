@@ -44,7 +44,7 @@ public final class BatchOptions {
                         + " order or sorted by its order.by. That needs fewer round trips. It also prevents deadlocks"
                         + " between tasks if every statement that changes rows which events share has an order.by. Use it"
                         + " only if no statement uses rows that another statement writes for a different event, as"
-                        + " when each statement writes to its own tables. It is ignored if a statement reads what another left in the"
+                        + " when each statement writes to its own tables. It is ignored if events don't share a transaction, or if a statement reads what another left in the"
                         + " session, as last_insert_id() and currval() do.");
         group.add(
                 TransactionPerEvent.OPTION,
@@ -52,9 +52,11 @@ public final class BatchOptions {
                 "auto",
                 ChoiceValidator.of("auto", "always", "never"),
                 Importance.LOW,
-                "Whether each event gets a transaction of its own, which is many times slower than a batch. auto: if the catalog or the SQL"
-                        + " shows that events would notice a shared one, as with a deferred trigger or now() in a unique key; the log says"
-                        + " why. always: for such things that the sink can't see. never: if you know that they don't matter.");
+                "Whether each event gets a transaction of its own. auto: on PostgreSQL, events share one only if the statements and"
+                        + " tables are plain. Otherwise a loop on the server commits each event, with one flush for many, so other"
+                        + " connections can see an event a moment before it is durable. The log says which way is taken, and why."
+                        + " always: each event gets a transaction and waits for its flush, which is many times slower."
+                        + " never: events share a transaction even if a trigger or function could notice that.");
         group.add(
                 WRITERS,
                 ConfigDef.Type.INT,

@@ -37,12 +37,19 @@ public abstract class JdbcSession implements WriteSession {
 
     @Override
     public boolean needsOwnTransaction(Optional<RowChange> row, List<StatementRun> runs) {
-        return row.isPresent()
-                ? tables().orElseThrow().needsOwnTransaction(row.get())
-                : statements()
-                        .sharedState()
-                        .filter(SharedState::needsOwnTransaction)
-                        .isPresent();
+        return needs(row, SharedState.Need.OWN_TRANSACTION);
+    }
+
+    @Override
+    public boolean needsOwnCommit(Optional<RowChange> row) {
+        return needs(row, SharedState.Need.OWN_COMMIT);
+    }
+
+    private boolean needs(Optional<RowChange> row, SharedState.Need need) {
+        Optional<SharedState> shared = row.isPresent()
+                ? tables().orElseThrow().sharedState(row.get())
+                : statements().sharedState();
+        return shared.isPresent() && shared.get().need() == need;
     }
 
     protected interface Lookup<T> {

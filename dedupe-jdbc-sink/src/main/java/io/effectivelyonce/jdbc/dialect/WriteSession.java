@@ -58,6 +58,16 @@ public interface WriteSession extends AutoCloseable {
         return false;
     }
 
+    /** Whether an event may not share its transaction, and {@link #loop} is to commit it. */
+    default boolean needsOwnCommit(Optional<RowChange> row) {
+        return false;
+    }
+
+    /** Empty if the server has no such loop, or the sink has no offsets table. */
+    default Optional<CommitLoop> loop() {
+        return Optional.empty();
+    }
+
     /** What the operator should know about this database. */
     default Optional<String> warning() {
         return Optional.empty();

@@ -242,7 +242,7 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
             if (partition != null
                     && !update.isMarker()
                     && row > update.confirmed().orElse(partition.begin())
-                    && row >= update.next().orElse(row)
+                    && (row >= update.next().orElse(row) || !updates.isFinal())
                     && partition.isAboveKnown(row)
                     && fresh.get().stream()
                             .anyMatch(one -> one.assignment() == update.assignment() && one.offset() < row)) {

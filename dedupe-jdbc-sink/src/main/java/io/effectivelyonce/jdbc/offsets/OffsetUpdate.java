@@ -29,11 +29,21 @@ record OffsetUpdate(
     static final String MARKER = " (read again)";
 
     /** A regular expression for the suffixes of all markers. */
-    static final String ANY_MARKER = " [(](read again|writer [0-9]+)[)]";
+    static final String ANY_MARKER = " [(](read again|writer [0-9]+|loop [0-9]+)[)]";
 
     /** @param writer its index, from 0 */
     static String markerOf(int writer) {
         return " (writer " + (writer + 1) + ")";
+    }
+
+    /** The same update if the partition's offset may not rise above this one. A marker is raised regardless. */
+    OffsetUpdate atMost(long offset) {
+        return new OffsetUpdate(
+                assignment, begin, isMarker() ? next : lowered(next, offset), confirmed, lowered(safe, offset), suffix);
+    }
+
+    private static OptionalLong lowered(OptionalLong value, long most) {
+        return value.isPresent() ? OptionalLong.of(Math.min(value.getAsLong(), most)) : value;
     }
 
     boolean isMarker() {

@@ -1,9 +1,11 @@
 package io.effectivelyonce.jdbc.offsets;
 
+import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PendingRecord;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -18,7 +20,8 @@ import org.apache.kafka.common.TopicPartition;
 public final class OffsetUpdates {
 
     private final JdbcOffsetStore<?> store;
-    private final List<OffsetUpdate> updates;
+    private List<OffsetUpdate> updates;
+    private boolean mayStopEarly;
     private Map<TopicPartition, Row> previous = Map.of();
 
     /**
@@ -67,6 +70,50 @@ public final class OffsetUpdates {
      */
     public boolean showLoss(Supplier<? extends List<? extends PendingRecord<?>>> fresh) {
         return store.showsLoss(this, fresh);
+    }
+
+    /** A row gets this offset at most, unless the server's loop has committed that many events. */
+    public record Bound(TopicPartition row, long offset, int commits) {}
+
+    /**
+     * What the rows get, however far the server's loop gets: no partition's offset passes a record that the loop has not reached.
+     *
+     * @param commits for each record, how many events the loop must commit to reach it
+     */
+    public List<Bound> bounds(List<? extends PendingRecord<?>> records, int[] commits) {
+        Map<TopicPartition, OptionalLong> rows = rows();
+        List<Bound> bounds = new ArrayList<>();
+        rows.forEach((row, next) -> next.ifPresent(value -> bounds.add(new Bound(row, value, Integer.MAX_VALUE))));
+        for (int i = 0; i < records.size(); i++) {
+            TopicPartition row = records.get(i).assignment().partition();
+            if (commits[i] > 0 && rows.getOrDefault(row, OptionalLong.empty()).isPresent()) {
+                bounds.add(new Bound(row, records.get(i).offset(), commits[i]));
+            }
+        }
+        return bounds;
+    }
+
+    /** Says that the rows may get lower offsets than planned, which matters to {@link #showLoss}. */
+    public void mayStopEarly() {
+        mayStopEarly = true;
+    }
+
+    boolean isFinal() {
+        return !mayStopEarly;
+    }
+
+    /** Lowers the offsets to those that were written by a loop that did not reach these records. */
+    public void stopBefore(List<? extends PendingRecord<?>> unreached) {
+        Map<PartitionAssignment, Long> firsts = new HashMap<>();
+        unreached.forEach(record -> firsts.merge(record.assignment(), record.offset(), Math::min));
+        updates = updates.stream()
+                .map(update -> update.atMost(firsts.getOrDefault(update.assignment(), Long.MAX_VALUE)))
+                .toList();
+    }
+
+    /** The row in which the server's loop stores how far it has got in a partition, for a sink without claims. */
+    public static TopicPartition progressRow(TopicPartition partition, int writer) {
+        return new TopicPartition(partition.topic() + " (loop " + (writer + 1) + ")", partition.partition());
     }
 
     List<OffsetUpdate> all() {

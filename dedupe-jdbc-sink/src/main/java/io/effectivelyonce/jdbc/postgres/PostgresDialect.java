@@ -22,6 +22,7 @@ import io.effectivelyonce.jdbc.table.TableAccess;
 import io.effectivelyonce.postgres.PoolerDetector;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Map;
 import java.util.Optional;
 import org.postgresql.PGConnection;
 
@@ -60,12 +61,12 @@ public final class PostgresDialect implements Dialect {
 
     @Override
     public TableAccess tables(Connection connection, ConnectionFactory others) {
-        return PostgresTables.on(connection, others, config.table().orElseThrow());
+        return PostgresTables.on(connection, others, config);
     }
 
     @Override
     public TransactionStart claimsOnly(Connection connection) throws SQLException {
-        return new BeginStatement(connection, config, "");
+        return new BeginStatement(connection, config, Map.of());
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.claims.TransactionStart;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.jdbc.dialect.CommitLoop;
 import io.effectivelyonce.jdbc.dialect.JdbcSession;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.jdbc.postgres.claims.BeginStatement;
@@ -26,6 +27,7 @@ import io.effectivelyonce.jdbc.table.WaitReason;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,7 +49,7 @@ final class PostgresSession extends JdbcSession {
      * Table mode finds rows by their keys. The server keeps the plan of a foreign key's check, and one that was made for a table that was still
      * empty would read the whole table for each row.
      */
-    private static final String BY_INDEX = "; SET LOCAL enable_seqscan = off";
+    private static final Map<String, String> BY_INDEX = Map.of("enable_seqscan", "off");
 
     private final Optional<SharedConsumerCheck> sharedConsumer;
     private final PreparedStatements statements;
@@ -56,6 +58,7 @@ final class PostgresSession extends JdbcSession {
     private final Optional<TableConfig> tableConfig;
     private final BeginStatement beginStatement;
     private final Optional<CopyRules> copyRules;
+    private final Optional<CommitLoop> loop;
 
     /** Unlike the connection, it can still cancel after the socket has been closed. */
     private final QueryExecutor executor;
@@ -74,17 +77,20 @@ final class PostgresSession extends JdbcSession {
         this.statements = PreparedStatements.describe(connection, config);
         this.commitIfCurrent = statements.commitIfCurrent();
         this.tableConfig = config.table();
-        this.tables = config.table().map(rows -> new TableWriter(PostgresTables.on(connection, others, rows)));
+        this.tables = config.table().map(rows -> new TableWriter(PostgresTables.on(connection, others, config)));
         if (tables.isPresent()) {
             tables.get().prepareGuardTable(connection, connectedBefore, OffsetsTable.traces(connection, offsets));
         }
         this.copyRules = tables.isPresent()
                 ? Optional.of(copyRules(connection, config.table().orElseThrow()))
                 : Optional.empty();
-        this.beginStatement = new BeginStatement(
-                connection,
-                config,
-                copyRules.map(rules -> BY_INDEX + rules.setting()).orElse(""));
+        Map<String, String> settings = new LinkedHashMap<>();
+        copyRules.ifPresent(rules -> {
+            settings.putAll(BY_INDEX);
+            settings.putAll(rules.settings());
+        });
+        this.beginStatement = new BeginStatement(connection, config, settings);
+        this.loop = offsets.map(table -> new PostgresCommitLoop(connection, config, beginStatement, statements));
         ConnectionFactory.waitFor(connection, beginStatement.statementLimit(), others.current());
         connection.setAutoCommit(false);
     }
@@ -141,6 +147,11 @@ final class PostgresSession extends JdbcSession {
     @Override
     public TransactionStart start() {
         return beginStatement;
+    }
+
+    @Override
+    public Optional<CommitLoop> loop() {
+        return loop;
     }
 
     @Override

@@ -15,20 +15,19 @@ public enum TransactionPerEvent {
 
     static final SharedState CONFIGURED = new SharedState(Need.OWN_TRANSACTION, "the configuration says so");
 
-    /** The finding that decides how configured statements run. */
+    /** The finding that decides how the events of statements, or of a table, are written. */
     public Optional<SharedState> forStatements(List<SharedState> found) {
         return this == ALWAYS
                 ? Optional.of(CONFIGURED)
                 : found.stream()
-                        .filter(each -> this == AUTO || !each.needsOwnTransaction())
+                        .filter(each -> this == AUTO || each.sharesTransaction())
                         .min(Comparator.comparing(SharedState::need));
     }
 
-    /** Why each row of a table needs a transaction. Table mode keeps the order of rows that have triggers anyway. */
-    public Optional<SharedState> forRows(List<SharedState> found) {
-        return forStatements(found.stream()
-                .filter(each -> each.need() != Need.EVENT_ORDER)
-                .map(each -> new SharedState(Need.OWN_TRANSACTION, each.reason()))
-                .toList());
+    /** Says in one line how events are committed, and why. */
+    public String explain(Optional<SharedState> decided) {
+        return decided.map(SharedState::toString)
+                .orElse("Events share a transaction, because "
+                        + (this == NEVER ? "the configuration says so." : "nothing in the catalog could notice that."));
     }
 }

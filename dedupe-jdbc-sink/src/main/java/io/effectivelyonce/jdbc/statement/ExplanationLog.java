@@ -1,17 +1,30 @@
 package io.effectivelyonce.jdbc.statement;
 
+import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
+import io.effectivelyonce.jdbc.sharing.SharedState;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs how each statement is sent when a task first connects, and again if that changes. The writers of a task share one. */
+/** Logs how events are committed and each statement is sent when a task first connects, and again if that changes. The writers of a task share one. */
 public final class ExplanationLog {
     private static final Logger LOG = LoggerFactory.getLogger(ExplanationLog.class);
 
-    private List<StatementExplanation> logged = List.of();
+    private List<String> logged = List.of();
 
-    public synchronized void update(List<StatementExplanation> explanations) {
-        explanations.stream().filter(each -> !logged.contains(each)).forEach(each -> LOG.info("{}", each));
-        logged = explanations;
+    public synchronized void update(Statements statements, JdbcSinkConfig config) {
+        Optional<SharedState> shared = statements.sharedState();
+        List<String> lines = new ArrayList<>();
+        // table mode says it for each table
+        if (config.table().isEmpty()) {
+            lines.add(config.transactionPerEvent().explain(shared));
+        }
+        if (shared.isEmpty()) {
+            statements.explain(config.runOrder()).forEach(each -> lines.add(each.toString()));
+        }
+        lines.stream().filter(line -> !logged.contains(line)).forEach(LOG::info);
+        logged = lines;
     }
 }

@@ -5,7 +5,6 @@ import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.row.RowChange;
-import io.effectivelyonce.jdbc.sharing.SharedState;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.inspect.Effect;
 import java.sql.SQLException;
@@ -42,11 +41,11 @@ public final class RowPreview {
         TableDefinition table = definition(change);
         Effect effect = planned(action, table, change);
         access.connection().setAutoCommit(false);
-        Optional<String> alone = new SharedRows(access).read(change.table()).map(SharedState::toString);
+        String way = config.transactionPerEvent().explain(new SharedRows(access).read(change.table()));
         access.connection().setAutoCommit(true);
         return withNote(
                 effect,
-                Stream.of(Optional.of(effect.note()), alone, new InexactKeys(access).warning(table, change))
+                Stream.of(Optional.of(effect.note()), Optional.of(way), new InexactKeys(access).warning(table, change))
                         .flatMap(Optional::stream)
                         .collect(Collectors.joining(" ")));
     }

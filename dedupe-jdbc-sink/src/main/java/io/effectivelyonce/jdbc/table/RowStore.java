@@ -43,6 +43,9 @@ public interface RowStore {
     /** Drops what was prepared for tables, because they may have been altered. */
     default void forgetTables() {}
 
+    /** Notes a write that the server's loop is to make, for {@link #hasNamed}. */
+    default void planned(RowWrite write) {}
+
     /** Whether any statement for this table has named the column. */
     boolean hasNamed(TableDefinition table, String column);
 

@@ -16,7 +16,7 @@ final class SharedRows {
     private static final Logger LOG = LoggerFactory.getLogger(SharedRows.class);
 
     private final TableAccess access;
-    private final Map<TableName, SharedState> found = new HashMap<>();
+    private final Map<TableName, Optional<SharedState>> found = new HashMap<>();
 
     SharedRows(TableAccess access) {
         this.access = access;
@@ -30,11 +30,9 @@ final class SharedRows {
                 + (config.deletes().isPresent() ? "; DELETE FROM %1$s" : "");
         try {
             Optional<SharedState> shared = config.transactionPerEvent()
-                    .forRows(access.catalog().sharedState(table, writes.formatted(table.sql()), config));
-            if (shared.isEmpty()) {
-                found.remove(table);
-            } else if (!shared.get().equals(found.put(table, shared.get()))) {
-                LOG.info("Table {}: {}", table, shared.get());
+                    .forStatements(access.catalog().sharedState(table, writes.formatted(table.sql()), config));
+            if (!shared.equals(found.put(table, shared))) {
+                LOG.info("Table {}: {}", table, config.transactionPerEvent().explain(shared));
             }
             return shared;
         } finally {
@@ -42,7 +40,7 @@ final class SharedRows {
         }
     }
 
-    boolean needsOwnTransaction(TableName table) {
-        return !found.isEmpty() && found.containsKey(table);
+    Optional<SharedState> of(TableName table) {
+        return found.getOrDefault(table, Optional.empty());
     }
 }

@@ -8,6 +8,7 @@ import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.config.TableConfig.InsertMode;
 import io.effectivelyonce.jdbc.row.RowChange;
+import io.effectivelyonce.jdbc.sharing.SharedState;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.RecordException;
 import java.sql.Connection;
@@ -81,9 +82,9 @@ public final class TableWriter {
         }
     }
 
-    /** Whether the change must be alone in its transaction, as far as {@link #prepare} has found. */
-    public boolean needsOwnTransaction(RowChange change) {
-        return shared.needsOwnTransaction(change.table());
+    /** Why the change may not share its transaction, as far as {@link #prepare} has found. */
+    public Optional<SharedState> sharedState(RowChange change) {
+        return shared.of(change.table());
     }
 
     public TableDefinitions definitions() {
@@ -201,13 +202,75 @@ public final class TableWriter {
     /** Rows of one table whose keys have the same columns. */
     private record Group(String table, List<String> key) {}
 
-    private List<Outcome> lockAndWrite(List<EncodedChange> rows) throws SQLException, DatabaseException {
-        Map<Group, List<EncodedChange>> groups = rows.stream()
+    private static Map<Group, List<EncodedChange>> groups(List<EncodedChange> rows) {
+        return rows.stream()
                 .collect(Collectors.groupingBy(
                         row -> new Group(row.definition().sql(), row.keyNames()),
                         () -> new TreeMap<>(Comparator.comparing(Group::table)
                                 .thenComparing(group -> group.key().toString())),
                         Collectors.toList()));
+    }
+
+    /**
+     * Plans each change for a transaction of its own, as if the ones before it were written. It writes nothing.
+     *
+     * @return the plans of the changes before the first invalid one
+     */
+    public List<PlannedRow> planEach(List<RowChange> changes) throws DatabaseException {
+        List<PlannedRow> planned = new ArrayList<>();
+        try {
+            versions.check(changes);
+            List<EncodedChange> rows = encodedUntilInvalid(changes);
+            List<RowState> states = mustLock(config, rows) ? states(groups(rows), rows.size()) : List.of();
+            List<WritePlanner.Step> steps = new ArrayList<>();
+            Map<Group, WritePlanner> plans = new HashMap<>();
+            for (EncodedChange row : rows) {
+                WritePlanner plan = plans.computeIfAbsent(
+                        new Group(row.definition().sql(), row.keyNames()), group -> new WritePlanner(config, steps));
+                planned.add(planAlone(
+                        row, states.isEmpty() ? Optional.empty() : Optional.of(states.get(row.index())), plan, steps));
+            }
+        } catch (SQLException e) {
+            throw SqlStateClassifier.ofStatement(kind, "looking at the rows", e);
+        } catch (RecordException invalid) {
+            // the error is found again when that change is written alone
+        }
+        return planned;
+    }
+
+    private List<EncodedChange> encodedUntilInvalid(List<RowChange> changes) {
+        List<EncodedChange> rows = new ArrayList<>(changes.size());
+        try {
+            for (RowChange change : changes) {
+                rows.add(EncodedChange.of(rows.size(), change, definitions.of(change.table()), config.encoder()));
+            }
+        } catch (RecordException invalid) {
+            // the error is found again when that change is written alone
+        }
+        return rows;
+    }
+
+    private PlannedRow planAlone(
+            EncodedChange row, Optional<RowState> initial, WritePlanner plan, List<WritePlanner.Step> steps) {
+        Optional<RowState> expected = initial.map(plan::current);
+        steps.clear();
+        Outcome outcome = initial.map(state -> plan.add(row, state)).orElse(Outcome.APPLIED);
+        if (!mustLock(config, List.of(row))) {
+            // it is written without a look at its row, also if other changes of the batch need one
+            steps.clear();
+            plan.addWithoutState(row);
+            expected = Optional.empty();
+        }
+        Optional<RowWrite> write = steps.stream()
+                .map(WritePlanner.Step::write)
+                .filter(RowWrite::hasEffect)
+                .findFirst();
+        write.ifPresent(store::planned);
+        return new PlannedRow(row, expected, write, outcome);
+    }
+
+    private List<Outcome> lockAndWrite(List<EncodedChange> rows) throws SQLException, DatabaseException {
+        Map<Group, List<EncodedChange>> groups = groups(rows);
         lockDeletedRows(groups);
         List<WritePlanner.Step> steps = new ArrayList<>(rows.size());
         Map<Group, WritePlanner> plans = new LinkedHashMap<>();

@@ -53,6 +53,11 @@ public final class WritePlanner {
         return deletesMissingRow;
     }
 
+    /** The state of a row after the changes so far. */
+    RowState current(RowState initial) {
+        return states.getOrDefault(initial.key(), initial);
+    }
+
     /** Adds a change whose row was not locked. */
     public Outcome addWithoutState(EncodedChange row) {
         if (row.deletion()) {
@@ -70,7 +75,7 @@ public final class WritePlanner {
      * @throws RecordException if there is no row to update
      */
     Outcome add(EncodedChange row, RowState initial) {
-        RowState state = states.getOrDefault(initial.key(), initial);
+        RowState state = current(initial);
         Optional<Outcome> late = late(row, state);
         if (late.isPresent()) {
             return late.get();

@@ -34,7 +34,7 @@ import org.apache.kafka.connect.errors.ConnectException;
  * <ol>
  *   <li>{@link #run} takes the next work: a batch, offsets alone, or the records that wait.
  *   <li>{@link #writeParts} writes what remains of it, in order.
- *   <li>{@link #attempt} makes one transaction of the next records.
+ *   <li>{@link #attempt} makes one transaction of the next records, or one message of the server's loop.
  *   <li>{@link #committed} reports its results.
  *   <li>{@link #recover} does what {@link FailurePolicy} says if it has failed.
  * </ol>
@@ -45,6 +45,7 @@ final class BatchWriter {
     private final BatchQueue queue;
     private final SessionProvider sessions;
     private final TransactionWriter transactions;
+    private final LoopWriter loop;
     private final WriterContext task;
     private final Optional<JdbcOffsetStore<JdbcEvent>> offsets;
     private final int index;
@@ -67,6 +68,7 @@ final class BatchWriter {
         this.queue = queue;
         this.sessions = sessions;
         this.transactions = transactions;
+        this.loop = new LoopWriter(transactions, task, index);
         this.task = task;
         this.offsets = task.offsets();
         this.index = index;
@@ -167,18 +169,25 @@ final class BatchWriter {
             return;
         }
         int allowed = Math.max(1, task.limit().current() / task.config().writers());
-        int size = sharingTransaction(session, part.subList(0, Math.min(allowed, part.size())));
+        int sharing = sharingTransaction(session, part.subList(0, Math.min(allowed, part.size())));
+        int inLoop = loop.accepts(session, part.subList(0, sharing));
+        int size = inLoop > 0 ? inLoop : sharing;
         List<PendingRecord<JdbcEvent>> records = part.subList(0, size);
-        putBack(part.subList(size, part.size()));
-
         long begin = task.scheduler().nanoTime();
         Optional<OffsetUpdates> updates =
                 offsets.map(store -> index == 0 ? store.updatesFor(records) : store.markersFor(records, index));
-        TransactionResult result = write(session, records, updates);
+        TransactionResult result = write(session, records, updates, inLoop > 0);
         if (result instanceof Committed committed) {
-            updates.ifPresent(stored -> offsets.orElseThrow().committed(stored, records));
-            committed(records, committed, Duration.ofNanos(task.scheduler().nanoTime() - begin));
+            // the loop may have stopped before the last record
+            List<PendingRecord<JdbcEvent>> written =
+                    part.subList(0, committed.results().size());
+            putBack(part.subList(written.size(), part.size()));
+            updates.ifPresent(stored -> offsets.orElseThrow().committed(stored, written));
+            if (!written.isEmpty() || part.isEmpty()) {
+                committed(written, committed, Duration.ofNanos(task.scheduler().nanoTime() - begin));
+            }
         } else {
+            putBack(part.subList(size, part.size()));
             Followers known = size == 1 && records.get(0) == suspect ? Followers.WRITTEN_BEFORE : Followers.NOT_TRIED;
             recover(records, (Failure) result, new History(size, hasWritten, pauses, true, known));
         }
@@ -186,9 +195,14 @@ final class BatchWriter {
 
     /** Writes a transaction, from whose end the limit learns how much the server can take. */
     private TransactionResult write(
-            WriteSession session, List<PendingRecord<JdbcEvent>> records, Optional<OffsetUpdates> updates) {
+            WriteSession session,
+            List<PendingRecord<JdbcEvent>> records,
+            Optional<OffsetUpdates> updates,
+            boolean inLoop) {
         try (InFlightLimit.Work work = task.limit().begin(records.size())) {
-            TransactionResult result = transactions.write(session, records, updates);
+            TransactionResult result = inLoop
+                    ? loop.write(session, records, updates.orElseThrow())
+                    : transactions.write(session, records, updates);
             if (result instanceof Committed) {
                 work.succeeded();
             } else if (result instanceof Unavailable refusal) {
@@ -198,11 +212,11 @@ final class BatchWriter {
         }
     }
 
-    /** How many of the first records may share a transaction. */
-    private static int sharingTransaction(WriteSession session, List<PendingRecord<JdbcEvent>> part) {
+    /** How many of the first records may share a transaction, or a message of the server's loop. */
+    private int sharingTransaction(WriteSession session, List<PendingRecord<JdbcEvent>> part) {
         for (int i = 0; i < part.size(); i++) {
             JdbcEvent event = part.get(i).event();
-            if (session.needsOwnTransaction(event.row(), event.runs())) {
+            if (loop.goesAlone(part.get(i)) || session.needsOwnTransaction(event.row(), event.runs())) {
                 return Math.max(1, i);
             }
         }

@@ -105,7 +105,7 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
             SessionProvider sessions = new SessionProvider(source, connectedBefore, session -> {
                 offsets.ifPresent(JdbcOffsetStore::checkAllNext);
                 statements.put(queue, session.statements());
-                explanations.update(session.statements().explain(config.runOrder()));
+                explanations.update(session.statements(), config);
                 if (first) {
                     session.warnOfSharedConsumer();
                 }

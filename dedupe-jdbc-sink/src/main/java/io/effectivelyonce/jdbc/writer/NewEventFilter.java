@@ -72,13 +72,14 @@ final class NewEventFilter {
      */
     List<PendingRecord<JdbcEvent>> begin(
             WriteSession session,
+            TransactionStart start,
             List<PendingRecord<JdbcEvent>> records,
             Optional<OffsetUpdates> offsets,
             List<WriteResult<JdbcEvent>> results)
             throws DatabaseException {
         unreported.clear();
         Map<EventId, Long> beforeClaims = beforeClaims(records);
-        ClaimResult claimed = claim(session.start(), records, offsets, beforeClaims.keySet());
+        ClaimResult claimed = claim(start, records, offsets, beforeClaims.keySet());
         if (offsets.isPresent() && !offsets.get().verify()) {
             throw DatabaseException.conflict("a partition has to be read again");
         }
@@ -106,10 +107,15 @@ final class NewEventFilter {
         }
     }
 
-    /** To be called when the transaction is committed. */
+    /** To be called with the results that are committed. */
     void committed(List<WriteResult<JdbcEvent>> results, Optional<OffsetUpdates> offsets) {
         starts.ifPresent(PartitionStarts::committed);
-        unreported.forEach((record, reason) -> tooOld.report(record.record(), reason));
+        if (!unreported.isEmpty()) {
+            results.stream()
+                    .map(WriteResult::entry)
+                    .filter(unreported::containsKey)
+                    .forEach(record -> tooOld.report(record.record(), unreported.get(record)));
+        }
         offsets.ifPresent(stored -> recreatedTopics.afterCommit(results, stored, starts.orElseThrow()));
     }
 

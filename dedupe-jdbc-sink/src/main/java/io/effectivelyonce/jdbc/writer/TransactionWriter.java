@@ -17,6 +17,7 @@ import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.WriteResult;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -55,12 +56,12 @@ final class TransactionWriter {
      */
     TransactionResult write(
             WriteSession session, List<PendingRecord<JdbcEvent>> records, Optional<OffsetUpdates> offsets) {
-        monitor.begun(records);
+        begin(records);
         boolean committing = false;
         boolean committed = false;
         try {
             Committed applied = apply(session, records, offsets);
-            requireVisibleLoss(applied, offsets);
+            requireVisibleLoss(applied.results(), offsets);
             committing = true;
             commit(session, records, applied);
             committed = true;
@@ -71,15 +72,29 @@ final class TransactionWriter {
         } catch (RecordException e) {
             return records.size() == 1 ? unlessAltered(session, records.get(0).event(), e) : new RecordFailed(e);
         } finally {
-            if (!committed && !session.rollback()) {
-                if (!committing) {
-                    // the server would go on with it, and the retry would wait for its locks
-                    session.cancelAbandoned();
-                }
-                session.close();
-            }
-            monitor.ended();
+            end(session, committing, committed);
         }
+    }
+
+    NewEventFilter newEvents() {
+        return newEvents;
+    }
+
+    /** Called before the first statement for these records; {@link #end} has to follow. */
+    void begin(List<PendingRecord<JdbcEvent>> records) {
+        monitor.begun(records);
+    }
+
+    /** Rolls back what is not committed. */
+    void end(WriteSession session, boolean committing, boolean committed) {
+        if (!committed && !session.rollback()) {
+            if (!committing) {
+                // the server would go on with it, and the retry would wait for its locks
+                session.cancelAbandoned();
+            }
+            session.close();
+        }
+        monitor.ended();
     }
 
     /** How the transaction of a record would end. It is always rolled back. */
@@ -100,20 +115,10 @@ final class TransactionWriter {
             WriteSession session, List<PendingRecord<JdbcEvent>> records, Optional<OffsetUpdates> offsets)
             throws DatabaseException {
         List<WriteResult<JdbcEvent>> results = new ArrayList<>(records.size());
-        List<PendingRecord<JdbcEvent>> fresh = newEvents.begin(session, records, offsets, results);
+        List<PendingRecord<JdbcEvent>> fresh = newEvents.begin(session, session.start(), records, offsets, results);
         List<StatementRun> runs = new ArrayList<>();
-        List<RowChange> changes = new ArrayList<>();
-        for (PendingRecord<JdbcEvent> record : fresh) {
-            runs.addAll(record.event().runs());
-            record.event().row().ifPresent(changes::add);
-        }
-        if (!changes.isEmpty() && !session.tables().orElseThrow().isPrepared(changes)) {
-            // Tables and columns are created outside of the transaction, so they stay and other tasks see them at once.
-            // Only new events need them, because duplicates were applied to the table as it was then.
-            session.rollback();
-            session.tables().orElseThrow().prepare(changes);
-            throw DatabaseException.conflict("the tables had to be read");
-        }
+        fresh.forEach(record -> runs.addAll(record.event().runs()));
+        List<RowChange> changes = preparedChanges(session, fresh);
         session.statements().run(runs, order, records.size() == 1);
         List<Outcome> outcomes =
                 changes.isEmpty() ? List.of() : session.tables().orElseThrow().write(changes);
@@ -127,17 +132,32 @@ final class TransactionWriter {
                 results, newEvents.claimsEvents() ? Collections.frequency(outcomes, Outcome.DUPLICATE) : 0);
     }
 
+    /** The changes of rows of these new events. If their tables aren't ready, it prepares them and throws a conflict. */
+    static List<RowChange> preparedChanges(WriteSession session, List<PendingRecord<JdbcEvent>> fresh)
+            throws DatabaseException {
+        List<RowChange> changes = new ArrayList<>();
+        fresh.forEach(record -> record.event().row().ifPresent(changes::add));
+        if (!changes.isEmpty() && !session.tables().orElseThrow().isPrepared(changes)) {
+            // Tables and columns are created outside of the transaction, so they stay and other tasks see them at once.
+            // Only new events need them, because duplicates were applied to the table as it was then.
+            session.rollback();
+            session.tables().orElseThrow().prepare(changes);
+            throw DatabaseException.conflict("the tables had to be read");
+        }
+        return changes;
+    }
+
     /** The offsets table must show it if a failover loses this transaction. */
-    private static void requireVisibleLoss(Committed applied, Optional<OffsetUpdates> offsets)
+    static void requireVisibleLoss(Collection<WriteResult<JdbcEvent>> results, Optional<OffsetUpdates> offsets)
             throws DatabaseException {
         if (offsets.isPresent()
-                && !offsets.get().showLoss(() -> appliedRecords(applied).toList())) {
+                && !offsets.get().showLoss(() -> appliedRecords(results).toList())) {
             throw DatabaseException.conflict("the offsets table needs a marker");
         }
     }
 
-    private static Stream<PendingRecord<JdbcEvent>> appliedRecords(Committed applied) {
-        return applied.results().stream().filter(TransactionWriter::isApplied).map(WriteResult::entry);
+    private static Stream<PendingRecord<JdbcEvent>> appliedRecords(Collection<WriteResult<JdbcEvent>> results) {
+        return results.stream().filter(TransactionWriter::isApplied).map(WriteResult::entry);
     }
 
     static boolean isApplied(WriteResult<JdbcEvent> result) {
@@ -148,18 +168,32 @@ final class TransactionWriter {
             throws DatabaseException {
         // the statements of several events run by plans, which hold only while the tables are unaltered
         boolean planned = records.size() > 1
-                && appliedRecords(applied)
+                && appliedRecords(applied.results())
                         .anyMatch(record -> !record.event().runs().isEmpty());
-        if (!fence.tryEnter(records)) {
-            throw DatabaseException.conflict("a partition was revoked");
-        }
-        boolean reliable = false;
-        try {
+        fenced(session, records, () -> {
             if (planned) {
                 session.commitIfCurrent();
             } else {
                 session.commit();
             }
+            return 1;
+        });
+    }
+
+    /** A message that commits, and returns the number of its transactions with events. */
+    interface Commit {
+        int send() throws DatabaseException;
+    }
+
+    /** Sends the message unless a partition of the records was revoked. A rebalance waits for its end. */
+    int fenced(WriteSession session, List<PendingRecord<JdbcEvent>> records, Commit commit) throws DatabaseException {
+        if (!fence.tryEnter(records)) {
+            throw DatabaseException.conflict("a partition was revoked");
+        }
+        boolean reliable = false;
+        int commits;
+        try {
+            commits = commit.send();
         } finally {
             reliable = fence.exit();
         }
@@ -167,6 +201,7 @@ final class TransactionWriter {
             session.close();
             throw DatabaseException.conflict("the COMMIT was cancelled");
         }
+        return commits;
     }
 
     /** The server's error, unless a migration or the table has caused it and not a record. */

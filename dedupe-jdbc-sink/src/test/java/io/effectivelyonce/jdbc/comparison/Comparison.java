@@ -43,7 +43,9 @@ public final class Comparison {
 
     /** Asserts that the results are equal, and that the log of the batches says what the case expects. */
     public void check(Case given) {
-        List<String> oneByOne = result(given, 1);
+        List<String> alone = new ArrayList<>(given.lines());
+        alone.add("set: transaction.per.event=always");
+        List<String> oneByOne = result(new Case(alone), 1);
         try (LogCapture log = new LogCapture()) {
             assertThat(result(given, given.batch()))
                     .as(String.join("\n", given.lines()))
@@ -87,7 +89,8 @@ public final class Comparison {
                 Sql.run(listener, "LISTEN " + channel);
             }
             task.put(events.subList(0, batch)).awaitOutcomes(LIMIT);
-            if (batchSize > BATCH) {
+            // the loop that commits each event takes as many as it can in its time
+            if (batchSize > BATCH && given.lines().stream().noneMatch(line -> line.contains("TRIGGER"))) {
                 assertThat(task.metric("batches-total").intValue())
                         .as("a backlog is taken whole")
                         .isOne();

@@ -65,6 +65,9 @@ public final class RandomCases {
         random.addEffects(Way.STATEMENTS, Place.of(postgres, false));
         random.addTriggers();
         random.addBacklogs();
+        if (postgres) {
+            random.addCommonTriggers();
+        }
         return random.cases.stream();
     }
 
@@ -97,12 +100,24 @@ public final class RandomCases {
         }
     }
 
-    /** Most effects get a transaction for each event. These cases have whole batches, without and with a trigger for each row. */
+    /** Each way with a plain table, where events share a transaction, and with a trigger for each row. */
     private void addTriggers() {
         Supplier<Place> places = inTurn(List.of(Place.BEFORE_ROW, Place.AFTER_ROW));
         Way.STATEMENTS.forEach(way -> add(keys.get(), way, NOBODY));
         for (Way way : Way.values()) {
             add(keys.get(), way, watchersOrNobody.get(), placed(allEffects.get(0), places.get(), way));
+        }
+    }
+
+    /** Each trigger in table mode and with statements, with claims and without. */
+    private void addCommonTriggers() {
+        Supplier<Way> tableMode = inTurn(Way.TABLE_MODE);
+        Supplier<Way> statements = inTurn(Way.STATEMENTS);
+        Supplier<Case> claims = inTurn(List.of(
+                new Case(List.of("with claims")), new Case(List.of("without claims", "set: dedupe.mode=none"))));
+        for (Case trigger : Case.in("/triggers-postgres.txt").toList()) {
+            add(keys.get(), tableMode.get(), trigger, claims.get());
+            add(keys.get(), statements.get(), trigger, claims.get());
         }
     }
 

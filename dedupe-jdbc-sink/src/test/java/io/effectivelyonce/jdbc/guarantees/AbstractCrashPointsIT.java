@@ -351,6 +351,35 @@ abstract class AbstractCrashPointsIT extends SuitePart {
         }
     }
 
+    /** PostgreSQL commits each of these events in its loop, once their tables have triggers. */
+    static Stream<Kind> kindsWithTriggers() {
+        return Stream.of(
+                new CommittedEach(new Statements("payment,balance,stock", "", 1)), new CommittedEach(new Rows("hard")));
+    }
+
+    private record CommittedEach(Kind plain) implements Kind {
+        @Override
+        public JdbcSinkProperties setup(ServerUnderTest server) {
+            // the writer waits for a whole batch, because a single event doesn't take the loop
+            return plain.setup(server).set("linger.ms", "50");
+        }
+
+        @Override
+        public SinkRecord event(int run, int n) {
+            return plain.event(run, n);
+        }
+
+        @Override
+        public List<String> questions(int run) {
+            return plain.questions(run);
+        }
+
+        @Override
+        public List<String> sends() {
+            return List.of(",commit,end}");
+        }
+    }
+
     static Stream<Kind> furtherKinds() {
         return Stream.of(
                 new Statements("payment,stock", "statement", 1),

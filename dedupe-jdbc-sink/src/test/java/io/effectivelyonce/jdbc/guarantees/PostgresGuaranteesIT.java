@@ -1,11 +1,14 @@
 package io.effectivelyonce.jdbc.guarantees;
 
+import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.jdbc.statement.OptimisticWrites;
 import io.effectivelyonce.localstack.PostgresExtension;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class PostgresGuaranteesIT extends AbstractGuaranteesIT {
     @RegisterExtension
@@ -37,6 +40,13 @@ class PostgresGuaranteesIT extends AbstractGuaranteesIT {
         @Test
         void aCrashChangesNothingDuringALoopOnTheServer() throws Exception {
             crashAtEachPoint(new BacklogInALoop());
+        }
+
+        @ParameterizedTest
+        @MethodSource("kindsWithTriggers")
+        void aCrashChangesNothingWhileTheServerCommitsEachEvent(Kind kind) throws Exception {
+            db.run(JdbcSinkProperties.triggerOn("payments", "orders"));
+            crashAtEachPoint(kind);
         }
 
         @Test

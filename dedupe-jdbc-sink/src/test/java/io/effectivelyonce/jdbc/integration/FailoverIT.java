@@ -2,13 +2,16 @@ package io.effectivelyonce.jdbc.integration;
 
 import static io.effectivelyonce.sink.testing.SinkRecords.id;
 import static io.effectivelyonce.sink.testing.SinkRecords.payment;
+import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.localstack.database.Standby;
 import io.effectivelyonce.localstack.postgres.PostgresServer;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.testing.FakeCluster;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import java.io.IOException;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -21,6 +24,8 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A primary dies, and a standby that has not received its last commits replaces it. */
 class FailoverIT {
@@ -99,8 +104,13 @@ class FailoverIT {
                 .isEqualTo("30 20");
     }
 
-    @Test
-    void commitsThatTheNewPrimaryNeverReceivedAreWrittenAgainByARunningTask() throws SQLException {
+    /** @param trigger whether the server commits each event, and the offsets after them */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void commitsThatTheNewPrimaryNeverReceivedAreWrittenAgainByARunningTask(boolean trigger) throws SQLException {
+        if (trigger) {
+            postgres.run(JdbcSinkProperties.triggerOn("payments"));
+        }
         FakeCluster cluster = new FakeCluster().append(payments(0, 10));
         try (SinkTaskHarness first = JdbcSinkProperties.payments(postgres).start(cluster, 0)) {
             first.awaitOutcomes();
@@ -122,6 +132,34 @@ class FailoverIT {
         assertThat(onStandby("SELECT balance || ' ' || (SELECT count(*) FROM payments) || ' '"
                         + " || (SELECT next_offset FROM processed_offsets) FROM accounts WHERE id = 1"))
                 .isEqualTo("35 35 35");
+    }
+
+    @Test
+    void eventsThatCommitSeparatelyAreConfirmedOnlyWhenTheSynchronousStandbyHasThem() throws SQLException, IOException {
+        postgres.run(JdbcSinkProperties.triggerOn("payments"));
+        FakeCluster cluster = new FakeCluster().append(payments(0, 10));
+        try (Standby follower = postgres.server().startStandby("follower");
+                SinkTaskHarness worker = JdbcSinkProperties.payments(postgres).start(cluster, 0)) {
+            worker.awaitOutcomes();
+            follower.fallBehind();
+            postgres.run("ALTER SYSTEM SET synchronous_standby_names = '*'");
+            postgres.run("SELECT pg_reload_conf()");
+            await().until(() -> TaskShutdownIT.aCommitWaits(postgres));
+
+            cluster.append(payments(10, 30));
+            await().until(() -> worker.poll().committable() > 10
+                    || postgres.count("pg_stat_activity WHERE wait_event = 'SyncRep'") == 1);
+            assertThat(postgres.count("payments"))
+                    .as("visible before they are durable")
+                    .isGreaterThan(10);
+            assertThat(worker.poll().committable()).isEqualTo(10);
+
+            follower.replacePrimary();
+            worker.awaitOutcomes();
+            assertThat(worker.rewinds()).isZero();
+            assertThat(worker.count(Outcome.APPLIED)).isEqualTo(30);
+        }
+        assertThat(postgres.rows("SELECT balance FROM accounts WHERE id = 1")).containsExactly("30");
     }
 
     @Test

@@ -79,7 +79,7 @@ class InspectorIT {
                 .set("statements.one.sql", "INSERT INTO prices VALUES (:amount) ON CONFLICT DO NOTHING");
         try (SinkInspector<?> inspector = inspect(sink)) {
             assertThat(inspector.preview(paid(0, 0)).orElseThrow().get(0).note())
-                    .contains("a transaction of its own", "prices.at", "clock_timestamp()");
+                    .contains("Each event commits separately", "column at gets the time of the transaction");
         }
     }
 

@@ -11,6 +11,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigValue;
 
 /** Configurations as users write them. */
@@ -20,6 +22,15 @@ public final class JdbcSinkProperties {
             CREATE TABLE payments (event_id uuid PRIMARY KEY, amount int NOT NULL CHECK (amount < 1000));
             CREATE TABLE accounts (id int PRIMARY KEY, balance bigint NOT NULL, trail text NOT NULL DEFAULT '');
             INSERT INTO accounts VALUES (1, 0), (2, 0)""";
+
+    /** Gives tables a trigger that changes nothing. It is enough to keep their events from sharing a transaction. */
+    public static String triggerOn(String... tables) {
+        return "CREATE FUNCTION unchanged() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NULL; END'"
+                + Stream.of(tables)
+                        .map(table -> "; CREATE TRIGGER unchanged AFTER INSERT OR UPDATE OR DELETE ON " + table
+                                + " FOR EACH ROW EXECUTE FUNCTION unchanged()")
+                        .collect(Collectors.joining());
+    }
 
     /** The problem that validation reports if its checks in the database took too long. */
     private static final Pattern LATE =

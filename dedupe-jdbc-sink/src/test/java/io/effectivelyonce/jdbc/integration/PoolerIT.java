@@ -5,9 +5,13 @@ import static io.effectivelyonce.sink.testing.SinkRecords.payment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.sink.testing.FakeCluster;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -19,6 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** PgBouncer in transaction mode: each transaction may get another server process. */
 class PoolerIT {
@@ -78,18 +83,48 @@ class PoolerIT {
         eachAppliedOnce(300);
     }
 
-    @Test
-    void theLoopOnTheServerNeedsNoSessionOfItsOwn() {
+    @ParameterizedTest
+    @ValueSource(strings = {"auto", "never"})
+    void theLoopOnTheServerNeedsNoSessionOfItsOwn(String transactionPerEvent) {
         postgres.run(
                 "CREATE TABLE sent (query text); CREATE FUNCTION sent() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN"
                         + " EXECUTE 'INSERT INTO sent SELECT left(btrim(current' || '_query()), 2)'; RETURN NULL; END $$;"
                         + " CREATE TRIGGER sent AFTER INSERT ON payments EXECUTE FUNCTION sent()");
-        try (SinkTaskHarness task =
-                setup().set("batch.size", "50").set("linger.ms", "2000").start()) {
+        try (SinkTaskHarness task = setup().set("batch.size", "50")
+                .set("linger.ms", "2000")
+                .set("transaction.per.event", transactionPerEvent)
+                .start()) {
             task.write(payments(0, 500));
         }
         eachAppliedOnce(500);
-        assertThat(postgres.rows("SELECT DISTINCT query FROM sent")).containsExactly("DO");
+        assertThat(postgres.count("sent WHERE query = 'DO'")).isGreaterThan(250);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"table", "none"})
+    void aLoopThatFailsBetweenItsCommitsLeavesNothingForTheNextClient(String dedupeMode) throws SQLException {
+        postgres.run(JdbcSinkProperties.triggerOn("payments"));
+        List<SinkRecord> records = new ArrayList<>(payments(0, 50));
+        records.set(17, payment(17, id(17), 5_000));
+        try (SinkTaskHarness task = setup().set("dedupe.mode", dedupeMode).start()) {
+            task.write(records);
+            assertThat(task.deadLetters()).hasSize(1);
+        }
+        eachAppliedOnce(49);
+
+        // the pooler gives out its server connections in turn
+        try (Connection next = DriverManager.getConnection(
+                pooler.url(postgres.name()),
+                postgres.server().user(),
+                postgres.server().password())) {
+            for (int turn = 0; turn < 4; turn++) {
+                assertThat(Sql.text(
+                                next,
+                                "SELECT concat(current_setting('effectively_once.loop', true), current_setting('synchronous_commit'),"
+                                        + " current_setting('statement_timeout'), current_setting('lock_timeout'))"))
+                        .hasValue("on00");
+            }
+        }
     }
 
     @Test

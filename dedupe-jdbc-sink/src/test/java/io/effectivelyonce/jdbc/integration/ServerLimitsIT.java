@@ -152,6 +152,7 @@ class ServerLimitsIT {
         try (SinkTaskHarness task = notes(
                                 "INSERT INTO notes SELECT :event.id::uuid, :body::text WHERE current_query() <> ''")
                         .set("connection.socketTimeout", "2")
+                        .set("transaction.per.event", "never")
                         .start();
                 Connection other = postgres.connection();
                 Statement lock = other.createStatement()) {

@@ -40,12 +40,12 @@ class TaskShutdownIT {
     private static void commitsWaitFor(String standby) {
         postgres.run("ALTER SYSTEM SET synchronous_standby_names = '" + standby + "'");
         postgres.run("SELECT pg_reload_conf()");
-        await().until(() -> aCommitWaits() != standby.isEmpty());
+        await().until(() -> aCommitWaits(postgres) != standby.isEmpty());
     }
 
     /** The server's processes reload a setting one after the other, so only a commit shows that it is in effect. */
-    private static boolean aCommitWaits() throws SQLException {
-        try (Connection connection = postgres.connection();
+    static boolean aCommitWaits(PostgresExtension server) throws SQLException {
+        try (Connection connection = server.connection();
                 Statement statement = connection.createStatement()) {
             statement.setQueryTimeout(1);
             statement.execute("SELECT pg_logical_emit_message(true, 'test', '')");

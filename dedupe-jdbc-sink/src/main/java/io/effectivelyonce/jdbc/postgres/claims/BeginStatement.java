@@ -14,16 +14,18 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Begins a transaction: applies the settings, stores offsets, claims events and reads the retention cutoff. Everything is sent as one
@@ -34,25 +36,21 @@ public final class BeginStatement implements TransactionStart {
      * READ COMMITTED, whatever the database's default is. At a higher level, a claim that waited for the same one of another transaction
      * would fail instead of finding it.
      */
-    private static final String BEGIN = "SET TRANSACTION ISOLATION LEVEL READ COMMITTED; SET LOCAL jit = off"
-            // notices aren't read while statements are sent, and a server that can't send them stops reading
-            + "; SET LOCAL client_min_messages = error";
+    private static final String ISOLATION = "SET TRANSACTION ISOLATION LEVEL READ COMMITTED";
 
     /**
-     * Returns the settings that have to be changed, and the statement timeout in milliseconds. The timeouts end a transaction that hangs,
+     * Returns each setting with its value, and with the value to which it has to be changed, if any. The timeouts end a transaction that hangs,
      * because its locks block the task that took over its partitions. A stricter timeout of the role or the server is kept. An existing
      * statement timeout is never lowered, because a statement that needs longer would never succeed. Without synchronous_commit, a crash
      * of the server could lose a transaction whose offsets were already committed to Kafka.
      */
     private static final String SETTINGS = """
-            SELECT coalesce(string_agg('; SET LOCAL ' || name || ' = ' || most, ''), '')
-                   || CASE WHEN current_setting('synchronous_commit') = 'off'
-                           THEN '; SET LOCAL synchronous_commit = on' ELSE '' END,
-                   (SELECT coalesce(nullif(setting::bigint, 0), 60000) FROM pg_settings WHERE name = 'statement_timeout')
-            FROM (VALUES ('lock_timeout', 10000), ('statement_timeout', 60000),
-                         ('idle_in_transaction_session_timeout', 60000)) AS limits (name, most)
-            WHERE (SELECT setting::bigint NOT BETWEEN 1 AND most AND (setting = '0' OR name <> 'statement_timeout')
-                   FROM pg_settings WHERE pg_settings.name = limits.name)""";
+            SELECT name, setting, CASE
+                WHEN name = 'synchronous_commit' THEN CASE setting WHEN 'off' THEN 'on' END
+                WHEN setting = '0' OR name <> 'statement_timeout' AND setting::bigint > most THEN most::text END
+            FROM (VALUES ('lock_timeout', 10000), ('statement_timeout', 60000), ('idle_in_transaction_session_timeout', 60000),
+                         ('synchronous_commit', NULL)) AS limits (name, most) JOIN pg_settings USING (name)
+            ORDER BY name""";
 
     /**
      * Checks deferrable constraints after each statement. If they were checked at commit, an event could be accepted only because of a later
@@ -67,19 +65,34 @@ public final class BeginStatement implements TransactionStart {
     private final Optional<PostgresOffsetsTable> offsetsTable;
 
     private Duration statementLimit = Duration.ZERO;
+    private final Map<String, String> settings = new LinkedHashMap<>();
     private final String begin;
     private final Form forSeveral;
     private final Form forSingle;
+    private final PreparedStatement forReading;
 
-    public BeginStatement(Connection connection, JdbcSinkConfig config, String moreSettings) throws SQLException {
+    public BeginStatement(Connection connection, JdbcSinkConfig config, Map<String, String> moreSettings)
+            throws SQLException {
         this.connection = connection;
         this.claims = config.claims();
         this.partitions = claims.filter(ClaimsConfig::daily).map(one -> new DailyPartitions(one.table()));
         this.offsetsTable = config.offsets().map(PostgresOffsetsTable::new);
-        this.begin = BEGIN + "; SET LOCAL TimeZone = '" + config.timeZone() + "'" + limits() + moreSettings;
+        settings.put("jit", "off");
+        // notices aren't read while statements are sent, and a server that can't send them stops reading
+        settings.put("client_min_messages", "error");
+        settings.put("TimeZone", config.timeZone());
+        Sql.forEach(connection, SETTINGS, this::addLimit);
+        settings.putAll(moreSettings);
+        this.begin = settings.entrySet().stream()
+                .map(setting -> "; SET LOCAL " + setting.getKey() + " = '" + setting.getValue() + "'")
+                .collect(Collectors.joining("", ISOLATION, ""));
         String move = offsetsTable.map(table -> "; " + table.update()).orElse("");
         this.forSeveral = form(begin + CONSTRAINTS_IMMEDIATE + move);
         this.forSingle = form(begin + move);
+        this.forReading = prepared(begin
+                + move
+                + claims.map(one -> "; " + new PostgresClaimsTable(one).lookUpWithCutoff())
+                        .orElse(""));
     }
 
     /** How long a statement may take before the server ends it. */
@@ -92,12 +105,16 @@ public final class BeginStatement implements TransactionStart {
         return begin;
     }
 
-    private String limits() throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(SETTINGS)) {
-            row.next();
-            statementLimit = Duration.ofMillis(row.getLong(2));
-            return row.getString(1);
+    /** The same by their names, without the isolation level. */
+    public Map<String, String> localSettings() {
+        return Collections.unmodifiableMap(settings);
+    }
+
+    private void addLimit(ResultSet row) throws SQLException {
+        String name = row.getString(1);
+        Optional.ofNullable(row.getString(3)).ifPresent(value -> settings.put(name, value));
+        if (name.equals("statement_timeout")) {
+            statementLimit = Duration.ofMillis(Long.parseLong(settings.getOrDefault(name, row.getString(2))));
         }
     }
 
@@ -150,8 +167,12 @@ public final class BeginStatement implements TransactionStart {
 
     @Override
     public void begin(Optional<OffsetUpdates> offsets, boolean alone) throws DatabaseException {
+        beginWith(of(alone).careful(), offsets);
+    }
+
+    private void beginWith(PreparedStatement message, Optional<OffsetUpdates> offsets) throws DatabaseException {
         try {
-            send(of(alone).careful(), offsets, List.of());
+            send(message, offsets, List.of());
         } catch (SQLException e) {
             throw SqlStateClassifier.beforeAnyRecord(DatabaseKind.POSTGRES, "beginning the transaction", e);
         }
@@ -166,7 +187,7 @@ public final class BeginStatement implements TransactionStart {
             throws SQLException {
         List<Object> arguments = new ArrayList<>();
         if (offsets.isPresent()) {
-            arguments.addAll(offsetsTable.orElseThrow().arguments(connection, offsets.get()));
+            arguments.addAll(offsetsTable.orElseThrow().arguments(connection, offsets.get(), message != forReading));
         }
         arguments.addAll(ofClaims);
         Sql.bind(message, arguments.toArray());
@@ -243,5 +264,52 @@ public final class BeginStatement implements TransactionStart {
         List<Object> arguments = arguments(ids);
         claims.filter(config -> config.retention().isPresent()).ifPresent(config -> arguments.add(config.consumer()));
         return arguments;
+    }
+
+    /** Begins transactions that write neither offsets nor claims. An id that has no claim counts as new. */
+    public TransactionStart withoutWrites() {
+        return new Reading();
+    }
+
+    private final class Reading implements TransactionStart {
+        @Override
+        public void begin(Optional<OffsetUpdates> offsets, boolean alone) throws DatabaseException {
+            beginWith(forReading, offsets);
+        }
+
+        @Override
+        public ClaimedIds claim(Optional<OffsetUpdates> offsets, Map<EventId, Optional<LocalDate>> ids, boolean alone)
+                throws SQLException {
+            MultiStatementResult results = send(forReading, offsets, withCutoffQuery(ids));
+            Set<EventId> fresh = new HashSet<>(ids.keySet());
+            results.rows(rows -> {
+                while (rows.next()) {
+                    fresh.remove(id(rows));
+                }
+            });
+            return new ClaimedIds(Optional.of(fresh), cutoff(results));
+        }
+
+        @Override
+        public Optional<ClaimedIds> insertAll(
+                Optional<OffsetUpdates> offsets, Map<EventId, Optional<LocalDate>> ids, boolean alone)
+                throws SQLException {
+            return Optional.of(claim(offsets, ids, alone));
+        }
+
+        @Override
+        public Set<EventId> findClaimed(Map<EventId, Optional<LocalDate>> ids) throws SQLException {
+            return BeginStatement.this.findClaimed(ids);
+        }
+
+        @Override
+        public void createPartitions(Collection<LocalDate> days) throws DatabaseException {
+            BeginStatement.this.createPartitions(days);
+        }
+
+        @Override
+        public void rollback() throws SQLException {
+            connection.rollback();
+        }
     }
 }

@@ -50,8 +50,13 @@ final class HorizonTable {
 
     /** The query for the day, with the consumer as its only parameter. It returns null if claims of all days are kept. */
     String cutoffQuery() {
+        return cutoffQuery("?");
+    }
+
+    /** The same with this SQL for the consumer. */
+    String cutoffQuery(String consumerSql) {
         return "SELECT max(forgotten_before)::text FROM " + table.sql() + " WHERE consumer IN ('" + ALL_CONSUMERS
-                + "', ?)";
+                + "', " + consumerSql + ")";
     }
 
     /**

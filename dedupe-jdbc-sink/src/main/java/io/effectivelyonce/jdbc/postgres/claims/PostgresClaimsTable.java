@@ -89,6 +89,16 @@ public final class PostgresClaimsTable extends ClaimsTable {
         return horizon.map(table -> "; " + table.cutoffQuery()).orElse("");
     }
 
+    /** The query for the retention cutoff, with this SQL for the consumer; empty if claims have no day. */
+    public Optional<String> cutoffQuery(String consumerSql) {
+        return horizon.map(table -> table.cutoffQuery(consumerSql));
+    }
+
+    /** Returns those of many events that are claimed, and then the cutoff; takes the same parameters as the claim. */
+    String lookUpWithCutoff() {
+        return lookUp() + thenCutoffQuery();
+    }
+
     /** Which of many events are claimed; takes the same parameters as the claim. */
     String lookUp() {
         if (config.retention().isEmpty()) {

@@ -10,9 +10,11 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 
 /**
@@ -33,22 +35,52 @@ public final class PostgresOffsetsTable extends OffsetsTable {
                         + " PRIMARY KEY (consumer, topic, partition))");
     }
 
-    /**
-     * The statement that writes offsets and returns the previous ones. It never lowers an offset, because a task that has lost its partition
-     * may still be writing. All tasks lock the rows in the same order.
-     */
+    /** The statement that writes offsets and returns the previous ones. */
     public String update() {
-        return """
-            WITH moved AS (SELECT * FROM unnest(?::text[], ?::int[], ?::bigint[]) AS one(topic, partition, next_offset)),
-            kept AS (INSERT INTO %1$s AS held (consumer, topic, partition, next_offset)
-            SELECT ?::text, topic, partition, next_offset FROM moved WHERE next_offset IS NOT NULL
-            ORDER BY topic, partition
-            ON CONFLICT (consumer, topic, partition) DO UPDATE
-            SET next_offset = excluded.next_offset, updated_at = excluded.updated_at
-            WHERE held.next_offset < excluded.next_offset)
-            SELECT before.topic, before.partition, before.next_offset, extract(epoch FROM before.updated_at)::bigint
-            FROM moved JOIN %1$s AS before
-            ON before.topic = moved.topic AND before.partition = moved.partition AND before.consumer = ?""".formatted(config.table().sql().replace("%", "%%")).replace('\n', ' ');
+        return "WITH moved AS (SELECT * FROM unnest(?::text[], ?::int[], ?::bigint[]) AS one(topic, partition, next_offset)), kept AS ("
+                + raise("SELECT ?::text, topic, partition, next_offset FROM moved WHERE next_offset IS NOT NULL")
+                + ") SELECT before.topic, before.partition, before.next_offset, extract(epoch FROM before.updated_at)::bigint"
+                + " FROM moved JOIN " + config.table().sql() + " AS before"
+                + " ON before.topic = moved.topic AND before.partition = moved.partition AND before.consumer = ?";
+    }
+
+    /**
+     * The statement that writes the rows of a query for consumer, topic, partition and offset. It never lowers an offset, because a task that
+     * has lost its partition may still be writing.
+     */
+    public String raise(String query) {
+        return upsert(query, "excluded.next_offset") + " WHERE held.next_offset < excluded.next_offset";
+    }
+
+    /** All tasks lock the rows in the same order. */
+    private String upsert(String query, String ifPresent) {
+        return "INSERT INTO " + config.table().sql() + " AS held (consumer, topic, partition, next_offset) " + query
+                + " ORDER BY topic, partition ON CONFLICT (consumer, topic, partition) DO UPDATE SET next_offset = "
+                + ifPresent + ", updated_at = excluded.updated_at";
+    }
+
+    /**
+     * Writes a number to rows that hold no offset, and returns their numbers afterwards.
+     *
+     * @param ifPresent the SQL for the number of a row that exists as {@code held}
+     */
+    public Map<TopicPartition, Long> write(
+            Connection connection, Set<TopicPartition> rows, long value, String ifPresent) throws SQLException {
+        Map<TopicPartition, Long> values = new HashMap<>();
+        Sql.forEach(
+                connection,
+                upsert(
+                                "SELECT ?::text, topic, partition, ? FROM unnest(?::text[], ?::int[]) AS one (topic, partition)",
+                                ifPresent)
+                        + " RETURNING topic, partition, next_offset",
+                row -> values.put(new TopicPartition(row.getString(1), row.getInt(2)), row.getLong(3)),
+                config.consumer(),
+                value,
+                connection.createArrayOf(
+                        "text", rows.stream().map(TopicPartition::topic).toArray()),
+                connection.createArrayOf(
+                        "int4", rows.stream().map(TopicPartition::partition).toArray()));
+        return values;
     }
 
     @Override
@@ -94,8 +126,8 @@ public final class PostgresOffsetsTable extends OffsetsTable {
                 + config.table().sql() + " WHERE consumer = ? AND topic LIKE ?";
     }
 
-    /** The arguments of {@link #update()}. */
-    List<Object> arguments(Connection connection, OffsetUpdates offsets) throws SQLException {
+    /** The arguments of {@link #update()}. Unless it {@code writes}, it only reads the rows. */
+    List<Object> arguments(Connection connection, OffsetUpdates offsets, boolean writes) throws SQLException {
         Map<TopicPartition, OptionalLong> rows = offsets.rows();
         return List.of(
                 connection.createArrayOf(
@@ -107,7 +139,7 @@ public final class PostgresOffsetsTable extends OffsetsTable {
                 connection.createArrayOf(
                         "int8",
                         rows.values().stream()
-                                .map(next -> next.isPresent() ? (Long) next.getAsLong() : null)
+                                .map(next -> writes && next.isPresent() ? (Long) next.getAsLong() : null)
                                 .toArray()),
                 config.consumer(),
                 config.consumer());

@@ -20,7 +20,7 @@ import java.util.Set;
  */
 public record CatalogVersion(Map<String, String> digests, List<String> functions) {
     /**
-     * Takes no lock on the tables, unlike pg_partition_tree. A foreign key of another table shows as a trigger. The arrays are in
+     * Takes no lock on the tables, unlike pg_partition_tree. A foreign key of another table shows as a trigger, and if it cascades, that table counts too. The arrays are in
      * subqueries, so that the server keeps one plan.
      */
     private static final String DIGESTS = """
@@ -35,13 +35,15 @@ public record CatalogVersion(Map<String, String> digests, List<String> functions
                     UNION ALL SELECT (SELECT xmin FROM pg_proc WHERE oid = tgfoid) FROM pg_trigger WHERE tgrelid = id AND NOT tgisinternal
                     UNION ALL SELECT xmin FROM pg_publication_rel WHERE prrelid = id)) AS written
                 FROM unnest(ARRAY(WITH RECURSIVE family (member) AS (
-                        SELECT named::oid UNION ALL SELECT inhrelid FROM pg_inherits JOIN family ON inhparent = member)
+                        SELECT named::oid UNION SELECT further FROM family, unnest(ARRAY(
+                            SELECT inhrelid FROM pg_inherits WHERE inhparent = member
+                            UNION ALL SELECT tgconstrrelid FROM pg_trigger WHERE tgrelid = member AND %s)) AS further)
                     SELECT member FROM family)) AS id
                 UNION ALL SELECT oid, xmin FROM pg_publication
                 UNION ALL SELECT objid, xmin FROM pg_depend WHERE classid = to_regclass('pg_catalog.pg_publication_namespace')
                 UNION ALL (SELECT 0, '0'::xid %s LIMIT 1)
                 UNION ALL SELECT oid, xmin FROM pg_proc WHERE proname = ANY ((SELECT ?::text[])::name[])) AS entries)
-            FROM unnest((SELECT ?::text[])) AS name, to_regclass(name) AS named""".formatted(RowOrder.SLOTS_OF_ALL_TABLES);
+            FROM unnest((SELECT ?::text[])) AS name, to_regclass(name) AS named""".formatted(SharingProof.CASCADES, RowOrder.SLOTS_OF_ALL_TABLES);
 
     /** SQL has no conditional COMMIT, so a cast fails for an altered table, and the server skips the rest of the message. */
     private static final String CHECK_AND_COMMIT =

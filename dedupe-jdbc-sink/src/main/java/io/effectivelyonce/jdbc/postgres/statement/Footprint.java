@@ -30,7 +30,7 @@ record Footprint(
         List<PostgresType> types,
         Map<String, Expression> inserted,
         Set<String> sources) {
-    private static final Set<String> SYSTEM_COLUMNS = Set.of("ctid", "xmin", "xmax", "cmin", "cmax");
+    static final Set<String> SYSTEM_COLUMNS = Set.of("ctid", "xmin", "xmax", "cmin", "cmax");
 
     /** Finds the footprint in the catalog. */
     static Footprint of(Connection connection, TableStatement statement, List<PostgresType> types)

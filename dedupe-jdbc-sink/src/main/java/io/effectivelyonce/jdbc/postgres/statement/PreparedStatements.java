@@ -3,18 +3,24 @@ package io.effectivelyonce.jdbc.postgres.statement;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.DatabaseKind;
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.config.BatchOrder;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.sharing.SharedState;
-import io.effectivelyonce.jdbc.sharing.SqlText;
+import io.effectivelyonce.jdbc.sharing.TransactionPerEvent;
+import io.effectivelyonce.jdbc.sql.Expression;
 import io.effectivelyonce.jdbc.sql.NotCombinableException;
 import io.effectivelyonce.jdbc.sql.TableStatement;
+import io.effectivelyonce.jdbc.sql.Token;
+import io.effectivelyonce.jdbc.statement.RunOrder;
 import io.effectivelyonce.jdbc.statement.StatementExplanation;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import io.effectivelyonce.jdbc.statement.Statements;
+import io.effectivelyonce.postgres.Catalog;
 import java.nio.ByteBuffer;
+import java.sql.Array;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -29,24 +35,39 @@ import org.postgresql.PGStatement;
 
 /** The configured statements on one connection, each described by the server. */
 public final class PreparedStatements implements Statements {
+    /** The tables whose names occur in a statement. */
+    private static final String TABLES = """
+            SELECT oid::regclass::text FROM pg_class WHERE relname = ANY (?::text[]::name[]) AND relkind IN ('r', 'p', 'v', 'f')
+                AND (pg_table_is_visible(oid) OR relnamespace::regnamespace::text = ANY (?::text[]))
+                AND has_schema_privilege(relnamespace, 'USAGE')""";
+
     private final Connection connection;
-    private final List<StatementExecutor> byPosition;
+    private final List<StatementExecutor> byPosition = new ArrayList<>();
     private final StatementGroups groups;
     private final CatalogVersion version;
     private final Optional<SharedState> shared;
     private Optional<ServerLoop> loop = Optional.empty();
-    private List<String> withoutLoop = List.of();
+    private Optional<String> withoutLoop = Optional.empty();
 
-    private PreparedStatements(
-            Connection connection,
-            List<StatementExecutor> byPosition,
-            CatalogVersion version,
-            Optional<SharedState> shared) {
+    private PreparedStatements(Connection connection, JdbcSinkConfig config) throws DatabaseException {
         this.connection = connection;
-        this.byPosition = byPosition;
+        String doing = "looking at the tables of the statements";
+        try {
+            // first, so that any later migration makes it outdated
+            this.version = readVersion(config.statements());
+            for (StatementConfig statement : config.statements()) {
+                doing = "statement '" + statement + "'";
+                byPosition.add(new StatementExecutor(connection, statement));
+            }
+            doing = "looking at the tables of the statements";
+            Optional<String> obstacle = SharingProof.obstacle(connection, config.statements());
+            doing = "preparing the loop of statements";
+            prepareLoop(obstacle.isPresent());
+            this.shared = config.transactionPerEvent().forStatements(needs(obstacle, config));
+        } catch (SQLException e) {
+            throw SqlStateClassifier.beforeAnyRecord(DatabaseKind.POSTGRES, doing, e);
+        }
         this.groups = new StatementGroups(byPosition);
-        this.version = version;
-        this.shared = shared;
     }
 
     /**
@@ -55,66 +76,67 @@ public final class PreparedStatements implements Statements {
      * @throws DatabaseException if a statement is invalid or the server fails
      */
     public static PreparedStatements describe(Connection connection, JdbcSinkConfig config) throws DatabaseException {
-        List<StatementConfig> statements = config.statements();
-        Reached reached = reached(connection, statements);
-        List<StatementExecutor> executors = new ArrayList<>();
+        return new PreparedStatements(connection, config);
+    }
+
+    private CatalogVersion readVersion(List<StatementConfig> statements) throws SQLException {
+        Set<String> tables = new HashSet<>();
+        Set<String> functions = new TreeSet<>();
         for (StatementConfig statement : statements) {
-            try {
-                executors.add(new StatementExecutor(connection, statement));
-            } catch (SQLException e) {
-                throw SqlStateClassifier.beforeAnyRecord(DatabaseKind.POSTGRES, "statement '" + statement + "'", e);
+            Expression all = new Expression(statement.sql().tokens());
+            Optional<TableStatement> plain = TableStatement.find(statement.sql());
+            if (plain.isPresent()) {
+                tables.add(plain.get().table());
+            } else {
+                Array names = Catalog.array(
+                        connection,
+                        all.tokens().stream()
+                                .filter(Token::isName)
+                                .map(Token::name)
+                                .toList());
+                tables.addAll(Sql.texts(connection, TABLES, names, names));
             }
+            functions.addAll(plain.map(CalledFunctions::of).orElseGet(all::calls));
         }
-        PreparedStatements described = new PreparedStatements(
-                connection,
-                executors,
-                reached.version(),
-                config.transactionPerEvent().forStatements(reached.reach().sharedState()));
-        if (!executors.isEmpty()) {
-            described.prepareLoop(reached.reach());
-        }
-        return described;
+        return CatalogVersion.read(connection, tables, List.copyOf(functions));
     }
 
-    private void prepareLoop(PostgresReach reach) throws DatabaseException {
+    /** @param runsOtherCode whether the statements may run code that is not in their own text */
+    private void prepareLoop(boolean runsOtherCode) throws SQLException {
         try {
-            loop = Optional.of(ServerLoop.of(connection, byPosition, reach));
+            if (runsOtherCode) {
+                LoopCheck.refuseIfNoticed(connection);
+            }
+            if (!byPosition.isEmpty()) {
+                loop = Optional.of(ServerLoop.of(connection, byPosition));
+            }
         } catch (NotCombinableException e) {
-            withoutLoop = List.of("It can't run in a loop on the server, because " + e.getMessage() + ".");
-        } catch (SQLException e) {
-            throw SqlStateClassifier.beforeAnyRecord(DatabaseKind.POSTGRES, "preparing the loop of statements", e);
+            withoutLoop = Optional.of(e.getMessage());
         }
     }
 
-    /** What the statements reach, and a version of the catalog in which they do. */
-    private record Reached(PostgresReach reach, CatalogVersion version) {}
-
-    private static Reached reached(Connection connection, List<StatementConfig> statements) throws DatabaseException {
-        List<TableStatement> parsed = statements.stream()
-                .flatMap(each -> TableStatement.find(each.sql()).stream())
-                .toList();
-        List<SqlText> texts = statements.stream()
-                .map(each -> PostgresReach.statement(
-                        "statement '" + each + "'", each.sql().driverText()))
-                .toList();
-        try {
-            while (true) {
-                PostgresReach reach = PostgresReach.read(connection, texts);
-                Set<String> tables = new HashSet<>(reach.tables());
-                Set<String> functions = new TreeSet<>(reach.functions());
-                for (TableStatement statement : parsed) {
-                    functions.addAll(CalledFunctions.of(statement));
-                }
-                parsed.forEach(statement -> tables.add(statement.table()));
-                CatalogVersion version = CatalogVersion.read(connection, tables, List.copyOf(functions));
-                if (reach.isCurrent(connection)) {
-                    return new Reached(reach, version);
-                }
-            }
-        } catch (SQLException e) {
-            throw SqlStateClassifier.beforeAnyRecord(
-                    DatabaseKind.POSTGRES, "looking at the tables of the statements", e);
+    private List<SharedState> needs(Optional<String> obstacle, JdbcSinkConfig config) throws SQLException {
+        if (obstacle.isPresent() && config.transactionPerEvent() == TransactionPerEvent.AUTO) {
+            return List.of(
+                    withoutLoop.isPresent()
+                            ? LoopCheck.withoutLoop(obstacle.get(), withoutLoop.get())
+                            : LoopCheck.separately(
+                                    connection, obstacle.get(), config.offsets().isPresent()));
         }
+        // Whoever demands a shared transaction has not given up the order of these statements.
+        return byPosition.stream()
+                .filter(each -> each.mentions(Set.of("currval", "lastval")))
+                .map(each -> new SharedState(SharedState.Need.EVENT_ORDER, each + " uses currval() or lastval()"))
+                .toList();
+    }
+
+    /** The executions of one event, for the loop that commits each event. */
+    public List<LoopStatement.Execution> inLoop(List<StatementRun> ofEvent) {
+        List<LoopStatement.Execution> executions = new ArrayList<>(ofEvent.size());
+        for (StatementRun run : RunOrder.arranged(BatchOrder.EVENT, ofEvent)) {
+            executions.add(executor(run.statement()).inLoop().with(arguments(run)));
+        }
+        return executions;
     }
 
     @Override
@@ -124,6 +146,9 @@ public final class PreparedStatements implements Statements {
 
     @Override
     public int preEncode(StatementRun run) {
+        if (shared.isPresent()) {
+            return 0;
+        }
         StatementExecutor executor = executor(run.statement());
         try {
             Optional<ByteBuffer> row = executor.plan()
@@ -161,8 +186,10 @@ public final class PreparedStatements implements Statements {
                                 order == BatchOrder.EVENT && (each.plan().combines() || loop.isEmpty())
                                         ? groups.limit(each).stream().toList()
                                         : List.of()))
-                .map(each ->
-                        each.with(each.method() == StatementExplanation.Method.ROW_BY_ROW ? withoutLoop : List.of()))
+                .map(each -> each.with(withoutLoop.stream()
+                        .filter(reason -> each.method() == StatementExplanation.Method.ROW_BY_ROW)
+                        .map(reason -> "It can't run in a loop on the server, because " + reason + ".")
+                        .toList()))
                 .map(each -> shared.map(each::separated).orElse(each))
                 .toList();
     }

@@ -5,9 +5,10 @@ package io.effectivelyonce.jdbc.postgres.statement;
  * statement for many rows has the same result as one for each.
  */
 public final class RowOrder {
-    /** The table {@code c}, and as {@code family} the table with its partitions. */
+    /** The table {@code c}, and as {@code family} the table with its partitions or the tables that inherit from it. */
     public static final String FROM_TABLE = " FROM pg_class c CROSS JOIN LATERAL"
-            + " (SELECT ARRAY(SELECT c.oid UNION SELECT relid FROM pg_partition_tree(c.oid)) AS family) AS p";
+            + " (SELECT ARRAY(WITH RECURSIVE below (member) AS (SELECT c.oid UNION SELECT inhrelid FROM pg_inherits"
+            + " JOIN below ON inhparent = member) SELECT member FROM below) AS family OFFSET 0) AS p";
 
     /**
      * Why the order may have an effect, as a sentence without its subject.

@@ -5,7 +5,7 @@ import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
-import io.effectivelyonce.jdbc.sql.Token;
+import io.effectivelyonce.jdbc.sql.Expression;
 import io.effectivelyonce.jdbc.statement.AffectedRows;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import java.sql.Connection;
@@ -15,8 +15,10 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.sql.Types;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /** A configured statement on one connection, as the server described it. */
@@ -27,6 +29,7 @@ public final class StatementExecutor {
     private final List<String> types;
     private final ArgumentEncoder encoder;
     private final boolean returnsRows;
+    private final LoopStatement inLoop;
     private final StatementPlan plan;
     private final CombinedExecution combined;
 
@@ -39,6 +42,7 @@ public final class StatementExecutor {
         this.types = types(prepared, statement);
         this.encoder = new ArgumentEncoder(statement, PostgresType.named(connection, types));
         this.returnsRows = returnsRows(connection, sql);
+        this.inLoop = LoopStatement.of(statement, types, returnsRows);
         this.plan = new StatementPlan(connection, statement, types);
         this.combined = new CombinedExecution(connection, this, plan);
     }
@@ -100,8 +104,13 @@ public final class StatementExecutor {
         return sql;
     }
 
-    List<Token> tokens() {
-        return statement.sql().tokens();
+    LoopStatement inLoop() {
+        return inLoop;
+    }
+
+    /** Whether its text has one of these names. */
+    boolean mentions(Set<String> names) {
+        return !Collections.disjoint(new Expression(statement.sql().tokens()).names(), names);
     }
 
     /** The types of the parameters as the driver names them. */

@@ -61,6 +61,7 @@ final class BacklogWriter {
         TableDefinition table = first.definition();
         RowWrite write = steps(List.of(first)).get(0).write();
         return table.orderIrrelevant()
+                && table.upserts()
                 && !write.isNumbered()
                 && write.columns().containsAll(table.required())
                 && rows.stream()

@@ -10,6 +10,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -104,8 +105,8 @@ public final class CopyRules {
     }
 
     /** What each transaction adds to its settings. */
-    public String setting() {
-        return switchesOff ? "; " + REPLICA : "";
+    public Map<String, String> settings() {
+        return switchesOff ? Map.of("session_replication_role", "replica") : Map.of();
     }
 
     /** A declared copy is refused if a cascade could remove its rows, because nothing would show the loss. */

@@ -1,6 +1,7 @@
 package io.effectivelyonce.jdbc.postgres.table;
 
 import io.effectivelyonce.database.Sql;
+import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.postgres.statement.SqlFragments;
 import io.effectivelyonce.jdbc.table.DeletedRowsTable;
@@ -50,9 +51,13 @@ final class PostgresDeletedRows extends DeletedRowsTable {
 
     @Override
     public void lock(TableDefinition table, boolean exclusive) throws SQLException {
-        String lock = exclusive ? "pg_advisory_xact_lock" : "pg_advisory_xact_lock_shared";
-        Sql.execute(
-                connection, "SELECT " + lock + "(hashtextextended('effectively once guards ' || ?, 0))", table.sql());
+        Sql.execute(connection, "SELECT " + lock("?", exclusive), table.sql());
+    }
+
+    /** The call that takes the lock of the table whose name this SQL gives. */
+    static String lock(String table, boolean exclusive) {
+        return (exclusive ? "pg_advisory_xact_lock" : "pg_advisory_xact_lock_shared")
+                + "(hashtextextended('effectively once guards ' || " + table + ", 0))";
     }
 
     @Override
@@ -81,13 +86,16 @@ final class PostgresDeletedRows extends DeletedRowsTable {
     @Override
     public void saveVersions(List<EncodedChange> deleted) throws SQLException {
         int size = deleted.get(0).key().size();
-        String sql = "INSERT INTO " + name.sql() + " AS g (table_name, row_key, version) SELECT own.name, "
-                + key(deleted.get(0))
-                + ", s.c" + size + "::bigint FROM " + SqlFragments.rows(size + 1, "s")
-                + ", (SELECT ?::text) AS own (name)"
+        String rows = "own.name, " + key(deleted.get(0)) + ", s.c" + size + "::bigint FROM "
+                + SqlFragments.rows(size + 1, "s") + ", (SELECT ?::text) AS own (name)";
+        Sql.execute(connection, save(name, rows), withVersions(deleted));
+    }
+
+    /** The statement that stores versions. The rows are what follows SELECT in a query for the table's name, the key and the version. */
+    static String save(TableName guardTable, String rows) {
+        return "INSERT INTO " + guardTable.sql() + " AS g (table_name, row_key, version) SELECT " + rows
                 + " ORDER BY 2 ON CONFLICT (table_name, row_key) DO UPDATE SET version = EXCLUDED.version, deleted_at = now()"
                 + " WHERE g.version < EXCLUDED.version";
-        Sql.execute(connection, sql, withVersions(deleted));
     }
 
     /** The keys and versions of rows, and then their table. */

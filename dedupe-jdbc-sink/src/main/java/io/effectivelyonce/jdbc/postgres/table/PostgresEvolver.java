@@ -28,7 +28,7 @@ final class PostgresEvolver extends SchemaEvolver {
 
     @Override
     protected TableCatalog catalog(Connection connection) {
-        return new TableDefinitionReader(connection);
+        return new TableDefinitionReader(connection, false);
     }
 
     @Override

@@ -74,6 +74,12 @@ final class PostgresRows implements RowStore {
     }
 
     @Override
+    public void planned(RowWrite write) {
+        // the builder remembers the columns of its statements
+        sql.of(write);
+    }
+
+    @Override
     public boolean hasNamed(TableDefinition table, String column) {
         return sql.hasNamed(table.sql(), column);
     }

@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc.postgres.table;
 
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseKind;
+import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.table.ColumnRules;
 import io.effectivelyonce.jdbc.table.DeletedRowsTable;
@@ -15,8 +16,10 @@ public final class PostgresTables {
     private PostgresTables() {}
 
     /** The factory opens connections for statements that must not be part of the transaction */
-    public static TableAccess on(Connection connection, ConnectionFactory others, TableConfig config) {
-        TableCatalog catalog = new TableDefinitionReader(connection);
+    public static TableAccess on(Connection connection, ConnectionFactory others, JdbcSinkConfig sink) {
+        TableConfig config = sink.table().orElseThrow();
+        TableCatalog catalog =
+                new TableDefinitionReader(connection, sink.offsets().isPresent());
         ColumnRules columns = new PostgresColumnRules();
         Optional<DeletedRowsTable> deletedRows = config.guard()
                 .filter(guard -> config.remembersDeleted())

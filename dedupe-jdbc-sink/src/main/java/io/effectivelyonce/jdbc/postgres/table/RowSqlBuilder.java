@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntFunction;
 
 /**
  * Builds the statements of table mode. Each takes any number of rows, as one text array for each column, so the SQL is the same
@@ -20,11 +21,18 @@ final class RowSqlBuilder {
     private static final int MAX_CACHED = 1_000;
 
     private final Optional<String> guard;
+    private final IntFunction<String> source;
     private final Map<Form, String> cached = new HashMap<>();
 
     /** @param guard the version column; only a higher version changes a row */
     RowSqlBuilder(Optional<String> guard) {
+        this(guard, columns -> SqlFragments.rows(columns, "s"));
+    }
+
+    /** @param source the SQL for rows {@code s} with this many columns of text, from {@code c0} on */
+    RowSqlBuilder(Optional<String> guard, IntFunction<String> source) {
         this.guard = guard;
+        this.source = source;
     }
 
     /** The statement for this write and all others of the same form. */
@@ -51,7 +59,7 @@ final class RowSqlBuilder {
         };
     }
 
-    private static String insert(RowWrite form) {
+    private String insert(RowWrite form) {
         boolean identity = form.columns().stream()
                 .anyMatch(name -> form.definition().column(name).identity());
         return "INSERT INTO " + form.definition().sql() + " AS t (" + names(form.columns()) + ")"
@@ -113,8 +121,8 @@ final class RowSqlBuilder {
                 + form.definition().column(form.columns().get(column)).sqlType();
     }
 
-    private static String rows(RowWrite form) {
-        return SqlFragments.rows(form.columns().size(), "s");
+    private String rows(RowWrite form) {
+        return source.apply(form.columns().size());
     }
 
     private static String names(List<String> columns) {

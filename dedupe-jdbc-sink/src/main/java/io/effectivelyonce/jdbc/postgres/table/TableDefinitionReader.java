@@ -8,9 +8,11 @@ import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
 import io.effectivelyonce.jdbc.postgres.statement.CatalogVersion;
-import io.effectivelyonce.jdbc.postgres.statement.PostgresReach;
+import io.effectivelyonce.jdbc.postgres.statement.LoopCheck;
 import io.effectivelyonce.jdbc.postgres.statement.RowOrder;
+import io.effectivelyonce.jdbc.postgres.statement.SharingProof;
 import io.effectivelyonce.jdbc.sharing.SharedState;
+import io.effectivelyonce.jdbc.sharing.TransactionPerEvent;
 import io.effectivelyonce.jdbc.table.TableCatalog;
 import io.effectivelyonce.jdbc.table.TableDefinition;
 import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
@@ -35,6 +37,8 @@ final class TableDefinitionReader implements TableCatalog {
             + RowOrder.IRRELEVANT + " AND " + RowOrder.ONE_KEY + " AND NOT " + RowOrder.OTHER_COLLATION
             + ", EXISTS (SELECT FROM pg_constraint WHERE contype = 'f' AND family && ARRAY[conrelid, confrelid]), relkind = 'v', relkind = 'p', "
             + RowOrder.DECODED
+            // ON CONFLICT doesn't see the rows of inheriting tables, to which a trigger may send them
+            + ", relkind <> 'r' OR NOT EXISTS (SELECT FROM pg_inherits WHERE inhparent = c.oid)"
             + RowOrder.FROM_TABLE + " JOIN pg_namespace n ON n.oid = relnamespace WHERE c.oid = to_regclass(?)";
 
     /**
@@ -67,8 +71,10 @@ final class TableDefinitionReader implements TableCatalog {
 
     private final Database database = new PostgresDatabase();
     private final Connection connection;
+    private final boolean storesOffsets;
 
-    TableDefinitionReader(Connection connection) {
+    TableDefinitionReader(Connection connection, boolean storesOffsets) {
+        this.storesOffsets = storesOffsets;
         this.connection = connection;
     }
 
@@ -104,11 +110,16 @@ final class TableDefinitionReader implements TableCatalog {
 
     @Override
     public List<SharedState> sharedState(TableName table, String writes, TableConfig config) throws SQLException {
+        if (config.transactionPerEvent() != TransactionPerEvent.AUTO) {
+            return List.of();
+        }
         if (config.replica()) {
             CopyRules.trySwitchingOff(connection);
         }
-        return PostgresReach.read(connection, List.of(PostgresReach.statement("table " + table, writes)))
-                .sharedState();
+        Optional<String> obstacle = SharingProof.obstacle(connection, table, config);
+        return obstacle.isEmpty()
+                ? List.of()
+                : List.of(LoopCheck.separately(connection, obstacle.get(), storesOffsets));
     }
 
     @Override
@@ -155,7 +166,7 @@ final class TableDefinitionReader implements TableCatalog {
                 row.getBoolean(4),
                 row.getBoolean(5),
                 row.getBoolean(6),
-                true,
+                row.getBoolean(7),
                 Optional.empty());
     }
 

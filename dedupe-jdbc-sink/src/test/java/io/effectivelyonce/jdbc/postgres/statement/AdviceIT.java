@@ -9,9 +9,11 @@ import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvFileSource;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the log and the preview say about the speed of statements is what the server sees. */
@@ -58,7 +60,7 @@ class AdviceIT {
 
     @Test
     void theAdvisedOrderMakesOneCommandOfTheInserts() {
-        String update = "all: update stock set n = (select n + 1) where k = :k";
+        String update = "all: update orders set k = 0 where n = -1 - :n";
         String commands = "SELECT count(DISTINCT cmin::text) FROM orders";
 
         assertThat(write(INSERT, update))
@@ -85,7 +87,7 @@ class AdviceIT {
 
     @Test
     void noOrderIsAdvisedThatWouldGainNothing() {
-        assertThat(write(INSERT + " returning n", "all: update stock set n = (select n + 1) where k = :k"))
+        assertThat(write("all: delete from orders where n = :n", "all: update stock set n = n * 2 % 100 where k = :k"))
                 .contains("is sent row by row")
                 .doesNotContain("set batch.order");
     }
@@ -93,15 +95,34 @@ class AdviceIT {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
-            value = {"auto | select pg_notify('changed', '') | never", "always | select 1 | auto"})
-    void theAdvisedOptionMakesOneTransactionOfTheEvents(String configured, String sql, String advised) {
-        String transactions = "SELECT count(DISTINCT xmin::text) FROM orders";
-
+            value = {
+                "auto | delete from totals | Events share a transaction, because nothing in the catalog | 1",
+                "auto | select 1 | Each event commits separately in a loop on the server | " + EVENTS,
+                "always | delete from totals | a transaction of its own, which is slow, because the configuration | "
+                        + EVENTS,
+                "never | select 1 | Events share a transaction, because the configuration says so. | 1"
+            })
+    void eventsAreCommittedAsTheLogSays(String configured, String sql, String said, int transactions) {
         assertThat(write(INSERT, "all: " + sql, "set: transaction.per.event=" + configured))
-                .contains("If the result is also right in a shared transaction, set transaction.per.event=" + advised);
-        assertThat(number(transactions)).isEqualTo(EVENTS);
+                .containsOnlyOnce(said)
+                .doesNotContain("per.event=never");
+        assertThat(number("SELECT count(DISTINCT xmin::text) FROM orders")).isEqualTo(transactions);
+    }
 
-        write(INSERT, "all: " + sql, "set: transaction.per.event=" + advised);
-        assertThat(number(transactions)).isOne();
+    /** Each line has a schema, a statement, and the reason why its events don't share a transaction; none if they do. */
+    @ParameterizedTest
+    @CsvFileSource(resources = "/plain-or-not.txt", delimiter = '|', quoteCharacter = '`')
+    void eventsShareATransactionOnlyIfEverythingIsPlain(String schema, String sql, String reason) {
+        postgres.run("""
+                CREATE TABLE t (k int PRIMARY KEY, n int, at timestamptz);
+                CREATE FUNCTION own(int) RETURNS int IMMUTABLE LANGUAGE plpgsql AS 'BEGIN RETURN 1; END';
+                CREATE FUNCTION fired() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN new; END';
+                """ + Objects.requireNonNullElse(schema, ""));
+        String explanation = Explanations.of(postgres, sql).toString();
+        if (reason == null) {
+            assertThat(explanation).doesNotContain("Each event");
+        } else {
+            assertThat(explanation).contains("Each event commits separately", reason);
+        }
     }
 }

@@ -11,6 +11,7 @@ import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +37,12 @@ class ServerLoopIT {
     private long loopsBefore;
 
     static Stream<Case> cases() {
-        return Case.in("/server-loop.txt");
+        return Case.in("/server-loop.txt").flatMap(given -> {
+            List<String> shared = new ArrayList<>(given.lines());
+            shared.set(0, given + ", in a shared transaction");
+            shared.add("set: transaction.per.event=never");
+            return Stream.of(given, new Case(shared));
+        });
     }
 
     @BeforeEach
@@ -84,10 +90,10 @@ class ServerLoopIT {
                 "given: alter table orders alter note set default position('LOOP' in current_query())",
                 "all: insert into orders values (:n, :k)",
                 "all: " + UPDATE,
-                "log: It can't run in a loop on the server, because the default of orders.note uses current_query.");
+                "log: would be faster, but default value for column note of table orders uses current_query.");
         compare(
                 "all: update stock set n = 1 from (select :k::int as loop) s where k = s.loop returning 1",
-                "log: because the DO block failed with ");
+                "log: but the DO block failed with ");
 
         assertThat(loops()).isZero();
     }

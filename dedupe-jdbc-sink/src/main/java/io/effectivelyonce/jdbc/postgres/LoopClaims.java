@@ -1,0 +1,82 @@
+package io.effectivelyonce.jdbc.postgres;
+
+import static io.effectivelyonce.jdbc.postgres.statement.LoopStatement.variable;
+
+import io.effectivelyonce.jdbc.config.ClaimsConfig;
+import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
+import io.effectivelyonce.jdbc.config.OffsetsConfig;
+import io.effectivelyonce.jdbc.config.StatementConfig.ExpectedRows;
+import io.effectivelyonce.jdbc.dialect.CommitLoop;
+import io.effectivelyonce.jdbc.postgres.claims.PostgresClaimsTable;
+import io.effectivelyonce.jdbc.postgres.statement.LoopStatement;
+import io.effectivelyonce.jdbc.postgres.statement.LoopStatement.Execution;
+import io.effectivelyonce.sink.replay.TooOldBehavior;
+import java.util.List;
+import java.util.Optional;
+
+/** The statements with which each transaction of the server's loop begins: the event's claim, or without claims its progress. */
+final class LoopClaims {
+    private final Optional<ClaimsConfig> claims;
+    private final String consumer;
+    private final LoopStatement statement;
+
+    /** As in any transaction, the retention cutoff is read after the claim. */
+    private final Optional<LoopStatement> cutoffCheck;
+
+    LoopClaims(JdbcSinkConfig config) {
+        OffsetsConfig offsets = config.offsets().orElseThrow();
+        this.claims = config.claims();
+        this.consumer = offsets.consumer();
+        this.statement = claims.map(LoopClaims::claim).orElseGet(() -> progress(offsets));
+        this.cutoffCheck = claims.filter(any -> config.tooOld() != TooOldBehavior.APPLY)
+                .flatMap(known -> new PostgresClaimsTable(known).cutoffQuery(variable(0)))
+                .map(query -> LoopStatement.own(
+                        "PERFORM WHERE ((" + query + ")::date > " + day(1) + ") IS NOT TRUE", 2, ExpectedRows.ONE));
+    }
+
+    /** The event was found to be new. If another task has claimed it since, the message fails. */
+    private static LoopStatement claim(ClaimsConfig claims) {
+        boolean dated = claims.retention().isPresent();
+        return LoopStatement.own(
+                "INSERT INTO " + claims.table().sql() + " (consumer, event_id" + (dated ? ", event_day" : "")
+                        + ") VALUES (" + variable(0) + ", " + variable(1) + "::"
+                        + claims.type().columnType()
+                        + (dated ? ", " + day(2) : "") + ")",
+                dated ? 3 : 2,
+                ExpectedRows.ONE);
+    }
+
+    private static String day(int parameter) {
+        return "date '1970-01-01' + " + variable(parameter) + "::int";
+    }
+
+    private static LoopStatement progress(OffsetsConfig offsets) {
+        return LoopStatement.own(
+                "UPDATE " + offsets.table().sql() + " SET next_offset = " + variable(4) + "::bigint WHERE consumer = "
+                        + variable(0) + " AND topic = " + variable(1) + " AND partition = " + variable(2)
+                        + "::int AND next_offset = " + variable(3) + "::bigint",
+                5,
+                ExpectedRows.ONE);
+    }
+
+    List<Execution> of(CommitLoop.Event event) {
+        if (claims.isEmpty()) {
+            CommitLoop.Progress progress = event.progress().orElseThrow();
+            return List.of(statement.with(List.of(
+                    consumer,
+                    progress.row().topic(),
+                    Integer.toString(progress.row().partition()),
+                    Long.toString(progress.before()),
+                    Long.toString(progress.after()))));
+        }
+        String id = event.id().orElseThrow().text();
+        if (claims.get().retention().isEmpty()) {
+            return List.of(statement.with(List.of(consumer, id)));
+        }
+        String day = Long.toString(event.day().orElseThrow().toEpochDay());
+        Execution claim = statement.with(List.of(consumer, id, day));
+        return cutoffCheck
+                .map(check -> List.of(claim, check.with(List.of(consumer, day))))
+                .orElse(List.of(claim));
+    }
+}

@@ -1,0 +1,223 @@
+package io.effectivelyonce.jdbc.postgres;
+
+import io.effectivelyonce.database.ConnectionFactory;
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.DatabaseKind;
+import io.effectivelyonce.database.SqlStateClassifier;
+import io.effectivelyonce.jdbc.claims.TransactionStart;
+import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
+import io.effectivelyonce.jdbc.dialect.CommitLoop;
+import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
+import io.effectivelyonce.jdbc.postgres.claims.BeginStatement;
+import io.effectivelyonce.jdbc.postgres.claims.PostgresOffsetsTable;
+import io.effectivelyonce.jdbc.postgres.encoding.ValueEncoder;
+import io.effectivelyonce.jdbc.postgres.statement.LoopStatement;
+import io.effectivelyonce.jdbc.postgres.statement.LoopStatement.Execution;
+import io.effectivelyonce.jdbc.postgres.statement.PreparedStatements;
+import io.effectivelyonce.jdbc.postgres.table.LoopRows;
+import io.effectivelyonce.sink.RecordException;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
+import org.postgresql.PGStatement;
+
+/**
+ * Commits events one by one in a DO block. One message carries everything, so that it reaches one server even behind a pooler:
+ *
+ * <ol>
+ *   <li>The open transaction binds the input to a setting of the session, and commits. A block can only commit outside of a transaction.
+ *   <li>The block reads that setting and clears it, so that a pooler's next client doesn't find it.
+ *   <li>For each event it applies the sink's settings, claims, writes and commits with {@code synchronous_commit} off.
+ *   <li>It writes the offsets. The end of the message commits them in the usual way, which flushes the log up to there and waits for a
+ *       synchronous standby. An offset that doesn't rise still locks its row, and that is a write too.
+ * </ol>
+ *
+ * <p>The block catches no errors. That would put each event into a subtransaction, which its triggers could notice.
+ */
+final class PostgresCommitLoop implements CommitLoop {
+    /** The input begins with the number of events, the consumer and four arrays for the offsets. The label "commit" ends an event. */
+    private static final String BLOCK = LoopStatement.DECLARATIONS + """
+                "loop total" int := "loop input"[1];
+                "loop commits" int := 0;
+                "loop settings" text;
+            BEGIN
+                PERFORM set_config('effectively_once.loop', '', false), set_config('synchronous_commit', 'off', true)%s;
+                COMMIT;
+                SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
+                "loop at" := 7;
+                <<"loop events">>
+                WHILE "loop commits" < "loop total" AND clock_timestamp() < "loop end" LOOP
+                    "loop settings" := %s;
+                    LOOP
+                        CASE "loop input"["loop at"]
+                        WHEN 'commit' THEN EXIT;
+                        %s
+                        END CASE;
+                    END LOOP;
+                    COMMIT AND CHAIN;
+                    "loop commits" := "loop commits" + 1;
+                    "loop at" := "loop at" + 1;
+                END LOOP;
+                ROLLBACK AND CHAIN;
+                "loop settings" := %s;
+                %s;
+                PERFORM set_config('effectively_once.loop', "loop commits"::text, true);
+            END""";
+
+    /** A row gets the lowest of its bounds that still holds. */
+    private static final String OFFSETS = """
+            SELECT "loop input"[2], topic, partition, min(next_offset)
+            FROM unnest("loop input"[3]::text[], "loop input"[4]::int[], "loop input"[5]::bigint[], "loop input"[6]::int[])
+                AS bound (topic, partition, next_offset, commits)
+            WHERE commits > "loop commits" GROUP BY topic, partition""";
+
+    private static final String TIMEOUT = "statement_timeout";
+
+    /** The branches are tried one after the other. Records without a schema may each need another statement. */
+    private static final int MOST_BRANCHES = 100;
+
+    private final Connection connection;
+    private final JdbcSinkConfig config;
+    private final BeginStatement begin;
+    private final PreparedStatements statements;
+    private final PostgresOffsetsTable offsetsTable;
+    private final LoopClaims claims;
+
+    PostgresCommitLoop(
+            Connection connection, JdbcSinkConfig config, BeginStatement begin, PreparedStatements statements) {
+        this.connection = connection;
+        this.config = config;
+        this.begin = begin;
+        this.statements = statements;
+        this.offsetsTable = new PostgresOffsetsTable(config.offsets().orElseThrow());
+        this.claims = new LoopClaims(config);
+    }
+
+    @Override
+    public TransactionStart start() {
+        return begin.withoutWrites();
+    }
+
+    @Override
+    public void startProgress(Set<TopicPartition> rows, long value) throws DatabaseException {
+        write(rows, value, "excluded.next_offset");
+    }
+
+    @Override
+    public Map<TopicPartition, Long> stopProgress(Set<TopicPartition> rows) throws DatabaseException {
+        return write(rows, 1, "held.next_offset | 1");
+    }
+
+    private Map<TopicPartition, Long> write(Set<TopicPartition> rows, long value, String ifPresent)
+            throws DatabaseException {
+        try {
+            return offsetsTable.write(connection, rows, value, ifPresent);
+        } catch (SQLException e) {
+            throw SqlStateClassifier.beforeAnyRecord(DatabaseKind.POSTGRES, "storing the progress of the loop", e);
+        }
+    }
+
+    @Override
+    public int commitEach(List<Event> events, List<OffsetUpdates.Bound> offsets) throws DatabaseException {
+        Map<LoopStatement, Integer> labels = new LinkedHashMap<>();
+        Optional<LoopRows> rows = config.table().map(LoopRows::new);
+        StringBuilder input = new StringBuilder();
+        int total = 0;
+        try {
+            while (total < events.size()
+                    && input.length() < LoopStatement.MOST_CHARACTERS
+                    && labels.size() < MOST_BRANCHES) {
+                for (Execution execution : executions(events.get(total), rows)) {
+                    execution.appendTo(input, labels.computeIfAbsent(execution.statement(), first -> labels.size()));
+                }
+                input.append("commit,");
+                total++;
+            }
+        } catch (RecordException invalid) {
+            // the message ends before this event, and the error is found again when it is written alone
+        }
+        try (PreparedStatement message = connection.prepareStatement(sql(labels))) {
+            // the driver would divide the message before a statement that it has prepared and whose result has no known
+            // size
+            message.unwrap(PGStatement.class).setPrepareThreshold(0);
+            message.setFetchSize(ConnectionFactory.ALL_ROWS);
+            message.setString(
+                    1, head(total, offsets).append(input).append("end}").toString());
+            message.execute();
+            for (int skipped = 0; skipped < 3; skipped++) {
+                message.getMoreResults();
+            }
+            try (ResultSet commits = message.getResultSet()) {
+                commits.next();
+                return commits.getInt(1);
+            }
+        } catch (SQLException e) {
+            throw SqlStateClassifier.ofStatement(DatabaseKind.POSTGRES, "the loop of events on the server", e);
+        }
+    }
+
+    private List<Execution> executions(Event event, Optional<LoopRows> rows) {
+        List<Execution> executions = new ArrayList<>(claims.of(event));
+        executions.addAll(statements.inLoop(event.runs()));
+        event.row().ifPresent(row -> executions.addAll(rows.orElseThrow().of(row)));
+        return executions;
+    }
+
+    private StringBuilder head(int total, List<OffsetUpdates.Bound> offsets) {
+        StringBuilder head = new StringBuilder("{").append(total).append(',');
+        ValueEncoder.element(config.offsets().orElseThrow().consumer(), head);
+        List<Function<OffsetUpdates.Bound, Object>> columns = List.of(
+                bound -> bound.row().topic(),
+                bound -> bound.row().partition(),
+                OffsetUpdates.Bound::offset,
+                OffsetUpdates.Bound::commits);
+        for (Function<OffsetUpdates.Bound, Object> column : columns) {
+            StringBuilder array = new StringBuilder("{");
+            for (OffsetUpdates.Bound bound : offsets) {
+                ValueEncoder.element(column.apply(bound).toString(), array.append(array.length() > 1 ? "," : ""));
+            }
+            ValueEncoder.element(array.append('}').toString(), head.append(','));
+        }
+        return head.append(',');
+    }
+
+    /** The server reads the statement timeout when the block begins. If the session has none, it gets the sink's until then. */
+    private String sql(Map<LoopStatement, Integer> labels) {
+        Map<String, String> ofOffsets = begin.localSettings();
+        Map<String, String> ofEvents = new LinkedHashMap<>(ofOffsets);
+        ofEvents.keySet().removeAll(List.of(TIMEOUT, "idle_in_transaction_session_timeout"));
+        ofEvents.put("synchronous_commit", "off");
+        boolean lendsTimeout = ofOffsets.containsKey(TIMEOUT);
+        String block = BLOCK.formatted(
+                lendsTimeout ? ", " + set(TIMEOUT, "0", false) : "",
+                setAll(ofEvents),
+                labels.entrySet().stream()
+                        .map(branch -> branch.getKey().checking(branch.getValue()))
+                        .collect(Collectors.joining()),
+                setAll(ofOffsets),
+                offsetsTable.raise(OFFSETS));
+        return "SELECT set_config('effectively_once.loop', ?, false) IS NULL, " + set("synchronous_commit", "off", true)
+                + (lendsTimeout ? ", " + set(TIMEOUT, ofOffsets.get(TIMEOUT), false) : "") + "; COMMIT; DO "
+                + LoopStatement.quoted(block) + "; SELECT current_setting('effectively_once.loop')::int";
+    }
+
+    private static String setAll(Map<String, String> settings) {
+        return settings.entrySet().stream()
+                .map(setting -> set(setting.getKey(), setting.getValue(), true))
+                .collect(Collectors.joining(" || "));
+    }
+
+    private static String set(String name, String value, boolean local) {
+        return "set_config('" + name + "', '" + value + "', " + local + ")";
+    }
+}

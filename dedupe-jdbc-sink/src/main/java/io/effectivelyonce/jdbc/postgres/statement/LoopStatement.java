@@ -1,0 +1,128 @@
+package io.effectivelyonce.jdbc.postgres.statement;
+
+import io.effectivelyonce.jdbc.config.StatementConfig;
+import io.effectivelyonce.jdbc.config.StatementConfig.ExpectedRows;
+import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
+import io.effectivelyonce.jdbc.postgres.encoding.ValueEncoder;
+import io.effectivelyonce.jdbc.sql.Token;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * A statement as a branch of a loop in PL/pgSQL. The loop reads an array of texts, which has for each execution the label of its branch and
+ * then its arguments. So values are bound, and never become a part of the SQL.
+ */
+public final class LoopStatement {
+    /** The beginning of a block, with the variables that the branches use. A block has no parameters, so its input is in a setting. */
+    public static final String DECLARATIONS = """
+            #variable_conflict use_column
+            DECLARE
+                "loop input" text[] := current_setting('effectively_once.loop');
+                "loop at" int := 1;
+                "loop end" timestamptz := clock_timestamp() + interval '0.1 s';
+                "loop row" record;
+                "loop count" int;
+            """;
+
+    /** No further executions are added to an input of this length. */
+    public static final int MOST_CHARACTERS = 1_000_000;
+
+    private final String command;
+    private final boolean returnsRows;
+    private final List<String> types;
+    private final ExpectedRows rows;
+
+    /** An execution, with the text of each argument. */
+    public record Execution(LoopStatement statement, List<String> arguments) {
+        /** Adds it to the input, with a comma after each element. */
+        public void appendTo(StringBuilder input, int label) {
+            input.append(label).append(',');
+            for (String argument : arguments) {
+                ValueEncoder.element(argument, input);
+                input.append(',');
+            }
+        }
+    }
+
+    private LoopStatement(String command, boolean returnsRows, List<String> types, ExpectedRows rows) {
+        this.command = command;
+        this.returnsRows = returnsRows;
+        this.types = types;
+        this.rows = rows;
+    }
+
+    /** A statement of the sink itself, which returns no rows. It names its parameters by {@link #variable}, and all are texts. */
+    public static LoopStatement own(String command, int parameters, ExpectedRows rows) {
+        return new LoopStatement(command, false, Collections.nCopies(parameters, "text"), rows);
+    }
+
+    /** @param types the types of the parameters as the driver names them */
+    static LoopStatement of(StatementConfig statement, List<String> types, boolean returnsRows) {
+        boolean calls = statement.sql().verb().equals("CALL");
+        StringBuilder text = new StringBuilder();
+        for (Token token : statement.sql().tokens()) {
+            int index = token.parameter();
+            text.append(token.gap())
+                    .append(!token.isParameter() ? token.source() : calls ? " $" + (index + 1) + " " : variable(index));
+        }
+        // Through EXECUTE a procedure may not commit, just as in an ordinary transaction. Otherwise it could commit
+        // half of an event.
+        String command = calls
+                ? "EXECUTE " + quoted(text.toString()) + (types.isEmpty() ? "" : " USING ")
+                        + SqlFragments.listed(types.size(), LoopStatement::variable)
+                : text.toString();
+        return new LoopStatement(
+                command, returnsRows, types.stream().map(PostgresType::quoted).toList(), statement.rows());
+    }
+
+    public static String variable(int parameter) {
+        return " \"loop parameter " + parameter + "\" ";
+    }
+
+    /** A text as a constant. */
+    public static String quoted(String text) {
+        String quote = "$loop$";
+        for (int i = 0; (text + "$").contains(quote); i++) {
+            quote = "$loop" + i + "$";
+        }
+        return quote + text + quote;
+    }
+
+    public Execution with(List<String> arguments) {
+        return new Execution(this, arguments);
+    }
+
+    /** The branch that leaves the number of rows in {@code "loop count"}. */
+    String counting(int label) {
+        return branch(label, counted());
+    }
+
+    /** The branch that leaves the loop {@code "loop events"} if the number of rows is not the expected one. */
+    public String checking(int label) {
+        String exit = " EXIT \"loop events\" WHEN \"loop count\" ";
+        return branch(
+                label,
+                switch (rows) {
+                    case ANY -> returnsRows ? counted() : command + ";";
+                    case ONE -> counted() + exit + "<> 1;";
+                    case AT_LEAST_ONE -> counted() + exit + "< 1;";
+                });
+    }
+
+    private String counted() {
+        return returnsRows
+                ? "\"loop count\" := 0; FOR \"loop row\" IN " + command
+                        + " LOOP \"loop count\" := \"loop count\" + 1; END LOOP;"
+                : command + "; GET DIAGNOSTICS \"loop count\" = ROW_COUNT;";
+    }
+
+    /** The arguments are assigned, not cast: a cast would cut a text that is too long for a domain. */
+    private String branch(int label, String body) {
+        String declarations = SqlFragments.joined(
+                types.size(),
+                "",
+                i -> variable(i) + types.get(i) + " := \"loop input\"[\"loop at\" + " + (i + 1) + "];");
+        return "WHEN '%d' THEN DECLARE %s BEGIN %s \"loop at\" := \"loop at\" + %d; END;\n"
+                .formatted(label, declarations, body, types.size() + 1);
+    }
+}

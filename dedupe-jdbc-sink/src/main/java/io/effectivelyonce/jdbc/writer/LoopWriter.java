@@ -1,0 +1,243 @@
+package io.effectivelyonce.jdbc.writer;
+
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.DatabaseException.Kind;
+import io.effectivelyonce.jdbc.dialect.CommitLoop;
+import io.effectivelyonce.jdbc.dialect.WriteSession;
+import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
+import io.effectivelyonce.jdbc.row.RowChange;
+import io.effectivelyonce.jdbc.table.PlannedRow;
+import io.effectivelyonce.jdbc.writer.TransactionResult.Committed;
+import io.effectivelyonce.jdbc.writer.TransactionResult.RecordFailed;
+import io.effectivelyonce.jdbc.writer.TransactionResult.Repeat;
+import io.effectivelyonce.sink.Outcome;
+import io.effectivelyonce.sink.PendingRecord;
+import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.WriteResult;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Writes records that may not share a transaction through the server's {@link CommitLoop}. A message confirms its first records, as
+ * many as the loop has reached, and the others go into the next one.
+ *
+ * <p>The loop never judges a record. If a message fails, the next one has no events. It finds out which records were committed, and makes
+ * them durable. The record after those is then written alone by the {@link TransactionWriter}, which shows whether it is invalid.
+ */
+final class LoopWriter {
+    private static final int MOST_RECORDS = 2_000;
+    private static final int FEWEST_RECORDS = 16;
+
+    private final TransactionWriter transactions;
+    private final NewEventFilter newEvents;
+    private final Optional<LoopProgress> progress;
+
+    /** The records of a message that has failed, each with the result that it has if the message committed it. */
+    private final IdentityHashMap<PendingRecord<JdbcEvent>, WriteResult<JdbcEvent>> unconfirmed =
+            new IdentityHashMap<>();
+
+    /** The record at which the loop has stopped. */
+    private PendingRecord<JdbcEvent> alone;
+
+    /** A little more than the last message reached, so that few records are sent in vain. */
+    private int messageSize = MOST_RECORDS;
+
+    /** @param writer the writer's number in its task */
+    LoopWriter(TransactionWriter transactions, WriterContext task, int writer) {
+        this.transactions = transactions;
+        this.newEvents = transactions.newEvents();
+        this.progress = newEvents.claimsEvents()
+                ? Optional.empty()
+                : Optional.of(new LoopProgress(writer, task.scheduler().random()));
+    }
+
+    /** Whether the record has to be the only one in an ordinary transaction. */
+    boolean goesAlone(PendingRecord<JdbcEvent> record) {
+        return record == alone;
+    }
+
+    /** How many of the first records go into the next message; none if they are for an ordinary transaction. */
+    int accepts(WriteSession session, List<PendingRecord<JdbcEvent>> records) {
+        if (records.isEmpty() || goesAlone(records.get(0))) {
+            return 0;
+        }
+        if (unconfirmed.containsKey(records.get(0))) {
+            return records.size();
+        }
+        unconfirmed.clear();
+        // Without claims, a single record takes the loop too, because that stops a loop of the partition's previous
+        // owner.
+        boolean needed = (records.size() > 1 || progress.isPresent())
+                && records.stream()
+                        .anyMatch(
+                                record -> session.needsOwnCommit(record.event().row()));
+        return needed ? Math.min(messageSize, records.size()) : 0;
+    }
+
+    /** Sends one message. If it is committed, the results are those of the first records, and the offsets are lowered to fit them. */
+    TransactionResult write(WriteSession session, List<PendingRecord<JdbcEvent>> records, OffsetUpdates offsets) {
+        transactions.begin(records);
+        boolean sending = false;
+        boolean sent = false;
+        try {
+            Message message = prepare(session, records, offsets);
+            sending = true;
+            TransactionResult result = send(session, records, offsets, message);
+            sent = result instanceof Committed;
+            return result;
+        } catch (DatabaseException e) {
+            return isNobodysFault(e) || records.size() > 1
+                    ? FailurePolicy.classify(e, true, false)
+                    : leaveAlone(records.get(0));
+        } catch (RecordException e) {
+            return records.size() > 1 ? new RecordFailed(e) : leaveAlone(records.get(0));
+        } finally {
+            transactions.end(session, sending, sent);
+        }
+    }
+
+    private static boolean isNobodysFault(DatabaseException error) {
+        return error.kind() == Kind.CONFLICT || error.kind() == Kind.ENVIRONMENT;
+    }
+
+    private Repeat leaveAlone(PendingRecord<JdbcEvent> record) {
+        unconfirmed.clear();
+        alone = record;
+        return new Repeat("the record is written without the loop");
+    }
+
+    /**
+     * @param fresh the records that still have to be committed, in order
+     * @param events what the first of those write
+     * @param results of the other records, and of those with an event once it is committed
+     */
+    private record Message(
+            List<PendingRecord<JdbcEvent>> fresh,
+            List<CommitLoop.Event> events,
+            IdentityHashMap<PendingRecord<JdbcEvent>, WriteResult<JdbcEvent>> results) {}
+
+    private Message prepare(WriteSession session, List<PendingRecord<JdbcEvent>> records, OffsetUpdates offsets)
+            throws DatabaseException {
+        CommitLoop loop = session.loop().orElseThrow();
+        List<WriteResult<JdbcEvent>> known = new ArrayList<>();
+        List<PendingRecord<JdbcEvent>> fresh =
+                new ArrayList<>(newEvents.begin(session, loop.start(), records, Optional.of(offsets), known));
+        Message message = new Message(fresh, new ArrayList<>(), new IdentityHashMap<>());
+        known.forEach(result -> message.results().put(result.entry(), result));
+        if (unconfirmed.isEmpty()) {
+            addEvents(session, message);
+        } else {
+            findCommitted(loop, message);
+        }
+        offsets.mayStopEarly();
+        TransactionWriter.requireVisibleLoss(message.results().values(), Optional.of(offsets));
+        return message;
+    }
+
+    private void addEvents(WriteSession session, Message message) throws DatabaseException {
+        if (!session.statements().isCurrent()) {
+            // the next session plans the statements again
+            session.close();
+            throw DatabaseException.conflict("a table of the statements has been altered");
+        }
+        List<RowChange> changes = TransactionWriter.preparedChanges(session, message.fresh());
+        List<PlannedRow> rows =
+                changes.isEmpty() ? List.of() : session.tables().orElseThrow().planEach(changes);
+        List<PendingRecord<JdbcEvent>> planned =
+                changes.isEmpty() ? message.fresh() : message.fresh().subList(0, rows.size());
+        if (progress.isPresent()) {
+            progress.get().start(session.loop().orElseThrow(), planned);
+        }
+        for (int i = 0; i < planned.size(); i++) {
+            PendingRecord<JdbcEvent> record = planned.get(i);
+            JdbcEvent event = record.event();
+            Optional<PlannedRow> row = rows.isEmpty() ? Optional.empty() : Optional.of(rows.get(i));
+            message.events()
+                    .add(new CommitLoop.Event(
+                            event.id(), event.day(), progress.map(steps -> steps.of(record)), event.runs(), row));
+            message.results()
+                    .put(
+                            record,
+                            new WriteResult.Done<>(
+                                    record, row.map(PlannedRow::outcome).orElse(Outcome.APPLIED)));
+        }
+    }
+
+    /** Gives the records that the failed message has committed the results that it had for them. They aren't duplicates. */
+    private void findCommitted(CommitLoop loop, Message message) throws DatabaseException {
+        if (progress.isPresent()) {
+            for (PendingRecord<JdbcEvent> record : progress.get().stop(loop, message.fresh())) {
+                message.results().put(record, new WriteResult.Done<>(record, Outcome.DUPLICATE));
+            }
+            message.fresh().removeIf(message.results()::containsKey);
+        }
+        message.results()
+                .replaceAll((record, result) ->
+                        hasOutcome(result, Outcome.DUPLICATE) && unconfirmed.get(record) instanceof WriteResult.Done
+                                ? unconfirmed.get(record)
+                                : result);
+    }
+
+    private static boolean hasOutcome(WriteResult<JdbcEvent> result, Outcome outcome) {
+        return result instanceof WriteResult.Done<JdbcEvent> done && done.outcome() == outcome;
+    }
+
+    private TransactionResult send(
+            WriteSession session, List<PendingRecord<JdbcEvent>> records, OffsetUpdates offsets, Message message) {
+        boolean afterFailure = !unconfirmed.isEmpty();
+        int[] needed = commitsNeeded(records, message.fresh());
+        int commits;
+        try {
+            commits = transactions.fenced(
+                    session,
+                    records,
+                    () -> session.loop().orElseThrow().commitEach(message.events(), offsets.bounds(records, needed)));
+        } catch (DatabaseException e) {
+            if (!afterFailure) {
+                records.forEach(
+                        record -> unconfirmed.put(record, message.results().get(record)));
+            }
+            if (isNobodysFault(e)) {
+                return FailurePolicy.classify(e, true, false);
+            }
+            return afterFailure ? leaveAlone(records.get(0)) : new Repeat(e.getMessage());
+        }
+        int confirmed =
+                (int) Arrays.stream(needed).filter(each -> each <= commits).count();
+        records.subList(0, confirmed).forEach(unconfirmed::remove);
+        if (confirmed < records.size() && (afterFailure || commits == 0)) {
+            leaveAlone(records.get(confirmed));
+        }
+        messageSize = Math.min(
+                MOST_RECORDS,
+                confirmed < records.size()
+                        ? confirmed + confirmed / 4 + FEWEST_RECORDS
+                        : Math.max(messageSize, 2 * confirmed));
+        offsets.stopBefore(records.subList(confirmed, records.size()));
+        List<WriteResult<JdbcEvent>> results = records.subList(0, confirmed).stream()
+                .map(message.results()::get)
+                .toList();
+        newEvents.committed(results, Optional.of(offsets));
+        // without claims, another event with the same version can't be distinguished from a redelivery
+        long ties = message.fresh().subList(0, progress.isEmpty() ? commits : 0).stream()
+                .filter(record -> hasOutcome(message.results().get(record), Outcome.DUPLICATE))
+                .count();
+        return new Committed(results, (int) ties);
+    }
+
+    /** For each record, how many events the loop must commit until that record and all before it have their results. */
+    private static int[] commitsNeeded(List<PendingRecord<JdbcEvent>> records, List<PendingRecord<JdbcEvent>> fresh) {
+        int[] needed = new int[records.size()];
+        int commits = 0;
+        for (int i = 0; i < needed.length; i++) {
+            if (commits < fresh.size() && fresh.get(commits) == records.get(i)) {
+                commits++;
+            }
+            needed[i] = commits;
+        }
+        return needed;
+    }
+}
