@@ -63,6 +63,26 @@ class PostgresSourceIT extends AbstractSourceIT {
                 create trigger skip before update on outbox_event for each row execute function skip()""";
     }
 
+    /** The JDBC sink's loop commits in this way. A crash can't remove what is in the flushed part of the log. */
+    @Test
+    void aRowThatWasCommittedWithoutAFlushIsDurableBeforeItIsPublished() throws Exception {
+        postgres.run("alter database " + postgres.name() + " set synchronous_commit = off");
+        try (SourceHarness source = start()) {
+            assertThat(source.poll()).isEmpty();
+            for (int round = 0; round < 10; round++) {
+                postgres.run(
+                        "begin; set local synchronous_commit = off; insert into outbox_event (type) values ('a'); commit");
+                String written =
+                        postgres.rows("select pg_current_wal_insert_lsn()").get(0);
+                List<SourceRecord> records = await().until(source::poll, polled -> !polled.isEmpty());
+
+                assertThat(postgres.rows("select pg_current_wal_flush_lsn() > '" + written + "'"))
+                        .containsExactly("t");
+                source.confirm(records);
+            }
+        }
+    }
+
     @Test
     void aTriggerThatUpdatesARowInsteadOfDeletingItStopsTheTask() throws Exception {
         insert("a");
