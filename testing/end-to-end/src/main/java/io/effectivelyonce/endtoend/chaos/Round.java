@@ -23,6 +23,9 @@ final class Round {
 
     private static final int FAULTS_BETWEEN_VERIFICATIONS = 10;
 
+    /** The sink of business tables begins by committing each event separately, and changes its way after this many faults. */
+    private static final int FAULTS_OF_ONE_WAY = 2;
+
     private final Checkout checkout;
     private final Path folder;
     private final long seed;
@@ -84,6 +87,9 @@ final class Round {
         long end = System.nanoTime() + limit.toNanos();
         for (int i = 0; i < steps.size() && System.nanoTime() - end < 0; i++) {
             Schedule.Step step = steps.get(i);
+            if (i > 0 && i % FAULTS_OF_ONE_WAY == 0) {
+                run.faultPoints().separateEvents(i % (2 * FAULTS_OF_ONE_WAY) == 0);
+            }
             run.keepFor(step.pause());
             log.tell("%3d/%d  %s".formatted(i + 1, steps.size(), step.fault().description()));
             if (step.fault().fits(source)) {

@@ -29,7 +29,7 @@ public final class FaultPoints implements AutoCloseable {
     FaultPoints(Pipeline pipeline, Admin admin) throws SQLException, IOException {
         businessServer = pipeline.businessServer();
         business = pipeline.business();
-        business.run(MovementsTable.DDL);
+        business.run(MovementsTable.DDL, MovementsTable.TRIGGER);
         UnknownRequests.create(pipeline);
         index = new ProductIndex(pipeline.search());
         index.create();
@@ -83,6 +83,11 @@ public final class FaultPoints implements AutoCloseable {
         } catch (SQLException e) {
             throw new IllegalStateException("The business tables could not be altered", e);
         }
+    }
+
+    /** Enables or disables the trigger that keeps the events of the sink of business tables from sharing a transaction. */
+    public void separateEvents(boolean enabled) {
+        alter("alter table movements " + (enabled ? "enable" : "disable") + " trigger one_order");
     }
 
     /** How many hanging transactions of the broker were aborted. */

@@ -11,6 +11,18 @@ public final class MovementsTable {
     public static final String DDL =
             "create table movements (order_id text not null, sku text not null, pieces bigint not null)";
 
+    /**
+     * While this trigger is enabled, the sink has to commit each event separately. The trigger drops the rows of any further order in a
+     * transaction, which the audit would find.
+     */
+    static final String TRIGGER = """
+            create function one_order() returns trigger language plpgsql as $$ begin
+                if current_setting('movements.order', true) not in ('', new.order_id) then return null; end if;
+                perform set_config('movements.order', new.order_id, true);
+                return new;
+            end $$;
+            create trigger one_order before insert on movements for each row execute function one_order()""";
+
     private MovementsTable() {}
 
     /** Adds the statements that write to this table to the configuration of a sink of business tables. */
