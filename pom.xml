@@ -113,6 +113,9 @@
     <maven.deploy.skip>false</maven.deploy.skip>
     <!-- the console has progress and failures, and target/*-reports what tests and plugins log -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <!-- read by the extension in .mvn/extensions.xml -->
+    <buildtime.output.csv>true</buildtime.output.csv>
+    <buildtime.output.csv.file>${project.root}/target/build-steps.csv</buildtime.output.csv.file>
     <short-lived.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+UseTransparentHugePages -XX:MetaspaceSize=256m</short-lived.jvm>
     <slf4j.version>2.0.17</slf4j.version>
     <!-- what the profile mutation changes in a module, and the tests that have to notice it -->
@@ -177,6 +180,8 @@
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
               <arg>${error-prone.options}</arg>
+              <!-- set by the execution "analysis" below -->
+              <arg>${error-prone.by.goal}</arg>
               <arg>-Xlint:all,-processing,-serial,-classfile,-options,-try</arg>
             </compilerArgs>
           </configuration>
@@ -445,6 +450,50 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <version>3.6.1</version>
+        <executions>
+          <execution>
+            <!-- Maven can't name a module without also printing a heading for each plugin. -->
+            <id>progress</id>
+            <goals>
+              <goal>bsh-property</goal>
+            </goals>
+            <configuration>
+              <source>System.out.println("Building " + project.getArtifactId());</source>
+            </configuration>
+          </execution>
+          <execution>
+            <!--
+              Static analysis takes longer than the unit tests, so the goal "test" leaves it out. A profile can't depend on the goal.
+              Maven doesn't compile unchanged classes again, so a file tells the next other build to treat them all as outdated.
+            -->
+            <id>analysis</id>
+            <goals>
+              <goal>bsh-property</goal>
+            </goals>
+            <configuration>
+              <source>
+                File unchecked = new File(project.getBuild().getDirectory(), "not-analysed");
+                Properties options = project.getProperties();
+                if (session.getGoals().contains("test")) {
+                  options.setProperty("error-prone.by.goal", "-XepDisableAllChecks");
+                  unchecked.getParentFile().mkdirs();
+                  unchecked.createNewFile();
+                } else {
+                  // This option changes nothing, but the argument can't be empty.
+                  options.setProperty("error-prone.by.goal", "-XepIgnoreUnknownCheckNames");
+                  if (unchecked.delete()) {
+                    options.setProperty("lastModGranularityMs", String.valueOf(Integer.MIN_VALUE));
+                  }
+                }
+              </source>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>

@@ -18,6 +18,8 @@
   <properties>
     <!-- only used within this repository -->
     <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- After the unit tests, so that they need not wait for the servers' download. A part whose jars they read comes earlier. -->
+    <part.phase>package</part.phase>
   </properties>
 
   <modules>
@@ -61,7 +63,7 @@
         <executions>
           <execution>
             <id>lib</id>
-            <phase>generate-resources</phase>
+            <phase>${part.phase}</phase>
             <goals>
               <goal>copy-dependencies</goal>
             </goals>

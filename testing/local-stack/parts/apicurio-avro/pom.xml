@@ -14,6 +14,11 @@
   <name>Effectively Once :: local-stack :: parts :: apicurio-avro</name>
   <description>Apicurio's Avro converter as a plugin folder, without the libraries that the worker provides.</description>
 
+  <properties>
+    <!-- unit tests read these jars -->
+    <part.phase>generate-resources</part.phase>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.apicurio</groupId>

@@ -14,6 +14,11 @@
   <name>Effectively Once :: local-stack :: parts :: debezium-postgres</name>
   <description>Debezium's PostgreSQL connector as a plugin folder, without the libraries that the worker provides.</description>
 
+  <properties>
+    <!-- unit tests read these jars -->
+    <part.phase>generate-resources</part.phase>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.debezium</groupId>

@@ -22,7 +22,7 @@
         <executions>
           <execution>
             <id>modules</id>
-            <phase>generate-resources</phase>
+            <phase>${part.phase}</phase>
             <goals>
               <goal>unpack</goal>
             </goals>

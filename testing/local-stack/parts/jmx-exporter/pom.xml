@@ -14,6 +14,11 @@
   <name>Effectively Once :: local-stack :: parts :: jmx-exporter</name>
   <description>The Java agent that exports a worker's metrics to Prometheus.</description>
 
+  <properties>
+    <!-- unit tests read these jars -->
+    <part.phase>generate-resources</part.phase>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.prometheus.jmx</groupId>

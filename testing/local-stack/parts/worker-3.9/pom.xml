@@ -17,5 +17,7 @@
 
   <properties>
     <worker.version>${worker-3.9.version}</worker.version>
+    <!-- unit tests read these jars -->
+    <part.phase>generate-resources</part.phase>
   </properties>
 </project>

@@ -15,6 +15,11 @@
   <name>Effectively Once :: local-stack :: parts :: worker-secured</name>
   <description>A worker whose REST interface can require a password. A separate module, because the extension is not published for every version.</description>
 
+  <properties>
+    <!-- unit tests read these jars -->
+    <part.phase>generate-resources</part.phase>
+  </properties>
+
   <dependencies>
     <dependency>
       <!-- every Kafka distribution has it next to the worker; it must be on the worker's class path, because JAAS looks only there -->

@@ -37,7 +37,7 @@ public record BuildLayout(Path root) {
         Path lib = target(part).resolve("lib");
         if (!Files.isDirectory(lib)) {
             throw new IllegalStateException("The part " + part + " doesn't exist (" + lib
-                    + "): run mvn generate-resources -pl testing/local-stack -am in " + root);
+                    + "): run ./mvnw -DskipTests package -pl testing/local-stack -am in " + root);
         }
         return lib;
     }
