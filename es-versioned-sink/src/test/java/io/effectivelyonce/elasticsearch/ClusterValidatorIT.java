@@ -5,12 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkConfig;
 import io.effectivelyonce.elasticsearch.integration.ElasticsearchExtension;
 import io.effectivelyonce.elasticsearch.integration.Validation;
-import io.effectivelyonce.sink.testing.Waiting;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 class ClusterValidatorIT {
@@ -34,17 +33,23 @@ class ClusterValidatorIT {
         assertThat(problems(alias).get("index.name.format")).contains("alias of 2 indices");
     }
 
+    /** The server never responds, and the task's own limits are longer than the test's, so only the validation's limit can end the wait. */
     @Test
-    void aFrozenServerIsAProblemOfTheUrlWithinTenSeconds() {
+    @Timeout(240)
+    void aFrozenServerIsAProblemOfTheUrl() {
+        ElasticsearchSinkConfig patient = new ElasticsearchSinkConfig(Map.of(
+                "connection.url",
+                server.url(),
+                "version.from",
+                "offset",
+                "read.timeout.ms",
+                "3600000",
+                "connection.timeout.ms",
+                "300000"));
         server.process().freeze();
         try {
-            // of several attempts, since a busy machine may hold up any one
-            Waiting.await().untilAsserted(() -> {
-                long before = System.nanoTime();
-                assertThat(new ClusterValidator(config()).problems(List.of("products")))
-                        .containsOnlyKeys("connection.url");
-                assertThat(Duration.ofNanos(System.nanoTime() - before)).isLessThan(Duration.ofSeconds(10));
-            });
+            assertThat(new ClusterValidator(patient).problems(List.of("products")))
+                    .containsOnlyKeys("connection.url");
         } finally {
             server.process().thaw();
         }

@@ -31,6 +31,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -148,7 +149,7 @@ class HttpSenderTest {
     @Test
     void theTimeoutCoversTheBody() throws Exception {
         CountDownLatch end = new CountDownLatch(1);
-        try (HttpSender withShortTimeout = sender(Duration.ofMillis(300))) {
+        try {
             HttpRequest request = request("/", exchange -> {
                         exchange.sendResponseHeaders(200, 100);
                         exchange.getResponseBody().write(1);
@@ -157,10 +158,13 @@ class HttpSenderTest {
                     })
                     .build();
 
-            assertThat(((HttpResult.NoResponse)
-                                    withShortTimeout.sendAsync(request, 100).get())
-                            .failure())
-                    .isEqualTo(Failure.TOO_LATE);
+            HttpResult.NoResponse result = onceConnected(limit -> {
+                try (HttpSender withShortTimeout = sender(limit)) {
+                    return withShortTimeout.sendAsync(request, 100).get();
+                }
+            });
+
+            assertThat(result.failure()).isEqualTo(Failure.TOO_LATE);
         } finally {
             end.countDown();
         }
@@ -352,10 +356,33 @@ class HttpSenderTest {
                 request("/", exchange -> new CountDownLatch(1).await()).build();
         HttpClientConfig config = new HttpClientConfig(new HttpSettings(Map.of(), Map.of()), Map.of());
 
-        try (HttpSender patient = new HttpSender(config, Duration.ofMillis(500), Duration.ofMillis(2_500))) {
-            assertThat(patient.send(request, 100))
-                    .isEqualTo(new HttpResult.NoResponse(Failure.TOO_LATE, "no response within 2500 ms"));
+        AtomicReference<Duration> forResponse = new AtomicReference<>();
+        HttpResult.NoResponse result = onceConnected(limit -> {
+            forResponse.set(limit.multipliedBy(4));
+            try (HttpSender patient = new HttpSender(config, limit, forResponse.get())) {
+                return patient.send(request, 100);
+            }
+        });
+
+        assertThat(result)
+                .isEqualTo(new HttpResult.NoResponse(
+                        Failure.TOO_LATE,
+                        "no response within " + forResponse.get().toMillis() + " ms"));
+    }
+
+    private interface LimitedRequest {
+        HttpResult send(Duration limit) throws Exception;
+    }
+
+    /** Doubles a short time limit until this machine manages to connect within it, and returns the result of that request. */
+    private static HttpResult.NoResponse onceConnected(LimitedRequest request) throws Exception {
+        Duration limit = Duration.ofMillis(300);
+        HttpResult.NoResponse result = (HttpResult.NoResponse) request.send(limit);
+        while (result.failure() == Failure.NOT_CONNECTED && limit.toSeconds() < 30) {
+            limit = limit.multipliedBy(2);
+            result = (HttpResult.NoResponse) request.send(limit);
         }
+        return result;
     }
 
     @Test

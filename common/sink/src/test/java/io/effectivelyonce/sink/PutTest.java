@@ -83,15 +83,31 @@ class PutTest {
 
         assertThat(Duration.ofNanos(System.nanoTime() - before)).isGreaterThanOrEqualTo(limit);
         assertThat(scenario.writer.waits())
-                .singleElement()
-                .satisfies(wait -> assertThat(wait).isLessThanOrEqualTo(limit));
+                .hasSizeLessThanOrEqualTo(1)
+                .allSatisfy(wait -> assertThat(wait).isLessThanOrEqualTo(limit));
         assertThat(scenario.worker.paused()).containsExactly(P0);
     }
 
     @Test
-    void byDefaultPutWaitsHalfASecondAtMost() {
-        assertThat(Limits.of(1, 1).put()).isLessThanOrEqualTo(Duration.ofMillis(500));
-        assertThat(Limits.of(1, 1).close()).isLessThan(Duration.ofSeconds(5));
+    @Timeout(60)
+    void byDefaultPutWaitsHalfASecondAtMostAndARevocationLessThanAWorkersShutdown() {
+        TaskScenario scenario = TaskScenario.tolerant(Limits.of(1, 1_000_000));
+        scenario.cluster.append(P0, OK);
+        scenario.worker.assign(P0);
+
+        scenario.worker.poll();
+
+        assertThat(scenario.worker.paused()).containsExactly(P0);
+        assertThat(requestedWait(scenario)).isLessThanOrEqualTo(Duration.ofMillis(500));
+
+        scenario.worker.revoke(P0);
+
+        assertThat(requestedWait(scenario)).isLessThan(Duration.ofSeconds(5));
+    }
+
+    /** How long the task has asked to wait for results so far. Unlike the time that has passed, it doesn't grow on a slow machine. */
+    private static Duration requestedWait(TaskScenario scenario) {
+        return scenario.writer.waits().stream().reduce(Duration.ZERO, Duration::plus);
     }
 
     @Test

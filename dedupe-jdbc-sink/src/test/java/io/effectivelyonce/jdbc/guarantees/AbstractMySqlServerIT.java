@@ -1,7 +1,7 @@
 package io.effectivelyonce.jdbc.guarantees;
 
+import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.effectivelyonce.localstack.MySqlOutage;
 import io.effectivelyonce.localstack.database.Database;

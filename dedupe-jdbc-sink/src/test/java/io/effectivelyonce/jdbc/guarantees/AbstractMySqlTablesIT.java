@@ -1,9 +1,9 @@
 package io.effectivelyonce.jdbc.guarantees;
 
 import static io.effectivelyonce.sink.testing.SinkRecords.id;
+import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.effectivelyonce.jdbc.JdbcInspector;
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;

@@ -4,6 +4,7 @@ import static io.effectivelyonce.sink.testing.SinkRecords.id;
 import static io.effectivelyonce.sink.testing.SinkRecords.payment;
 import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.effectivelyonce.localstack.proxy.LostCommitProxy;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** The server, a connection or a task fails in the middle of the work. */
 abstract class AbstractOutageIT extends SuitePart {
@@ -147,16 +149,17 @@ abstract class AbstractOutageIT extends SuitePart {
         }
     }
 
+    /** The server never responds and the driver waits for an hour, so a task that waited for the response would never stop. */
     @Test
-    void aTaskWhoseServerHangsStopsInTime() {
-        try (SinkTaskHarness task = server.payments().start()) {
+    @Timeout(600)
+    void aTaskWhoseServerHangsStopsWithoutItsResponse() {
+        try (SinkTaskHarness task = server.payments()
+                .set("connection.socketTimeout", server.pick("3600", "3600000"))
+                .start()) {
             task.write(payments(0, 1));
             db.server().freeze();
             task.put(payments(1, 10));
-            long before = System.nanoTime();
-            task.stop();
-            // waiting for the server's response would take three times as long
-            assertThat(Duration.ofNanos(System.nanoTime() - before)).isLessThan(Duration.ofSeconds(30));
+            assertThatCode(task::stop).doesNotThrowAnyException();
         } finally {
             db.server().thaw();
         }

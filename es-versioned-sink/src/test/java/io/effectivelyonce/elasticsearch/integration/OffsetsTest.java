@@ -9,18 +9,17 @@ import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Guarantee 1: an offset moves past a record only after the record has an outcome of any kind. */
 class OffsetsTest {
@@ -125,36 +124,30 @@ class OffsetsTest {
         }
     }
 
+    /** The requests get no response and don't time out, so a task that waited for them would never stop. */
     @Test
-    void aTaskStopsPromptlyWithAllItsRequestsInFlight() {
-        // a busy machine may delay a single attempt
-        await().untilAsserted(
-                        () -> assertThat(timeToStopWithAllRequestsInFlight()).isLessThan(Duration.ofSeconds(5)));
-    }
-
-    private Duration timeToStopWithAllRequestsInFlight() throws IOException {
+    @Timeout(600)
+    void aTaskStopsWithAllItsRequestsInFlight() throws IOException {
         CountDownLatch ended = new CountDownLatch(1);
         try (FakeElasticsearch server = new FakeElasticsearch(bulk -> {
             try {
-                assertThat(ended.await(1, TimeUnit.MINUTES)).isTrue();
+                ended.await();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
             return FakeElasticsearch.allApplied(bulk);
         })) {
-            SinkTaskHarness task = start(server, Map.of("batch.size", "1"));
+            SinkTaskHarness task = start(server, Map.of("batch.size", "1", "read.timeout.ms", "3600000"));
             List<SinkRecord> records = new ArrayList<>();
             for (int i = 0; i < 20; i++) {
                 records.add(topic.product("p" + i, 1));
             }
             task.put(records);
             await().until(() -> server.received().size() == 5);
-            long before = System.nanoTime();
             task.close();
-            Duration time = Duration.ofNanos(System.nanoTime() - before);
             assertThat(server.received()).hasSize(5);
+        } finally {
             ended.countDown();
-            return time;
         }
     }
 

@@ -1,6 +1,5 @@
 package io.effectivelyonce.elasticsearch.integration;
 
-import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.localstack.proxy.LossyProxy;
@@ -18,6 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Guarantee 1: nothing is lost. Guarantee 6: an unknown outcome is safe. Guarantee 9: an outage is not poison. */
@@ -71,23 +71,18 @@ class OutagesIT {
         assertThat(server.nameOf(topic.name(), "p2")).isEqualTo("v1");
     }
 
+    /** The request gets no response and doesn't time out, so a task that waited for it would never stop. */
     @Test
-    void aRevocationAndAStopAreBoundedWhileTheServerIsFrozen() {
-        // of several attempts, since a busy machine may hold up any one
-        await().untilAsserted(
-                        () -> assertThat(timeToEndWhileTheServerIsFrozen()).isLessThan(Duration.ofSeconds(5)));
-    }
-
-    private Duration timeToEndWhileTheServerIsFrozen() {
-        SinkTaskHarness task = TestConfigs.start(server.url(), Map.of());
+    @Timeout(600)
+    void aRevocationAndAStopDoNotWaitForAFrozenServer() {
+        SinkTaskHarness task = TestConfigs.start(server.url(), Map.of("read.timeout.ms", "3600000"));
         task.write(topic.product("p1", 1));
         server.process().freeze();
         try {
             task.put(topic.product("p1", 2)).staysPending(Duration.ofMillis(100));
-            long before = System.nanoTime();
             task.revokeAll();
+            assertThat(task.count(Outcome.APPLIED)).isEqualTo(1);
             task.close();
-            return Duration.ofNanos(System.nanoTime() - before);
         } finally {
             server.process().thaw();
         }

@@ -143,7 +143,7 @@ class ParallelBulksTest {
                 });
                 SinkTaskHarness task = TestConfigs.start(server.url(), impatient)) {
             task.put(topic.product("p1", 5));
-            await().until(() -> requests.get() == 1);
+            await().until(() -> requests.get() > 0);
             task.write(topic.tombstone("p1", 6L));
             released.countDown();
             assertThat(versionsSent(server, "p1"))

@@ -30,8 +30,11 @@ class MethodShareTest {
             recording.start();
             Thread busy = new Thread(
                     () -> {
-                        half(2);
-                        otherHalf(2);
+                        // They take turns, so that other processes slow down both alike.
+                        for (int turn = 0; turn < 20; turn++) {
+                            half(2);
+                            otherHalf(2);
+                        }
                     },
                     "busy");
             busy.start();
@@ -58,7 +61,7 @@ class MethodShareTest {
     /** Calls many methods, because the recorder rarely samples a loop without calls. */
     private static long busily(long seed) {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-        long end = threads.getCurrentThreadCpuTime() + Duration.ofSeconds(1).toNanos();
+        long end = threads.getCurrentThreadCpuTime() + Duration.ofMillis(50).toNanos();
         long sum = seed;
         while (threads.getCurrentThreadCpuTime() < end) {
             for (int i = 0; i < 1_000; i++) {

@@ -221,7 +221,7 @@ class RetentionStatusIT extends AbstractOffsetsIT {
                 $$ begin perform pg_sleep(0.02); return new; end $$;
                 create trigger slowly before insert on NAME for each row execute function NAME_slowly()""");
         set("batch.size=5");
-        for (int i = 0; i < 3_000; i++) {
+        for (int i = 0; i < 50_000; i++) {
             stack.producer
                     .send(new ProducerRecord<>(name, "k", "{\"amount\":1}"))
                     .isDone();
@@ -233,8 +233,12 @@ class RetentionStatusIT extends AbstractOffsetsIT {
         Process watch = stack.unpacked("status --watch --json " + name).start();
         try (BufferedReader lines = watch.inputReader()) {
             JsonNode first = new Run(0, lines.readLine(), "").json().at("/connectors/0");
-            JsonNode second = new Run(0, lines.readLine(), "").json().at("/connectors/0");
-            assertThat(second.path("lag").asLong()).isLessThan(first.path("lag").asLong());
+            JsonNode second = await().atMost(LIMIT)
+                    .until(
+                            () -> new Run(0, lines.readLine(), "").json().at("/connectors/0"),
+                            later -> later.path("lag").asLong()
+                                            < first.path("lag").asLong()
+                                    && later.has("backlog-seconds"));
             // the trigger allows no more than 50 records a second
             assertThat(second.path("backlog-seconds").asLong())
                     .isGreaterThanOrEqualTo(second.path("lag").asLong() / 55);

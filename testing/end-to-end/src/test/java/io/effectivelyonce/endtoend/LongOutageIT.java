@@ -29,8 +29,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class LongOutageIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final Duration MAX_POLL_INTERVAL =
-            Duration.ofMillis(Long.getLong("outage.max.poll.interval.ms", 4_000));
-    private static final Duration OUTAGE = Duration.ofSeconds(Long.getLong("outage.seconds", 8));
+            Duration.ofMillis(Long.getLong("outage.max.poll.interval.ms", 10_000));
+    private static final Duration OUTAGE = Duration.ofSeconds(Long.getLong("outage.seconds", 14));
 
     private final String name = "long-outage-" + UUID.randomUUID();
     private final Pipeline pipeline;

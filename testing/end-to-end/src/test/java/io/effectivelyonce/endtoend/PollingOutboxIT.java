@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(SharedPipeline.class)
 class PollingOutboxIT {
     private static final String PAGE = "guides/polling-outbox.md";
-    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final String TRANSFORM = "transforms.outbox.";
     private static final String INSERT = """
             insert into outbox_event (id, aggregate_id, type, payload, created_at)

@@ -59,11 +59,8 @@ class MonitoringIT {
             "UnreadRecordsExpire",
             "SinkStoppedTooLong");
 
-    /** The metrics of {@code status --prometheus}, which the command's tests check, and the alerts that have no other source. */
+    /** The metrics of {@code status --prometheus}, which the command's tests check. */
     private static final String OF_THE_COMMAND = "effectively_once_";
-
-    private static final Set<String> ALERTS_OF_THE_COMMAND =
-            Set.of("HangingTransaction", "DeadLettersExpire", "OffsetsExpired", "StatusNotRunning");
 
     /** An alert, and the sink or address that raised it. */
     private record Raised(String alert, String about) {}
@@ -234,14 +231,19 @@ class MonitoringIT {
         }
     }
 
+    /** {@link RulesIT} lets every alert fire, also those that read only the metrics of {@code status}. */
     @Test
     @Order(7)
-    void everyAlertHasFired() throws Exception {
+    void everyAlertThatReadsAWorkersMetricsHasFired() throws Exception {
+        List<String> ofWorkers = RulesIT.expressions().entrySet().stream()
+                .filter(alert ->
+                        alert.getValue().contains("kafka_") || !alert.getValue().contains(OF_THE_COMMAND))
+                .map(Map.Entry::getKey)
+                .toList();
+
         assertThat(prometheus.seriesSince(begin, "ALERTS{alertstate=\"firing\"}"))
                 .extracting(alert -> alert.get("alertname"))
-                .containsAll(RulesIT.alerts().stream()
-                        .filter(alert -> !ALERTS_OF_THE_COMMAND.contains(alert))
-                        .toList());
+                .containsAll(ofWorkers);
     }
 
     private Set<String> workers() {

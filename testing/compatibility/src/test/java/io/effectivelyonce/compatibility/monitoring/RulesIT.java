@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -66,11 +66,19 @@ class RulesIT {
     }
 
     /** The names of all alerts. */
-    static Set<String> alerts() throws IOException {
-        Set<String> alerts = new TreeSet<>();
+    private static Set<String> alerts() throws IOException {
+        return expressions().keySet();
+    }
+
+    /** The expression of each alert, by its name. */
+    static Map<String, String> expressions() throws IOException {
+        Map<String, String> alerts = new TreeMap<>();
         for (Object group : (List<?>) RuleTests.yaml(MonitoringFiles.alerts()).get("groups")) {
             for (Object rule : (List<?>) ((Map<?, ?>) group).get("rules")) {
-                Optional.ofNullable(((Map<?, ?>) rule).get("alert")).ifPresent(name -> alerts.add(name.toString()));
+                if (rule instanceof Map<?, ?> fields && fields.containsKey("alert")) {
+                    alerts.put(
+                            fields.get("alert").toString(), fields.get("expr").toString());
+                }
             }
         }
         return alerts;
