@@ -88,13 +88,15 @@ final class BulkClient {
             if (!assignments.stream().allMatch(PartitionAssignment::isActive)) {
                 return new BulkReply.NotSent("a partition was revoked just before its operations were sent");
             }
-            return send(body, operations.size(), work);
+            return send(body, operations, work);
         } finally {
             inFlight.end(request);
         }
     }
 
-    private BulkReply send(RequestBody body, int operations, InFlightLimit.Work work) throws InterruptedException {
+    private BulkReply send(RequestBody body, List<QueuedOperation> sent, InFlightLimit.Work work)
+            throws InterruptedException {
+        int operations = sent.size();
         long start = System.nanoTime();
         metrics.sending(body.length());
         NodeResponse response = transport.post(path, body);
@@ -105,31 +107,37 @@ final class BulkClient {
             String status = response instanceof Response answered ? Integer.toString(answered.status()) : "none";
             metrics.retried(Map.of(status, operations));
         }
+        if (isTimeout(response) && !indices.writesOnce()) {
+            sent.forEach(QueuedOperation::markTimedOut);
+        }
         end(work, response, reply);
         return reply;
+    }
+
+    private static boolean isTimeout(NodeResponse response) {
+        return response instanceof Response answered
+                ? answered.status() == 408 || answered.status() == 504
+                : ((NodeResponse.NoResponse) response).failure() == Failure.TOO_LATE;
     }
 
     /** A lost connection or the answer of a proxy may be that proxy's time-out. */
     private static void end(InFlightLimit.Work work, NodeResponse response, BulkReply reply) {
         if (reply instanceof BulkReply.Accepted accepted) {
-            if (accepted.isOverloaded()) {
+            if (accepted.isRefused()) {
                 work.refused();
             } else {
                 work.succeeded();
             }
+        } else if (isTimeout(response)) {
+            work.timedOut();
         } else if (response instanceof Response answered) {
             switch (answered.status()) {
-                case 408, 504 -> work.timedOut();
                 case 429 -> work.refused();
                 case 502, 503 -> work.cut();
                 default -> work.close();
             }
-        } else if (response instanceof NodeResponse.NoResponse none) {
-            switch (none.failure()) {
-                case TOO_LATE -> work.timedOut();
-                case CUT -> work.cut();
-                case NOT_CONNECTED, UNTRUSTED -> work.close();
-            }
+        } else if (((NodeResponse.NoResponse) response).failure() == Failure.CUT) {
+            work.cut();
         }
     }
 

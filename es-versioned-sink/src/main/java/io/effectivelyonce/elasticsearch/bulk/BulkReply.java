@@ -17,8 +17,16 @@ sealed interface BulkReply {
     record Accepted(List<Item> items, URI node) implements BulkReply {
         /** Whether the server was too busy for any of the operations. */
         boolean isOverloaded() {
-            return items.stream()
-                    .anyMatch(item -> item.status() == 429 && !item.errorType().equals(BulkItemClassifier.BLOCK));
+            return items.stream().anyMatch(Accepted::isTooBusy);
+        }
+
+        /** Whether the server was too busy for all of the operations. */
+        boolean isRefused() {
+            return items.stream().allMatch(Accepted::isTooBusy);
+        }
+
+        private static boolean isTooBusy(Item item) {
+            return item.status() == 429 && !item.errorType().equals(BulkItemClassifier.BLOCK);
         }
     }
 

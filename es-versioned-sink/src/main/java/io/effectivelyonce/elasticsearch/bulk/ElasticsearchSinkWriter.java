@@ -69,7 +69,7 @@ public final class ElasticsearchSinkWriter extends QueuedSinkWriter<BulkOperatio
         UnavailableIndices unavailableIndices = new UnavailableIndices(
                 queue, resultHandler, config.retry(), warning, progress, config.unavailableIndexTimeout());
         InFlightLimit limit = new InFlightLimit(
-                config.batching().operations() * config.bulksInFlight(), metrics.ofTask(), System::nanoTime);
+                config.bulksInFlight(), config.batching().operations(), metrics.ofTask(), System::nanoTime);
         this.threads = IntStream.range(0, config.bulksInFlight())
                 .mapToObj(number -> new TaskThread(
                         config.name() + "-bulks-" + number,

@@ -58,8 +58,8 @@ final class ItemResults {
     }
 
     private void complete(QueuedOperation queued, ItemResult.Completed result) {
-        // an operation that overwrites an equal version had been applied before
-        boolean duplicate = queued.overwritesEqualVersion() && result.outcome() == Outcome.APPLIED;
+        // an operation that succeeds after a conflict has overwritten an equal version, so it had been applied before
+        boolean duplicate = queued.hadConflict() && result.outcome() == Outcome.APPLIED;
         completed.add(new CompletedOperation(queued, duplicate ? Outcome.DUPLICATE : result.outcome()));
         if (!result.existingVersion().isEmpty()) {
             existingVersions.put(queued, result.existingVersion());

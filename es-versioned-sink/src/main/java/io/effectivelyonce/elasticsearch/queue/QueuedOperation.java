@@ -8,7 +8,8 @@ public final class QueuedOperation {
     private final PendingRecord<BulkOperation> record;
     private final long arrival;
     private boolean unacknowledged;
-    private boolean overwritesEqualVersion;
+    private boolean timedOut;
+    private boolean hadConflict;
     private int requestFailures;
     private int itemFailures;
 
@@ -40,18 +41,30 @@ public final class QueuedOperation {
         return unacknowledged;
     }
 
-    /** From now on, the server also applies it if the document already has this version. */
+    /**
+     * Marks that its request has timed out. The server has probably applied it, so from now on it overwrites an equal version. Otherwise the
+     * slow server would get it a second time for the conflict, and a third time to resolve that.
+     */
+    public void markTimedOut() {
+        timedOut = true;
+    }
+
+    /** To be called after a version conflict. From now on, the server also applies it if the document already has this version. */
     public void overwriteEqualVersion() {
-        overwritesEqualVersion = true;
+        hadConflict = true;
+    }
+
+    public boolean hadConflict() {
+        return hadConflict;
     }
 
     public boolean overwritesEqualVersion() {
-        return overwritesEqualVersion;
+        return hadConflict || timedOut;
     }
 
     /** The operation to send. */
     public BulkOperation toSend() {
-        return overwritesEqualVersion ? operation().overEqualVersion() : operation();
+        return overwritesEqualVersion() ? operation().overEqualVersion() : operation();
     }
 
     /** Counts a failure of a request that contained only this operation. Returns how many there have been. */

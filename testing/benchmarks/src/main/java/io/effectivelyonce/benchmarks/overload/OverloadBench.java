@@ -3,9 +3,7 @@ package io.effectivelyonce.benchmarks.overload;
 import io.effectivelyonce.benchmarks.BenchmarkOptions;
 import io.effectivelyonce.benchmarks.Report;
 import io.effectivelyonce.localstack.LocalStack;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,28 +22,19 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Gives each sink, with one task and with four, a backlog and a server that is too slow for its defaults. All run at once. */
+/** Gives each sink a backlog and servers that are too slow for its defaults, limit requests, or fail at some. All cases run at once. */
 @Command(
         name = "bench overload",
         description = "Measures how much of a slow server's capacity each sink uses, and how soon it recovers.")
 public final class OverloadBench implements Callable<Integer> {
     static final int PARTITIONS = 4;
 
-    private enum Sink {
-        JDBC("jdbc", 240_000),
-        SEARCH("es", 600_000),
-        HTTP("http", 10_000);
-
-        private final String word;
-
-        /** Enough for the slow time, and for the successes that raise the limits again, also after one more time-out. */
-        private final int backlog;
-
-        Sink(String word, int backlog) {
-            this.word = word;
-            this.backlog = backlog;
-        }
-    }
+    /**
+     * A sink and its server.
+     *
+     * @param backlog enough records for the slow time, and for the successes that raise the limits again, also after one more time-out
+     */
+    private record Case(String name, int tasks, int backlog, Callable<SlowServer> server) {}
 
     @Mixin
     private BenchmarkOptions options;
@@ -66,12 +55,9 @@ public final class OverloadBench implements Callable<Integer> {
                 .connect(worker -> options.builds().get(0).install(worker.jvm("-Xmx1g"), "overload"))
                 .start()) {
             Map<String, Future<Trial.Result>> running = new LinkedHashMap<>();
-            for (Sink sink : Sink.values()) {
-                for (int tasks : List.of(1, PARTITIONS)) {
-                    String name = sink.word + (tasks == 1 ? "" : "_four_tasks");
-                    if (options.takesPart(name)) {
-                        running.put(name, threads.submit(() -> run(stack, sink, name, tasks)));
-                    }
+            for (Case each : cases(stack)) {
+                if (options.takesPart(each.name())) {
+                    running.put(each.name(), threads.submit(() -> run(stack, each)));
                 }
             }
             return options.tell(report(running));
@@ -80,24 +66,32 @@ public final class OverloadBench implements Callable<Integer> {
         }
     }
 
-    private Trial.Result run(LocalStack stack, Sink sink, String name, int tasks) throws Exception {
-        try (SlowServer server = server(stack, sink, name)) {
-            Trial trial = new Trial(stack.connect(), name, tasks);
+    private static List<Case> cases(LocalStack stack) {
+        return List.of(
+                new Case("jdbc", 1, 240_000, () -> new SlowDatabase(stack, "jdbc")),
+                new Case("jdbc_four_tasks", PARTITIONS, 240_000, () -> new SlowDatabase(stack, "jdbc_four_tasks")),
+                new Case("es", 1, 600_000, () -> SlowHttpServer.slowSearch(30)),
+                new Case("es_four_tasks", PARTITIONS, 600_000, () -> SlowHttpServer.slowSearch(30)),
+                new Case("es_100_documents", 1, 800_000, () -> SlowHttpServer.slowSearch(100)),
+                new Case("es_request_limit", 1, 80_000, SlowHttpServer::searchWithRequestLimit),
+                new Case("es_refusing", 1, 150_000, SlowHttpServer::refusingSearch),
+                new Case("http", 1, 10_000, SlowHttpServer::slowService),
+                new Case("http_four_tasks", PARTITIONS, 10_000, SlowHttpServer::slowService),
+                new Case("http_hanging_30", 1, 10_000, () -> SlowHttpServer.hangingService(30)),
+                new Case("http_hanging_100", 1, 10_000, () -> SlowHttpServer.hangingService(100)));
+    }
+
+    private Trial.Result run(LocalStack stack, Case each) throws Exception {
+        String name = each.name();
+        try (SlowServer server = each.server().call()) {
+            Trial trial = new Trial(stack.connect(), name, each.tasks());
             stack.kafka().createTopic(name, PARTITIONS);
             long ceiling = trial.start(server);
             stack.connect().rest().pause(name);
-            fill(stack, name, sink.backlog);
+            fill(stack, name, each.backlog());
             stack.connect().rest().resume(name);
             return trial.run(server, ceiling, Duration.ofSeconds(options.quick() ? 40 : 180));
         }
-    }
-
-    private static SlowServer server(LocalStack stack, Sink sink, String name) throws IOException, SQLException {
-        return switch (sink) {
-            case JDBC -> new SlowDatabase(stack, name);
-            case SEARCH -> SlowHttpServer.search();
-            case HTTP -> SlowHttpServer.service();
-        };
     }
 
     private static void fill(LocalStack stack, String topic, int records)

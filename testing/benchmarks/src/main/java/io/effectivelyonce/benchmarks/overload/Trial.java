@@ -62,9 +62,11 @@ final class Trial {
     /** Measures from when the topic gets its records. */
     Result run(SlowServer server, long ceiling, Duration length) throws Exception {
         long start = System.nanoTime();
-        await("the first time-out", () -> limit() < ceiling);
+        if (server.needsLessWork()) {
+            await("the first time-outs", () -> limit() < ceiling);
+        }
         long atTimeOut = confirmed();
-        await("a success after the first time-outs", () -> confirmed() > atTimeOut);
+        await("the next success", () -> confirmed() > atTimeOut);
         long steady = System.nanoTime();
         long before = confirmed();
         TimeUnit.NANOSECONDS.sleep(length.toNanos());
