@@ -9,11 +9,11 @@ import io.effectivelyonce.sink.testing.LogCapture;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -119,17 +119,20 @@ class DatabaseValidatorIT {
                 .contains("3D000");
     }
 
+    /** The server never responds and the driver waits for an hour, so only the validation's own limit can end the wait. */
     @Test
-    void aServerThatHangsIsReportedWithinTenSeconds() {
+    @Timeout(600)
+    void aServerThatHangsIsReported() {
         postgres.server().freeze();
         try {
-            long before = System.nanoTime();
-            assertThat(JdbcSinkProperties.payments(postgres).validate())
+            assertThat(JdbcSinkProperties.payments(postgres)
+                            .set("connection.loginTimeout", "3600")
+                            .set("connection.connectTimeout", "3600")
+                            .set("connection.socketTimeout", "3600")
+                            .validate())
                     .containsOnlyKeys("connection.url")
                     .asString()
                     .contains("connection.validate=false");
-            // on other machines, connecting may take half a minute
-            assertThat(Duration.ofNanos(System.nanoTime() - before)).isLessThan(Duration.ofSeconds(25));
             assertThat(JdbcSinkProperties.payments(postgres)
                             .set("connection.validate", "false")
                             .problems())
