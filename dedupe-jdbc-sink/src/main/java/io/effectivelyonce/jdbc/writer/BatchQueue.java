@@ -13,13 +13,15 @@ import java.util.function.Supplier;
 
 /**
  * Records that wait to be written, in the order of delivery. The writer takes all of them at once, up to the size of a batch: the
- * longer the database is busy, the larger the next batch.
+ * longer the database is busy, the larger the next batch. During a backlog it also waits for the batch to fill, because large batches
+ * cost the server less and the latency of a backlog is that of its end.
  */
 final class BatchQueue {
     private final int batchSize;
     private final Duration linger;
     private final Scheduler scheduler;
     private final Deque<PendingRecord<JdbcEvent>> waiting = new ArrayDeque<>();
+    private final BacklogDetector polls = new BacklogDetector();
     private boolean closed;
     private boolean woken;
     private boolean backlog;
@@ -32,6 +34,9 @@ final class BatchQueue {
 
     synchronized void add(Collection<PendingRecord<JdbcEvent>> records) {
         waiting.addAll(records);
+        if (!records.isEmpty()) {
+            polls.polled(records.size(), scheduler.nanoTime());
+        }
         notifyAll();
     }
 
@@ -42,13 +47,25 @@ final class BatchQueue {
      */
     List<PendingRecord<JdbcEvent>> take(Supplier<Duration> nextWrite) throws InterruptedException {
         while (scheduler.await(this, () -> closed || woken || !waiting.isEmpty(), nextWrite.get())) {
-            scheduler.await(this, () -> closed || waiting.isEmpty() || waiting.size() >= batchSize, linger);
+            Duration wait = linger;
+            while (!scheduler.await(this, this::isReady, wait)
+                    && !untilNextPoll().isZero()) {
+                wait = untilNextPoll();
+            }
             List<PendingRecord<JdbcEvent>> batch = removeBatch();
             if (!batch.isEmpty() || closed()) {
                 return batch;
             }
         }
         return List.of();
+    }
+
+    private synchronized boolean isReady() {
+        return closed || waiting.isEmpty() || waiting.size() >= batchSize;
+    }
+
+    private synchronized Duration untilNextPoll() {
+        return polls.untilNextPoll(scheduler.nanoTime());
     }
 
     private synchronized List<PendingRecord<JdbcEvent>> removeBatch() {
