@@ -36,6 +36,10 @@ final class Candidates {
     private static final String INSERT = "insert into orders " + COLUMNS + " values " + VALUES;
     private static final String UPDATE = "update stock set reserved = reserved + :item.quantity where sku = :item.sku";
     private static final Map<String, String> UNNEST = Map.of("dialect.postgres.unnest.insert.enabled", "true");
+    private static final Map<String, String> LARGE_POLLS = Map.of(
+            "consumer.override.max.poll.records", "5000",
+            "consumer.override.max.partition.fetch.bytes", "8388608",
+            "consumer.override.fetch.max.bytes", "67108864");
 
     private final Length length;
     private final Path samples;
@@ -49,8 +53,7 @@ final class Candidates {
         SinkConnector insert = ours("ours-insert", Form.SCHEMA, 1, INSERT);
         SinkConnector plain = orderAndStock("ours-order-and-stock", INSERT, UPDATE);
         SinkConnector guard = fewer(4, orderAndStock("ours-stock-with-guard", INSERT, UPDATE + " and reserved >= 0"));
-        SinkConnector trigger = fewer(
-                8, orderAndStock("ours-stock-with-trigger", INSERT, UPDATE.replace("stock", "stock_with_trigger")));
+        SinkConnector trigger = stockWith("trigger");
         return List.of(
                 new CopyBoth("copy-into-both", length.events()),
                 new Conversion("bare-converter", topic(Form.SCHEMA, 1)),
@@ -60,6 +63,8 @@ final class Candidates {
                 WithTables.after(fillStock("stock"), plain),
                 WithTables.after(fillStock("stock"), guard),
                 WithTables.after(fillStock("stock_with_trigger"), trigger),
+                WithTables.after(fillStock("stock_with_notify"), stockWith("notify")),
+                WithTables.after(fillStock("stock_with_audit"), stockWith("audit")),
                 peer("debezium-unnest", 1, tuned(UNNEST)),
                 peer("debezium-rewrite", 1, tuned(Map.of("connection.url", "?reWriteBatchedInserts=true"))),
                 fewer(4, peer("debezium-default", 1, Map.of())),
@@ -81,6 +86,7 @@ final class Candidates {
                 business(),
                 accumulate(),
                 ours("ours-insert-4-tasks", Form.SCHEMA, 4, INSERT),
+                largePolls(ours("ours-large-polls-4-tasks", Form.SCHEMA, 4, INSERT)),
                 new OnlyThisBuild(exact(ours("ours-exact-4-tasks", Form.SCHEMA, 4, INSERT))),
                 peer("debezium-unnest-4-tasks", 4, tuned(UNNEST)),
                 away(insert, "ours-insert-1ms", 1),
@@ -102,8 +108,8 @@ final class Candidates {
         String adding = "insert into stock (sku, reserved) values (:item.sku, :item.quantity)"
                 + " on duplicate key update reserved = reserved + values(reserved)";
         SinkConnector insert = fewer(4, counting("orders", ours("ours-insert", Form.SCHEMA, 1, order)));
-        SinkConnector update = fewer(16, counting("orders", orderAndStock("ours-order-and-stock", order, UPDATE)));
-        SinkConnector upsert = fewer(16, counting("orders", orderAndStock("ours-order-and-upsert", order, adding)));
+        SinkConnector update = fewer(4, counting("orders", orderAndStock("ours-order-and-stock", order, UPDATE)));
+        SinkConnector upsert = fewer(4, counting("orders", orderAndStock("ours-order-and-upsert", order, adding)));
         Map<String, String> rewrite =
                 tuned(Map.of("connection.url", "&rewriteBatchedStatements=true", "quote.identifiers", "true"));
         SinkConnector peerUpsert = peer("debezium-upsert", 1, rewrite);
@@ -111,6 +117,7 @@ final class Candidates {
         return List.of(
                 insert,
                 fewer(4, peer("debezium-rewrite", 1, rewrite)),
+                largePolls(fewer(4, counting("orders", ours("ours-large-polls", Form.SCHEMA, 1, order)))),
                 WithTables.after(fillStock("stock"), update),
                 WithTables.after(fillStock("stock"), upsert),
                 fewer(4, table("ours-table-insert", "orders", Map.of("insert.mode", "insert"))),
@@ -136,6 +143,12 @@ final class Candidates {
         sink.config().put("statements.stock.for.each", "value.lines");
         sink.config().put("statements.stock.sql", stock);
         return sink;
+    }
+
+    /** The same on the table {@code stock_with_KIND}, which has a trigger. */
+    private SinkConnector stockWith(String kind) {
+        return fewer(
+                8, orderAndStock("ours-stock-with-" + kind, INSERT, UPDATE.replace("stock", "stock_with_" + kind)));
     }
 
     private static String fillStock(String table) {
@@ -226,6 +239,12 @@ final class Candidates {
         return plain;
     }
 
+    /** Gives the sink the consumer settings that the peer has. */
+    private static SinkConnector largePolls(SinkConnector plain) {
+        plain.config().putAll(LARGE_POLLS);
+        return plain;
+    }
+
     private static SinkConnector writers(SinkConnector plain, int writers) {
         plain.config().put("writers", Integer.toString(writers));
         return plain;
@@ -265,9 +284,7 @@ final class Candidates {
     private static Map<String, String> tuned(Map<String, String> changes) {
         Map<String, String> tuned = new HashMap<>(changes);
         tuned.put("batch.size", "5000");
-        tuned.put("consumer.override.max.poll.records", "5000");
-        tuned.put("consumer.override.max.partition.fetch.bytes", "8388608");
-        tuned.put("consumer.override.fetch.max.bytes", "67108864");
+        tuned.putAll(LARGE_POLLS);
         return tuned;
     }
 

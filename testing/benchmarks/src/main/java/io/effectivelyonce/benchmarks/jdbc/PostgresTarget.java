@@ -19,9 +19,17 @@ final class PostgresTarget implements TargetDatabase {
             );
             create table orders_versioned (like orders including all, version bigint not null);
             create table stock (sku text primary key, reserved bigint not null) with (fillfactor = 50);
-            create table stock_with_trigger (like stock including all) with (fillfactor = 50);
-            create function unchanged() returns trigger language plpgsql as 'begin return new; end';
-            create trigger unchanged before update on stock_with_trigger for each row execute function unchanged();
+            create table stock_with_trigger (like stock including all, updated_at timestamptz) with (fillfactor = 50);
+            create function stamp() returns trigger language plpgsql as 'begin new.updated_at = now(); return new; end';
+            create trigger stamp before update on stock_with_trigger for each row execute function stamp();
+            create table stock_with_notify (like stock including all) with (fillfactor = 50);
+            create function announce() returns trigger language plpgsql as $$begin perform pg_notify('stock', new.sku); return null; end$$;
+            create trigger announce after update on stock_with_notify for each row execute function announce();
+            create table stock_with_audit (like stock including all) with (fillfactor = 50);
+            create table stock_audit (transaction_id bigint not null, sku text not null, reserved bigint not null);
+            create function audit() returns trigger language plpgsql
+                as 'begin insert into stock_audit values (txid_current(), new.sku, new.reserved); return null; end';
+            create trigger audit after update on stock_with_audit for each row execute function audit();
             create table processed_events (
                 consumer     text        not null,
                 event_id     uuid        not null,
@@ -65,7 +73,8 @@ final class PostgresTarget implements TargetDatabase {
     @Override
     public List<String> clearing() {
         return List.of(
-                "truncate orders, orders_versioned, stock, stock_with_trigger, processed_events",
+                "truncate orders, orders_versioned, stock, processed_events",
+                "truncate stock_with_trigger, stock_with_notify, stock_with_audit, stock_audit",
                 "drop table if exists offset_claims");
     }
 

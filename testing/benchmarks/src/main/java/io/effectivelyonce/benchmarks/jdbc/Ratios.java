@@ -37,6 +37,8 @@ final class Ratios {
             report.ratio(
                     "stock_with_trigger" + ending, "ours-stock-with-trigger" + away, "ours-order-and-stock" + away);
         }
+        report.ratio("stock_with_notify_vs_trigger", "ours-stock-with-notify", "ours-stock-with-trigger");
+        report.ratio("stock_with_audit_vs_trigger", "ours-stock-with-audit", "ours-stock-with-trigger");
         report.ratio("order_and_stock_1ms_vs_near", "ours-order-and-stock-1ms", "ours-order-and-stock");
         report.ratio("order_and_upsert_1ms_vs_near", "ours-order-and-upsert-1ms", "ours-order-and-upsert");
         report.ratio("business_vs_insert", "ours-business", "ours-insert");
@@ -52,6 +54,8 @@ final class Ratios {
         report.ratio("schemaless_vs_schemad", "ours-schemaless", "ours-insert");
         report.ratio("two_writers_vs_schemad", "ours-schemaless-2-writers", "ours-insert");
         report.ratio("four_tasks_vs_one", "ours-insert-4-tasks", "ours-insert");
+        report.ratio("large_polls_vs_default", "ours-large-polls-4-tasks", "ours-insert-4-tasks");
+        report.ratio("large_polls_vs_peer_tuned", "ours-large-polls", tuned);
         report.ratio("exact_converter_vs_kafkas", "ours-exact-4-tasks", "ours-insert-4-tasks");
         report.ratio("four_tasks_vs_peer", "ours-insert-4-tasks", "debezium-unnest-4-tasks");
         report.ratio("with_10m_claims", "ours-time-ordered-full", "ours-time-ordered");
