@@ -6,6 +6,8 @@ import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
 import io.effectivelyonce.jdbc.offsets.PartitionStarts;
+import io.effectivelyonce.jdbc.row.ColumnValue;
+import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.WriteResult;
@@ -82,9 +84,22 @@ final class RecreatedTopicCheck {
                 if (passed.isPresent()) {
                     reused.checkMadeBefore(done.entry().record(), passed.get());
                 } else if (offsetsAreVersions && done.outcome() == Outcome.STALE) {
-                    reused.checkStale(done.entry().record(), starts.isAdded(done.entry()));
+                    reused.checkStale(
+                            done.entry().record(),
+                            starts.isAdded(done.entry()),
+                            () -> done.entry().event().row().flatMap(RecreatedTopicCheck::textKey));
                 }
             }
         }
+    }
+
+    private static Optional<String> textKey(RowChange row) {
+        List<String> columns = row.key().stream()
+                .filter(column -> column.value().value() instanceof String)
+                .map(ColumnValue::name)
+                .toList();
+        return columns.isEmpty()
+                ? Optional.empty()
+                : Optional.of("the key (" + String.join(", ", columns) + ") of table " + row.table());
     }
 }

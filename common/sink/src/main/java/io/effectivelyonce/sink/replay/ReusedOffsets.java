@@ -9,8 +9,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collection;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -104,15 +106,35 @@ public final class ReusedOffsets {
      * @param newPartition whether this task is the first to write the record's partition to a target that has other topics
      */
     public void checkStale(SinkRecord record, boolean newPartition) {
+        checkStale(record, newPartition, Optional::empty);
+    }
+
+    /**
+     * The same for a target whose keys may have several spellings, which Kafka puts into different partitions.
+     *
+     * @param textKey names the columns of the record's key that hold text, if it has any
+     */
+    public void checkStale(SinkRecord record, boolean newPartition, Supplier<Optional<String>> textKey) {
         if (newPartition || (record.timestamp() != null && record.timestamp() > startedAt + CLOCK_SKEW.toMillis())) {
             count.increment();
             if (warning.isDue("")) {
                 LOG.warn(
-                        "{}: the record is new, but was not applied, because the target has a higher offset as its version. That offset is"
-                                + " probably of another topic or partition, as after a change of topic.prefix, and can't be compared. {}.",
+                        "{}: the record is new, but was not applied, because the target has a higher offset as its version. {}. {}.",
                         Coordinates.of(record),
+                        textKey.get()
+                                .filter(key -> !newPartition)
+                                .map(ReusedOffsets::otherSpelling)
+                                .orElse(
+                                        "That offset is probably of another topic or partition, as after a change of topic.prefix,"
+                                                + " and can't be compared"),
                         remedy);
             }
         }
+    }
+
+    private static String otherSpelling(String key) {
+        return "That offset is of another partition, and can't be compared. If " + key
+                + " ignores case, accents or trailing spaces, it belongs to another spelling of the record's key: make the key exact, as the"
+                + " earlier warning says, and send the row again. If the key is exact, the records have moved to other partitions";
     }
 }
