@@ -1,11 +1,12 @@
 -- What the user of these samples needs. Create it first: create user connect identified by '...';
 
 -- The sinks write in business, and create their own tables there. outbox-source marks rows, and creates its tables, in both databases.
-grant select, insert, update, delete, create on business.* to connect;
+-- The sinks create no triggers, but only with the grant trigger can they see whether a table has any.
+grant select, insert, update, delete, create, trigger on business.* to connect;
 grant select, insert, update, delete, create on shop.* to connect;
 
 -- Only for Debezium, which takes a snapshot and then reads the binary log.
 grant reload, show databases, replication slave, replication client on *.* to connect;
 
--- Only for sink-tables, which adds and widens columns. Without trigger it can't warn of triggers that would change the copy.
-grant alter, trigger on business.* to connect;
+-- Only for sink-tables, which adds and widens columns.
+grant alter on business.* to connect;

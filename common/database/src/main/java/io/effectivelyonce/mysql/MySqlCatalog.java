@@ -20,6 +20,12 @@ public final class MySqlCatalog {
 
     private static final String ENGINE = "SELECT coalesce(engine, '') FROM information_schema.tables" + OF_TABLE;
 
+    private static final String TRIGGERS = "SELECT trigger_name FROM information_schema.triggers"
+            + " WHERE event_object_schema = coalesce(?, database()) AND event_object_table = ? ORDER BY trigger_name";
+
+    private static final int TOO_MANY_ARGUMENTS = 5_000;
+    private static final int WRONG_NUMBER_OF_ARGUMENTS = 1318;
+
     private MySqlCatalog() {}
 
     /** Why the server would refuse every write; empty if it would not. Warns of settings that hide a loss. */
@@ -71,6 +77,11 @@ public final class MySqlCatalog {
                         + " ENGINE=InnoDB");
     }
 
+    /** The names of the table's triggers, as far as the user may see them; see {@link MySqlGrants#showsTriggers}. */
+    public static List<String> triggers(Connection connection, TableName table) throws SQLException {
+        return about(connection, table, TRIGGERS);
+    }
+
     /** The collation that tells all texts apart, also by their trailing spaces. */
     public static String exactCollation(Connection connection) throws SQLException {
         return MySqlSessions.isMariaDb(connection) ? "utf8mb4_nopad_bin" : "utf8mb4_0900_bin";
@@ -117,6 +128,20 @@ public final class MySqlCatalog {
         Sql.execute(connection, "SET @effectively_once = ?", statement);
         Sql.run(connection, "PREPARE effectively_once FROM @effectively_once");
         Sql.run(connection, "DEALLOCATE PREPARE effectively_once");
+    }
+
+    /**
+     * Lets the server check that a procedure exists and that the user may call it, which MariaDB doesn't do when it prepares a CALL. The
+     * procedure doesn't run, because it gets too many arguments.
+     */
+    public static void checkProcedure(Connection connection, String name) throws SQLException {
+        try {
+            Sql.run(connection, "CALL " + name + "(" + Sql.repeated(TOO_MANY_ARGUMENTS, "0") + ")");
+        } catch (SQLException e) {
+            if (e.getErrorCode() != WRONG_NUMBER_OF_ARGUMENTS) {
+                throw e;
+            }
+        }
     }
 
     /** Why the user can't create the table, as the end of a sentence; empty if it can. */

@@ -16,6 +16,7 @@ import io.effectivelyonce.jdbc.mysql.claims.MySqlClaimsTable;
 import io.effectivelyonce.jdbc.mysql.claims.MySqlOffsetsTable;
 import io.effectivelyonce.jdbc.mysql.claims.MySqlTransactionStart;
 import io.effectivelyonce.jdbc.mysql.claims.Transactions;
+import io.effectivelyonce.jdbc.mysql.statement.HiddenTriggers;
 import io.effectivelyonce.jdbc.mysql.statement.MySqlStatements;
 import io.effectivelyonce.jdbc.mysql.statement.RunningStatements;
 import io.effectivelyonce.jdbc.mysql.statement.StatementCheck;
@@ -35,6 +36,7 @@ import java.util.Optional;
 public final class MySqlDialect implements Dialect {
     private final JdbcSinkConfig config;
     private final RunningStatements running = new RunningStatements();
+    private final HiddenTriggers hiddenTriggers = new HiddenTriggers();
 
     public MySqlDialect(JdbcSinkConfig config) {
         this.config = config;
@@ -73,12 +75,12 @@ public final class MySqlDialect implements Dialect {
 
     @Override
     public TableAccess tables(Connection connection, ConnectionFactory others) {
-        return MySqlTables.on(connection, others, config.table().orElseThrow(), running);
+        return MySqlTables.on(connection, others, config.table().orElseThrow(), running, hiddenTriggers);
     }
 
     @Override
     public Statements describe(Connection connection) throws DatabaseException {
-        return new MySqlStatements(connection, config, running);
+        return new MySqlStatements(connection, config, running, hiddenTriggers);
     }
 
     @Override

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 abstract class AbstractMySqlParametersIT extends SuitePart {
     private static final String TABLE = """
             CREATE TABLE t (id int PRIMARY KEY, n int DEFAULT 1, big bigint DEFAULT 9007199254740993, d decimal(20, 2),
-              at datetime DEFAULT '2026-03-04 10:00:00', day date, sku varchar(40) DEFAULT '007', kind enum('2', '1'), uid binary(16), doc longtext);
+              at datetime DEFAULT '2026-03-04 10:00:00', day date, sku varchar(40) DEFAULT '007', kind enum('2', '1'), uid binary(16), doc longtext,
+              ids varchar(99) DEFAULT '{"text": "007", "big": 9007199254740993, "n": 10, "d": 1.50}');
             CREATE TABLE weights (n decimal(5, 2));
             CREATE PROCEDURE whole(i int, v int) UPDATE t SET n = v WHERE id = i;
             CREATE PROCEDURE moment(i int, v datetime) UPDATE t SET at = v WHERE id = i;
@@ -69,6 +70,51 @@ abstract class AbstractMySqlParametersIT extends SuitePart {
             INSERT INTO t (id, n) SELECT -:id, s.amount FROM (SELECT :v AS amount) s | 1.5 | n  | !fraction
             INSERT INTO t (id, n) WITH s AS (SELECT :v amount) SELECT -:id, amount FROM s | 1.5 | n | !fraction
             INSERT INTO t (id) VALUES (:id) ON DUPLICATE KEY UPDATE n = greatest(n, :v) | 1.5 | n | !fraction""";
+
+    /** Forms in which no column gives a type. The column ids holds {@code {"text": "007", "big": 9007199254740993, "n": 10, "d": 1.50}}. */
+    private static final String UNTYPED = """
+            SET n = json_value(ids, '$.text') = :v                               | 7     | n | 0
+            SET n = json_value(ids, '$.text') = :v                               | "007" | n | 1
+            SET n = json_value(t.ids, '$.big') IN (:v, 'x')                      | 9007199254740992 | n | 0
+            SET n = json_value(ids, '$.big') = :v                                | 9007199254740993 | n | 1
+            SET n = json_value(ids, '$.d') = :v                                  | 1.5   | n | 1
+            SET n = json_value(ids, '$.n') > :v                                  | 9     | n | 1
+            SET n = json_extract(ids, '$.n') = :v                                | 10    | n | 1
+            SET n = convert(sku USING utf8mb4) COLLATE utf8mb4_bin = :v          | 7     | n | 0
+            SET n = sku = :v COLLATE utf8mb4_bin                                 | 7     | n | 0
+            SET n = BINARY sku <=> :v                                            | 7     | n | 0
+            SET n = CASE elt(1, sku) WHEN :v THEN 1 ELSE 0 END                   | 7     | n | 0
+            SET n = field(:v, sku)                                               | 7     | n | 0
+            SET n = :v = '007'                                                   | 7     | n | 0
+            SET n = sku = ANY (SELECT :v)                                        | 7     | n | 0
+            SET n = :v = ANY (SELECT '007')                                      | 7     | n | 0
+            SET n = :v = ANY (SELECT '007')                                      | 9007199254740992 | n | !cast(:name as char)
+            SET n = cast(:v AS char) = ANY (SELECT '9007199254740993')           | 9007199254740992 | n | 0
+            SET n = floor(big) = :v                                              | "9007199254740992" | n | 0
+            SET n = floor(big) = :v                                              | 9007199254740993 | n | 1
+            SET n = (SELECT count(*) FROM (SELECT :v AS trail) s JOIN accounts USING (trail)) | 0 | n | 0
+            SET n = elt(1, :v)                                                   | 1.5   | n | !round(:name)
+            SET n = elt(1, :v)                                                   | "1.5" | n | !round(:name)
+            SET n = elt(1, round(:v))                                            | 1.5   | n | 2
+            SET n = elt(1, :v)                                                   | 3.0   | n | 3
+            SET d = elt(1, :v)                                                   | 1.5   | d | 1.50
+            SET n = n ^ :v                                                       | 1.5   | n | !fraction
+            SET n = char_length(:v)                                              | "1.5" | n | 3
+            SET n = :v IS NOT NULL                                               | 1.5   | n | 1
+            SET sku = hex(:v)                                                    | 255   | sku | FF
+            INSERT INTO t (id, n) SELECT * FROM (SELECT -:id a, :v b) x WHERE NOT EXISTS (SELECT 1 FROM weights) | 1.5 | n | !fraction
+            INSERT INTO t (id, d) SELECT * FROM (SELECT -:id a, :v b) x WHERE NOT EXISTS (SELECT 1 FROM weights) | 1.5 | d | 1.50
+            INSERT INTO t (id, d) WITH s AS (SELECT -:id a, :v b) SELECT s.* FROM s | 1.5 | d | 1.50
+            INSERT INTO t (id, d) SELECT a, sqrt(b) FROM (SELECT -:id a, :v b) x | 2.25  | d | 1.50
+            INSERT INTO t (id, n) WITH s (a, b) AS (SELECT -:id, :v) SELECT a, b FROM s | 1.5 | n | !cast(:name as decimal(30, 10))
+            INSERT INTO t (id, d) WITH s (a, b) AS (SELECT -:id, cast(:v AS decimal(30, 10))) SELECT a, b FROM s | 1.5 | d | 1.50""";
+
+    /** MariaDB lacks the arrows. */
+    private static final String ARROWS = """
+            SET n = ids->>'$.text' = :v | 7                | n | 0
+            SET n = ids->>'$.big' = :v  | 9007199254740992 | n | 0
+            SET n = ids->>'$.big' = :v  | 9007199254740993 | n | 1
+            SET n = ids->'$.n' = :v     | 10               | n | 1""";
 
     private static final String TIMES = """
             CALL moment(:id, :v)                                    | "2026-03-04T08:00:00Z"      | concat(at) | 2026-03-04 08:00:00
@@ -124,6 +170,11 @@ abstract class AbstractMySqlParametersIT extends SuitePart {
     @Test
     void numbersAndTextsAreExactWhereverTheyStand() {
         check(NUMBERS);
+    }
+
+    @Test
+    void aValueOfUnknownTypeIsNeitherRoundedNorMatchesAnotherRow() {
+        check(UNTYPED + (db.rows("SELECT version()").get(0).contains("MariaDB") ? "" : "\n" + ARROWS));
     }
 
     @Test

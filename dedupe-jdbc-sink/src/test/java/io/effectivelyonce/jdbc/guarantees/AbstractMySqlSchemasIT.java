@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.kafka.connect.data.Decimal;
+import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
@@ -149,6 +150,41 @@ abstract class AbstractMySqlSchemasIT extends TableModePart {
             task.write(row(1, 2, struct("own", decimal("1.2345"), "added", decimal("1.2345"))));
         }
         assertThat(db.rows("SELECT own, added FROM orders WHERE id = 2")).containsExactly("1.23 1.2345");
+    }
+
+    @Test
+    void theColumnsOfACopyGetTheCharactersThatTheyLack() {
+        db.run("CREATE TABLE orders (id int PRIMARY KEY, a varchar(9) NOT NULL, b varchar(2) COLLATE utf8mb3_bin,"
+                + " c text CHARACTER SET latin1, d varchar(2)) CHARSET utf8mb3");
+        try (SinkTaskHarness task = copy("orders").start()) {
+            task.write(new SourceRows("orders").put(1, "a", "😀", "b", "long 😀", "c", "Łódź", "d", "long"));
+        }
+        assertThat(db.rows("SELECT a, b, c, d FROM orders")).containsExactly("😀 long 😀 Łódź long");
+        assertThat(db.rows("SHOW CREATE TABLE orders").get(0))
+                .containsPattern("`a` varchar\\(9\\) .*utf8mb4_general_ci NOT NULL")
+                .containsPattern("`b` varchar\\(255\\) .*utf8mb4_bin");
+    }
+
+    @Test
+    void aRecordThatLosesAgainstAnotherSpellingOfItsKeyNamesTheKey() {
+        db.run("CREATE TABLE orders (id varchar(9) PRIMARY KEY, n int, kafka_offset bigint);"
+                + " INSERT INTO orders VALUES ('Ann', 1, 100)");
+        SinkRecord row = new SourceRows("orders").put(1, "n", 2);
+        long neverBeforeTheStart = Long.MAX_VALUE / 2;
+        SinkRecord justMade = row.newRecord(
+                row.topic(),
+                row.kafkaPartition(),
+                Schema.STRING_SCHEMA,
+                "ann",
+                row.valueSchema(),
+                row.value(),
+                neverBeforeTheStart);
+        String log = LogCapture.during(() -> {
+            try (SinkTaskHarness task = copy("orders").start()) {
+                task.write(justMade);
+            }
+        });
+        assertThat(log).contains("If the key (id) of table orders ignores case").doesNotContain("another topic");
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,18 +55,61 @@ abstract class AbstractMySqlStatementsIT extends SuitePart {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            INSERT INTO t VALUES (:v, :n)                                                                   | 2 | 1 0,2 2
+            INSERT INTO t VALUES (:v, :n)                                                                   | 5 | 1 0,2 2
             REPLACE INTO t VALUES (:v, :n)                                                                  | 1 | 1 1,2 2
             INSERT INTO t VALUES (:v, :n + 1) ON DUPLICATE KEY UPDATE n = if(VALUES(n) > 0, n + VALUES(n), 0) | 1 | 1 3,2 3
             INSERT INTO t VALUES (:v, 1) ON DUPLICATE KEY UPDATE n = n + :n                                 | 3 | 1 2,2 1
             """)
     void insertsAreCombinedIfThatHasTheResultOfSingleOnes(String sql, int statements, String rows) {
-        db.run("CREATE TABLE t (id int PRIMARY KEY, n int); CREATE TABLE seen (began datetime(6));"
-                + " CREATE TRIGGER sees BEFORE INSERT ON t FOR EACH ROW INSERT INTO seen VALUES (now(6))");
-        write(server.statement(sql), 1, 1, 2);
+        db.run("CREATE TABLE t (id int PRIMARY KEY, n int)");
+        int before = executed("insert", "replace");
+        write(server.statement(sql).set("dedupe.mode", "none").set("offsets.mode", "none"), 1, 1, 2);
 
         assertThat(db.rows("SELECT * FROM t ORDER BY id")).containsExactly(rows.split(","));
-        assertThat(db.rows("SELECT DISTINCT began FROM seen")).hasSize(statements);
+        assertThat(executed("insert", "replace") - before).isEqualTo(statements);
+    }
+
+    /** The number of such statements that the server has run. */
+    private int executed(String... verbs) {
+        return Stream.of(verbs)
+                .flatMap(verb -> db.rows("SHOW GLOBAL STATUS LIKE 'Com_" + verb + "'").stream())
+                .mapToInt(row -> Integer.parseInt(row.replaceFirst(".* ", "")))
+                .sum();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"', TRIGGER', 2, 0", "'', 6, 1"})
+    void updatesAreSummedOnlyIfTheUserCanSeeThatThereIsNoTrigger(String grant, int updates, int warnings) {
+        db.run("CREATE TABLE t (n int)");
+        JdbcSinkProperties setup = server.asUser(
+                        server.statement("UPDATE accounts SET balance = balance + :n WHERE id = :v"),
+                        "SELECT, INSERT, UPDATE, CREATE" + grant)
+                .set("statements", "order,one")
+                .set("statements.order.sql", "INSERT INTO t VALUES (:n)");
+        int before = executed("update");
+        String log = LogCapture.during(() -> write(setup, 1, 2, 1, 2, 1, 2));
+
+        assertThat(db.rows("SELECT balance FROM accounts ORDER BY id")).containsExactly("6", "9");
+        assertThat(executed("update") - before).isEqualTo(updates);
+        assertThat(log.lines().filter(line -> line.contains("GRANT TRIGGER ON `accounts`")))
+                .hasSize(warnings);
+    }
+
+    @Test
+    void aHiddenTriggerNeverSeesTwoEventsWithOneTimeOfTheStatement() {
+        db.run("CREATE TABLE t (id int PRIMARY KEY, at datetime(6)); CREATE TABLE history (at datetime(6) PRIMARY KEY);"
+                + " CREATE TRIGGER keeps BEFORE INSERT ON t FOR EACH ROW REPLACE INTO history VALUES (NEW.at)");
+        write(
+                server.asUser(
+                        server.statement("INSERT INTO t VALUES (:v, now(6)) ON DUPLICATE KEY UPDATE at = VALUES(at)"),
+                        "SELECT, INSERT, UPDATE, CREATE"),
+                1,
+                1,
+                1,
+                2,
+                2);
+
+        assertThat(db.count("history")).isEqualTo(5);
     }
 
     @Test
@@ -81,6 +125,19 @@ abstract class AbstractMySqlStatementsIT extends SuitePart {
 
         assertThat(db.rows("SELECT v FROM t ORDER BY n"))
                 .containsExactly("first", "C:\\new\\table", "\\'); DELETE FROM t; -- ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"CALL store(:v)", "SELECT twice(:v)"})
+    void validationRefusesARoutineThatTheUserMayNotExecute(String sql) {
+        db.run("CREATE PROCEDURE store(v int) DELETE FROM accounts;"
+                + " CREATE FUNCTION twice(v int) RETURNS int DETERMINISTIC RETURN 2 * v");
+        JdbcSinkProperties setup = server.asUser(server.statement(sql), "SELECT, INSERT, UPDATE, DELETE, CREATE");
+        assertThat(setup.problems().toString()).contains("statements.one.sql", "1370");
+
+        db.run("GRANT EXECUTE ON * TO " + db.name());
+        assertThat(setup.problems()).isEmpty();
+        assertThat(db.count("accounts")).isEqualTo(2);
     }
 
     @Test

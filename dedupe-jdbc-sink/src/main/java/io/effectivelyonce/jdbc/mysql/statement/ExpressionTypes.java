@@ -9,6 +9,8 @@ import io.effectivelyonce.jdbc.mysql.value.MySqlParameter;
 import io.effectivelyonce.jdbc.mysql.value.MySqlParameter.Use;
 import io.effectivelyonce.jdbc.mysql.value.MySqlType;
 import io.effectivelyonce.jdbc.sql.Expression;
+import io.effectivelyonce.jdbc.sql.Token;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 
@@ -46,13 +48,40 @@ final class ExpressionTypes {
                 .orElse(MySqlParameter.UNKNOWN);
     }
 
+    /** For the operands of a test of equality. If no column or known function gives a type, the server is asked for that of an operand. */
+    MySqlParameter equal(List<Expression> operands) throws SQLException {
+        MySqlParameter known = compared(operands);
+        List<Expression> others =
+                operands.stream().filter(ExpressionTypes::hasOwnType).toList();
+        if (!known.isUnknown() || others.isEmpty()) {
+            return known;
+        }
+        for (Expression other : others) {
+            Optional<MySqlType> type = catalog.resultOf(other);
+            if (type.isPresent()) {
+                return type.get().name().equals("json") ? known : new MySqlParameter(type.get(), Use.EQUALS);
+            }
+        }
+        return new MySqlParameter(MySqlType.UNKNOWN, Use.EQUALS);
+    }
+
+    /** An operand that is made only of parameters, literals and functions gets its type from the record. */
+    private static boolean hasOwnType(Expression operand) {
+        return operand.tokens().stream().noneMatch(Token::isParameter)
+                || !operand.calls().containsAll(operand.names());
+    }
+
     /** For expressions of which one becomes the result. */
     MySqlParameter oneOf(List<Expression> results, MySqlParameter expected) {
-        return expected.isUnknown() ? compared(results).through(Use.PASSED) : expected;
+        MySqlParameter compared = compared(results);
+        return expected.isUnknown() && !compared.isUnknown() ? compared.through(Use.PASSED) : expected;
     }
 
     /** For the arguments of GREATEST, LEAST and ABS. They are compared, and one that is out of range may not be the result. */
     MySqlParameter extreme(List<Expression> arguments, MySqlParameter expected) {
+        if (expected.use() == Use.EQUALS) {
+            return compared(arguments).through(Use.PASSED);
+        }
         MySqlType type = expected.type();
         if (type.isNumber()) {
             return expected.as(ofAmount(type)).through(Use.PASSED);

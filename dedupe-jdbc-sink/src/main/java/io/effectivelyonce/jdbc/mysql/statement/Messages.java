@@ -4,7 +4,9 @@ import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.SqlStateClassifier;
+import io.effectivelyonce.jdbc.mysql.value.MySqlValues;
 import io.effectivelyonce.jdbc.mysql.value.PacketLimit;
+import io.effectivelyonce.jdbc.mysql.value.ServerWarnings;
 import io.effectivelyonce.jdbc.statement.AffectedRows;
 import io.effectivelyonce.mysql.MySqlSessions;
 import java.sql.Connection;
@@ -12,7 +14,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -20,12 +21,12 @@ import java.util.StringJoiner;
 
 /**
  * Sends many commands in one message. The server runs them in order and stops at the first error, so that nothing runs after a deadlock has undone
- * the claims. It keeps only the last command's warnings, so SHOW WARNINGS follows each.
+ * the claims. It keeps only the last command's warnings, so SHOW WARNINGS follows each command that might only warn of a misread value.
  */
 final class Messages {
 
     /** Room for what a message adds to each command. */
-    static final int OVERHEAD = 80;
+    private static final int OVERHEAD = 80;
 
     /** More would save nothing, and MySQL's time limit is for the whole message. */
     private static final int MOST_COMMANDS = 1_000;
@@ -46,8 +47,9 @@ final class Messages {
     /** Sends each command alone, which shows the one that failed. */
     void sendEach(List<Command> commands) throws DatabaseException {
         for (Command command : commands) {
+            packets.check(size(command));
             try {
-                command.rows().accept(running.execute(connection, command.sql(), command.arguments()));
+                command.rows().accept(running.execute(connection, command.sql()));
             } catch (SQLException e) {
                 throw SqlStateClassifier.ofStatement(
                         DatabaseKind.MYSQL, command.statement().nameFor(e), e);
@@ -56,9 +58,31 @@ final class Messages {
     }
 
     void sendTogether(List<Command> commands) throws DatabaseException {
-        for (List<Command> fitting : packets.split(commands, MOST_COMMANDS, Command::bytes)) {
-            send(fitting);
+        int first = 0;
+        for (int next = 1; next <= commands.size(); next++) {
+            if (next == commands.size() || needsCount(commands.get(next - 1), commands.get(next))) {
+                for (List<Command> fitting :
+                        packets.split(commands.subList(first, next), MOST_COMMANDS, Messages::size)) {
+                    send(fitting);
+                }
+                first = next;
+            }
         }
+    }
+
+    private static long size(Command command) {
+        return OVERHEAD + MySqlValues.sqlSize(command.sql());
+    }
+
+    /** Whether the next statement of an event may ask for a ROW_COUNT() that SHOW WARNINGS would have replaced. */
+    private boolean needsCount(Command one, Command next) {
+        return showsWarnings(one)
+                && next.statement().mayReadCount()
+                && next.statement().position() > one.statement().position();
+    }
+
+    private boolean showsWarnings(Command command) {
+        return !command.statement().isStrict(mariaDb);
     }
 
     private void send(List<Command> commands) throws DatabaseException {
@@ -66,11 +90,8 @@ final class Messages {
             sendEach(commands);
             return;
         }
-        Object[] arguments = commands.stream()
-                .flatMap(command -> Arrays.stream(command.arguments()))
-                .toArray();
         try {
-            running.run(connection, text(commands), arguments, (message, text) -> execute(message, text, commands));
+            running.run(connection, text(commands), (message, text) -> execute(message, text, commands));
         } catch (SQLException e) {
             MySqlStatement first = commands.get(0).statement();
             boolean same = commands.stream().allMatch(command -> command.statement() == first);
@@ -83,22 +104,33 @@ final class Messages {
         // MariaDB's driver puts its time limit before the first command, and the limit ends with that
         String limit =
                 mariaDb ? "SET STATEMENT max_statement_time=" + RunningStatements.seconds(connection) + " FOR " : "";
-        StringJoiner text = new StringJoiner(";SHOW WARNINGS;" + limit, "", ";SHOW WARNINGS");
-        commands.forEach(command -> text.add(command.sql()));
+        StringJoiner text = new StringJoiner(";" + limit);
+        for (int i = 0; i < commands.size(); i++) {
+            text.add(commands.get(i).sql() + (isFollowedByWarnings(commands, i) ? ";SHOW WARNINGS" : ""));
+        }
         return text.toString();
+    }
+
+    /** The driver asks for the warnings of the last command, if there are any. */
+    private boolean isFollowedByWarnings(List<Command> commands, int index) {
+        return index < commands.size() - 1 && showsWarnings(commands.get(index));
     }
 
     private int execute(Statement message, String text, List<Command> commands) throws SQLException {
         boolean rows = message.execute(text);
-        for (Command command : commands) {
+        for (int i = 0; i < commands.size(); i++) {
             int affected = AffectedRows.of(message, rows);
             // a procedure's own results end with a count
-            while (rows && command.statement().isCall()) {
+            while (rows && commands.get(i).statement().isCall()) {
                 rows = message.getMoreResults();
             }
-            message.getMoreResults();
-            checkWarnings(message);
-            command.rows().accept(affected);
+            if (isFollowedByWarnings(commands, i)) {
+                message.getMoreResults();
+                checkWarnings(message);
+            } else if (i == commands.size() - 1) {
+                ServerWarnings.throwMisread(message);
+            }
+            commands.get(i).rows().accept(affected);
             rows = message.getMoreResults();
         }
         return commands.size();

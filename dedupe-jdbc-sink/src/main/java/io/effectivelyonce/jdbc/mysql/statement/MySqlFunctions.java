@@ -17,7 +17,7 @@ final class MySqlFunctions {
     static final MySqlParameter TIME = new MySqlParameter(DATETIME, Use.TIME);
 
     private static final MySqlParameter NUMBER = new MySqlParameter(DECIMAL, Use.PASSED);
-    private static final MySqlParameter STRING = new MySqlParameter(TEXT, Use.PASSED);
+    static final MySqlParameter STRING = new MySqlParameter(TEXT, Use.PASSED);
     private static final MySqlParameter DOCUMENT = new MySqlParameter(MySqlType.of("json"), Use.PASSED);
     private static final MySqlParameter JSON_VALUE = new MySqlParameter(MySqlType.UNKNOWN, Use.JSON_VALUE);
 

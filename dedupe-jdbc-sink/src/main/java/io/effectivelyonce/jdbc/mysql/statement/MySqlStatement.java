@@ -2,25 +2,27 @@ package io.effectivelyonce.jdbc.mysql.statement;
 
 import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.FailureCause;
+import io.effectivelyonce.database.MySqlLiterals;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.config.StatementConfig;
+import io.effectivelyonce.jdbc.mysql.value.Collations;
 import io.effectivelyonce.jdbc.mysql.value.MySqlParameter;
 import io.effectivelyonce.jdbc.mysql.value.MySqlValues;
 import io.effectivelyonce.jdbc.mysql.value.PacketLimit;
-import io.effectivelyonce.jdbc.sql.Expression;
 import io.effectivelyonce.jdbc.sql.NamedParameter;
 import io.effectivelyonce.jdbc.sql.NotCombinableException;
+import io.effectivelyonce.jdbc.sql.TableStatement;
 import io.effectivelyonce.jdbc.statement.StatementExplanation;
 import io.effectivelyonce.jdbc.statement.StatementRun;
+import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.selector.SelectedValue;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -28,20 +30,29 @@ import java.util.stream.IntStream;
 final class MySqlStatement {
     private final Connection connection;
     private final StatementConfig config;
-    private final String sql;
-
+    private final SqlTemplate sql;
     private final List<MySqlParameter> types;
+    private final boolean runsUnknownCode;
+
     private Optional<MultiRowInsert> insert = Optional.empty();
+    private Optional<SummedUpdate> update = Optional.empty();
     private List<String> limits = List.of();
 
-    MySqlStatement(Connection connection, StatementConfig config) throws SQLException {
+    MySqlStatement(Connection connection, Footprint footprint) throws SQLException {
         this.connection = connection;
-        this.config = config;
-        this.sql = MultiRowInsert.text(new Expression(config.sql().tokens()));
-
+        this.config = footprint.config();
+        this.sql = new SqlTemplate(footprint.all());
         this.types = ParameterTypes.of(connection, config.sql());
+        this.runsUnknownCode = footprint.sharedStates().findAny().isPresent();
         try {
-            insert = Optional.of(MultiRowInsert.of(config.sql()));
+            TableStatement statement = TableStatement.of(config.sql());
+            if (statement.insert().isPresent()) {
+                insert = Optional.of(MultiRowInsert.of(statement));
+            } else if (footprint.plain().filter(SummedUpdate::adds).isPresent()) {
+                update = Optional.of(new SummedUpdate(connection, footprint));
+            } else {
+                throw new NotCombinableException("it neither inserts a row nor adds to a column");
+            }
         } catch (NotCombinableException e) {
             limits = List.of("Its executions can't be combined, because " + e.getMessage() + ".");
         }
@@ -51,81 +62,99 @@ final class MySqlStatement {
         return !ParameterTypes.of(connection, config.sql()).equals(types);
     }
 
-    /**
-     * The commands that execute the statement for each run, in this order.
-     *
-     * @param oneByOne whether the runs must not be combined
-     */
-    List<Command> commands(List<StatementRun> runs, boolean oneByOne, PacketLimit packets) {
-        long text = (long) sql.getBytes(StandardCharsets.UTF_8).length + Messages.OVERHEAD;
-        ToLongFunction<Object[]> bytes = row -> text + size(row);
-        List<Command> commands = new ArrayList<>();
-        for (List<Object[]> rows :
-                packets.split(runs.stream().map(this::arguments).toList(), runs.size(), bytes)) {
-            if (insert.isPresent() && !oneByOne) {
-                // each row is inserted or the statement fails, so there is no number of rows to check
-                commands.add(new Command(
-                        this,
-                        insert.get().sql(rows),
-                        joined(rows),
-                        rows.stream().mapToLong(bytes).sum(),
-                        affected -> {}));
-            } else {
-                for (Object[] row : rows) {
-                    commands.add(new Command(
-                            this,
-                            sqlFor(row),
-                            joined(List.<Object[]>of(row)),
-                            bytes.applyAsLong(row),
-                            config::checkRows));
-                }
-            }
+    /** A command for each run. */
+    List<Command> singly(List<StatementRun> runs) {
+        return runs.stream()
+                .map(run -> new Command(this, sql.with(literals(arguments(run))), config::checkRows))
+                .toList();
+    }
+
+    /** As few commands as have the result of these adjacent runs. */
+    List<Command> combined(List<StatementRun> runs, PacketLimit packets) throws SQLException {
+        if (insert.isPresent()) {
+            List<String> rows = runs.stream().map(this::row).toList();
+            // each row is inserted or the statement fails, so there is no number of rows to check
+            return packets.split(rows, rows.size(), MySqlValues::sqlSize).stream()
+                    .map(part -> new Command(this, insert.get().sql(part), affected -> {}))
+                    .toList();
         }
-        return commands;
+        // the executions of a sum find the same rows, so its count is that of each
+        Optional<List<String>> sums = update.isPresent() && runs.size() > 2
+                ? update.get().summed(runs.stream().map(this::arguments).toList(), new Collations(connection, packets))
+                : Optional.empty();
+        return sums.map(all -> all.stream()
+                        .map(sum -> new Command(this, sum, config::checkRows))
+                        .toList())
+                .orElseGet(() -> singly(runs));
+    }
+
+    @SuppressWarnings("ByteBufferBackingArray") // preEncode wraps a whole array
+    private String row(StatementRun run) {
+        StatementRun.PreEncodedRow encoded = run.preEncoded().get();
+        return encoded != null && encoded.encoder() == this
+                ? new String(encoded.bytes().array(), StandardCharsets.UTF_8)
+                : insert.orElseThrow().row().with(literals(arguments(run)));
+    }
+
+    /** See {@link Statements#preEncode}. */
+    int preEncode(StatementRun run) {
+        try {
+            if (insert.isPresent()) {
+                byte[] row = row(run).getBytes(StandardCharsets.UTF_8);
+                run.preEncoded().set(new StatementRun.PreEncodedRow(this, ByteBuffer.wrap(row)));
+                return row.length;
+            }
+        } catch (RecordException e) {
+            // the writer meets the same error, and rejects the record
+        }
+        return 0;
+    }
+
+    int position() {
+        return config.position();
     }
 
     boolean isCall() {
         return config.sql().verb().equals("CALL");
     }
 
-    boolean takesManyRows() {
-        return insert.isPresent();
+    /** Whether the server turns a value that it can't read into an error, and not only into a warning. */
+    boolean isStrict(boolean mariaDb) {
+        // MariaDB only warns of the constants in a condition that it has evaluated while it planned the statement
+        return mariaDb ? insert.isPresent() : config.sql().verb().matches("INSERT|REPLACE|UPDATE|DELETE");
     }
 
-    private String sqlFor(Object[] row) {
-        return MultiRowInsert.hasJson(row)
-                ? MultiRowInsert.text(new Expression(config.sql().tokens()), row)
-                : sql;
+    /** Whether a function, a procedure or a trigger of it may ask for the number of rows of the statement before it. */
+    boolean mayReadCount() {
+        return runsUnknownCode;
     }
 
-    private static long size(Object[] row) {
-        long bytes = 0;
-        for (Object value : row) {
-            bytes += MySqlValues.size(value);
+    boolean isCombinable() {
+        return insert.isPresent() || update.isPresent();
+    }
+
+    static List<String> literals(List<Object> values) {
+        List<String> literals = new ArrayList<>(values.size());
+        for (Object value : values) {
+            literals.add(
+                    value instanceof MySqlParameter.Json json
+                            ? "json_extract(" + MySqlLiterals.of(json.text()) + ", '$')"
+                            : MySqlLiterals.of(value));
         }
-        return bytes;
+        return literals;
     }
 
-    private Object[] joined(List<Object[]> rows) {
-        Object[] all = new Object[rows.size() * types.size()];
-        for (int i = 0; i < rows.size(); i++) {
-            System.arraycopy(rows.get(i), 0, all, i * types.size(), types.size());
-        }
-        Arrays.setAll(all, i -> all[i] instanceof MySqlParameter.Json json ? json.text() : all[i]);
-        return all;
-    }
-
-    /** The value to bind to each parameter. */
-    Object[] arguments(StatementRun run) {
-        Object[] values = new Object[types.size()];
-        for (int i = 0; i < values.length; i++) {
+    /** The value of each parameter. */
+    List<Object> arguments(StatementRun run) {
+        List<Object> values = new ArrayList<>(types.size());
+        for (int i = 0; i < types.size(); i++) {
             NamedParameter parameter = config.sql().parameters().get(i);
             SelectedValue argument = run.arguments().get(i);
-            values[i] = types.get(i)
+            values.add(types.get(i)
                     .bind(
                             parameter.isTimestamp() ? types.get(i).timestamp(argument) : argument,
                             config.encoder(),
-                            () -> this + ", parameter :" + parameter);
+                            () -> this + ", parameter :" + parameter));
         }
         return values;
     }
@@ -155,7 +184,7 @@ final class MySqlStatement {
                         insert.isPresent()
                                 ? StatementExplanation.Method.MANY_ROWS
                                 : StatementExplanation.Method.ROW_BY_ROW,
-                        false,
+                        update.isPresent(),
                         limits)
                 .with(
                         untyped.isEmpty()

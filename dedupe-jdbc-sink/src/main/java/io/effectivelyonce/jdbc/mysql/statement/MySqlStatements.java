@@ -2,79 +2,98 @@ package io.effectivelyonce.jdbc.mysql.statement;
 
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.DatabaseKind;
+import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.SqlStateClassifier;
+import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.BatchOrder;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.mysql.value.PacketLimit;
-import io.effectivelyonce.jdbc.sharing.Reach;
 import io.effectivelyonce.jdbc.sharing.SharedState;
 import io.effectivelyonce.jdbc.statement.RunOrder;
 import io.effectivelyonce.jdbc.statement.StatementExplanation;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import io.effectivelyonce.jdbc.statement.Statements;
+import io.effectivelyonce.mysql.MySqlGrants;
 import io.effectivelyonce.sink.RecordException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * The configured statements on one connection. Executions never overtake each other unless that is configured, because the catalog hides
- * triggers from most users and so proves nothing. JDBC batches aren't used: they hide warnings, and go on after a deadlock has undone the claims.
+ * The configured statements on one connection. Executions are combined or moved only as far as their words and the catalog prove that
+ * harmless; all others get a statement each, in the order of events. JDBC batches aren't used: they hide warnings, and go on after a
+ * deadlock has undone the claims.
  */
 public final class MySqlStatements implements Statements {
+    private final Connection connection;
     private final List<MySqlStatement> byPosition = new ArrayList<>();
+    private final Map<TableName, String> versions = new HashMap<>();
     private final PacketLimit packets;
     private final Messages messages;
     private final Optional<SharedState> shared;
+    private final StatementGroups groups;
+    private final boolean seesAllTriggers;
 
-    /** If so, no SHOW WARNINGS may come between two commands. */
-    private final boolean readsCount;
-
-    public MySqlStatements(Connection connection, JdbcSinkConfig config, RunningStatements running)
+    public MySqlStatements(
+            Connection connection, JdbcSinkConfig config, RunningStatements running, HiddenTriggers hiddenTriggers)
             throws DatabaseException {
+        this.connection = connection;
         String doing = "looking at the server";
         try {
             this.packets = PacketLimit.read(connection);
             this.messages = new Messages(connection, packets, running);
+            MySqlGrants grants = new MySqlGrants(connection);
+            List<Footprint> footprints = new ArrayList<>();
             for (StatementConfig statement : config.statements()) {
                 doing = "statement '" + statement + "'";
-                Optional<String> problem = StatementCheck.problem(connection, statement);
-                if (problem.isPresent()) {
-                    throw DatabaseException.configuration(problem.get());
-                }
-                byPosition.add(new MySqlStatement(connection, statement));
+                footprints.add(add(statement, grants));
             }
-            doing = "looking at the tables of the statements";
-            Reach reach = MySqlReach.of(
-                    connection,
-                    config.statements().stream()
-                            .map(each -> MySqlReach.statement(
-                                    "statement '" + each + "'", each.sql().driverText()))
-                            .toList());
-            this.shared = config.transactionPerEvent().forStatements(SharedState.in(reach));
-            this.readsCount = reach.texts().stream().anyMatch(SharedState::readsCount);
+            List<SharedState> found = Stream.concat(
+                            footprints.stream().flatMap(Footprint::sharedStates),
+                            StoredTimes.noticed(footprints).stream())
+                    .toList();
+            this.shared = config.transactionPerEvent().forStatements(found);
+            this.groups = new StatementGroups(footprints);
+            List<CatalogTable> written = footprints.stream()
+                    .filter(footprint -> footprint.plain().isPresent())
+                    .map(footprint -> footprint.tables().get(0))
+                    .toList();
+            this.seesAllTriggers = footprints.stream()
+                    .allMatch(footprint -> footprint.plainTable().isPresent());
+            hiddenTriggers.warn(connection, written);
         } catch (SQLException e) {
             throw SqlStateClassifier.beforeAnyRecord(DatabaseKind.MYSQL, doing, e);
         }
     }
 
+    private Footprint add(StatementConfig statement, MySqlGrants grants) throws SQLException, DatabaseException {
+        Optional<String> problem = StatementCheck.problem(connection, statement);
+        if (problem.isPresent()) {
+            throw DatabaseException.configuration(problem.get());
+        }
+        Footprint footprint = Footprint.of(connection, statement, grants);
+        footprint.tables().forEach(table -> versions.putIfAbsent(table.name(), table.version()));
+        byPosition.add(new MySqlStatement(connection, footprint));
+        return footprint;
+    }
+
     @Override
     public void run(List<StatementRun> inEventOrder, BatchOrder order, boolean alone) throws DatabaseException {
+        List<StatementRun> runs = RunOrder.arranged(shared.isPresent() ? BatchOrder.EVENT : order, inEventOrder);
         try {
-            List<Command> commands = commands(
-                    RunOrder.arranged(shared.isPresent() ? BatchOrder.EVENT : order, inEventOrder),
-                    alone || shared.isPresent());
-            if (alone || readsCount) {
-                messages.sendEach(commands);
+            if (alone) {
+                messages.sendEach(singly(runs));
             } else {
-                messages.sendTogether(commands);
+                messages.sendTogether(shared.isPresent() ? singly(runs) : combined(groups.arranged(runs)));
             }
         } catch (RecordException e) {
             demandUnaltered(inEventOrder);
@@ -85,16 +104,31 @@ public final class MySqlStatements implements Statements {
         }
     }
 
-    private List<Command> commands(List<StatementRun> runs, boolean oneByOne) {
+    @Override
+    public int preEncode(StatementRun run) {
+        return shared.isPresent() ? 0 : statementOf(run).preEncode(run);
+    }
+
+    private List<Command> singly(List<StatementRun> runs) {
+        return RunOrder.adjacent(runs).stream()
+                .flatMap(same -> statementOf(same.get(0)).singly(same).stream())
+                .toList();
+    }
+
+    private List<Command> combined(List<StatementRun> runs) throws DatabaseException {
         List<Command> commands = new ArrayList<>();
         Iterator<List<StatementRun>> parts = RunOrder.adjacent(runs).iterator();
         while (parts.hasNext()) {
             List<StatementRun> same = parts.next();
             MySqlStatement statement = statementOf(same.get(0));
             // a hidden trigger of the next statement may ask for the LAST_INSERT_ID() of the last execution
-            int together = same.size() - (parts.hasNext() ? 1 : 0);
-            commands.addAll(statement.commands(same.subList(0, together), oneByOne, packets));
-            commands.addAll(statement.commands(same.subList(together, same.size()), oneByOne, packets));
+            int together = same.size() - (parts.hasNext() && !seesAllTriggers ? 1 : 0);
+            try {
+                commands.addAll(statement.combined(same.subList(0, together), packets));
+            } catch (SQLException e) {
+                throw SqlStateClassifier.ofStatement(DatabaseKind.MYSQL, statement.toString(), e);
+            }
+            commands.addAll(statement.singly(same.subList(together, same.size())));
         }
         return commands;
     }
@@ -117,7 +151,21 @@ public final class MySqlStatements implements Statements {
 
     @Override
     public boolean isCurrent() throws DatabaseException {
-        return !anyAltered(byPosition);
+        try {
+            for (Map.Entry<TableName, String> table : versions.entrySet()) {
+                if (!TableDefinitionText.version(connection, table.getKey()).equals(table.getValue())) {
+                    return false;
+                }
+            }
+        } catch (SQLException e) {
+            if (SqlStateClassifier.causeOf(DatabaseKind.MYSQL, e) == FailureCause.MISCONFIGURED) {
+                // a table is gone, and the next session says which
+                return false;
+            }
+            throw SqlStateClassifier.ofStatement(DatabaseKind.MYSQL, "looking for altered tables", e);
+        }
+        // the definitions of the plain tables already show the types of their columns
+        return (seesAllTriggers && shared.isEmpty()) || !anyAltered(byPosition);
     }
 
     @Override
@@ -140,19 +188,20 @@ public final class MySqlStatements implements Statements {
 
     @Override
     public List<StatementExplanation> explain(BatchOrder order) {
-        List<String> limits = order == BatchOrder.EVENT && byPosition.size() > 1
+        List<String> takesTurns = order == BatchOrder.EVENT
                 ? List.of("In a batch with other statements it takes turns with them, and so gets few rows at a time; "
                         + BatchOrder.ADVICE)
                 : List.of();
         return byPosition.stream()
-                .map(each -> each.explanation().with(each.takesManyRows() ? limits : List.of()))
+                .map(each -> each.explanation()
+                        .with(each.isCombinable() && groups.isShared(each.position()) ? takesTurns : List.of()))
                 .map(each -> shared.map(each::separated).orElse(each))
                 .toList();
     }
 
     @Override
     public List<String> arguments(StatementRun run) {
-        return Arrays.stream(statementOf(run).arguments(run))
+        return statementOf(run).arguments(run).stream()
                 .map(value -> value instanceof byte[] bytes
                         ? "0x" + HexFormat.of().formatHex(bytes)
                         : Objects.toString(value, null))

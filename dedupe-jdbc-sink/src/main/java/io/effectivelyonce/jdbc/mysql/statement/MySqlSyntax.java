@@ -76,6 +76,15 @@ final class MySqlSyntax {
                 .toList();
     }
 
+    /** Whether a comparison tests only for equality or inequality. */
+    static boolean isEquality(Expression all) {
+        StringBuilder signs = new StringBuilder();
+        for (int at = 0; at < all.size(); at = after(all, at)) {
+            signs.append(compares(all, at) ? all.tokens().get(at).source() : "");
+        }
+        return signs.toString().matches("(<=>|<>|!=|=)+");
+    }
+
     /** The lexer makes a token of each sign, also of those in arrows and shifts. */
     private static boolean compares(Expression all, int at) {
         boolean doubled = all.has(at, "<", ">") && isDoubled(all, at);

@@ -25,7 +25,7 @@ import java.util.Optional;
  * 007, 1.5 is stored as 2, and a time loses its offset.
  *
  * <p>Each part of the statement is visited with what is expected of it, from the column, comparison, routine or cast that takes it down to
- * the parameters.
+ * the parameters. Where that way is lost, the parameter gets a use by which {@link MySqlParameter} sends a value safely or rejects it.
  */
 final class ParameterTypes {
     private static final String[] CLAUSES = {
@@ -63,6 +63,9 @@ final class ParameterTypes {
     /** What is expected of the names that are no columns. They may be those of a subquery's items. */
     private final Map<String, MySqlParameter> aliases = new HashMap<>();
 
+    /** What is expected of a subquery's item that can't be traced to its use. */
+    private MySqlParameter untraced = UNKNOWN;
+
     private ParameterTypes(StatementCatalog catalog, int parameters) {
         this.catalog = catalog;
         this.types = new ExpressionTypes(catalog);
@@ -77,19 +80,19 @@ final class ParameterTypes {
                 new StatementCatalog(connection, all), sql.parameters().size());
         if (all.has(0, "CALL")) {
             for (Call call : MySqlSyntax.call(tail(all, 1)).stream().toList()) {
-                walk.routine(call, true);
+                walk.routine(call, true, UNKNOWN);
             }
         } else if (all.has(0, "INSERT", "REPLACE")) {
             walk.insert(all);
         } else {
+            walk.untraced = all.find("UPDATE") < all.find("FOR") ? MySqlParameter.TOWARDS_INTEGER : UNKNOWN;
             walk.statement(all, List.of());
         }
         return List.copyOf(walk.found);
     }
 
     private void insert(Expression all) throws SQLException {
-        int at = StatementCheck.afterVerb(all);
-        at += all.has(at + 1, ".") ? 3 : 1;
+        int at = StatementCheck.afterTarget(all);
         at = all.has(at, "PARTITION") ? MySqlSyntax.after(all, at + 1) : at;
         List<String> columns = List.of();
         if (all.has(at, "(") && !MySqlSyntax.isQuery(tail(all, at + 1))) {
@@ -102,6 +105,7 @@ final class ParameterTypes {
         List<MySqlParameter> row = catalog.inserted(columns).stream()
                 .map(type -> new MySqlParameter(type, Use.DIRECT))
                 .toList();
+        untraced = row.stream().map(MySqlParameter::throughUnknownForm).reduce(UNKNOWN, ParameterTypes::moreExact);
         Expression rest = tail(all, at);
         if (rest.has(0, "VALUES", "VALUE")) {
             int end = rest.find("AS", "ON", "RETURNING");
@@ -131,6 +135,24 @@ final class ParameterTypes {
                 begin = at;
             }
         }
+        List<Expression> items = MySqlSyntax.items(tail(all, all.find("SELECT")));
+        if (items.size() == 1 && items.get(0).has(items.get(0).size() - 1, "*")) {
+            passOn(all.part(0, all.find("WHERE", "ON")), selected);
+        }
+    }
+
+    /** The items of {@code SELECT *} are those of the subquery that has as many as are expected. */
+    private void passOn(Expression query, List<MySqlParameter> selected) throws SQLException {
+        for (int at = 0; at < query.size(); at = MySqlSyntax.after(query, at)) {
+            Expression inside = query.part(at + 1, MySqlSyntax.after(query, at) - 1);
+            if (MySqlSyntax.isQuery(inside) && MySqlSyntax.items(inside).size() == selected.size()) {
+                clauses(inside, selected);
+            }
+        }
+    }
+
+    private static MySqlParameter moreExact(MySqlParameter one, MySqlParameter other) {
+        return one.equals(UNKNOWN) || (one.isUnknown() && !other.isUnknown()) ? other : one;
     }
 
     private static boolean beginsClause(Expression all, int at) {
@@ -152,6 +174,12 @@ final class ParameterTypes {
                 if (clause.has(0, "SET", "UPDATE") && equals < part.size()) {
                     MySqlType column = catalog.assigned(part.part(0, equals));
                     visit(tail(part, equals + 1), new MySqlParameter(column, Use.DIRECT));
+                } else if (clause.has(0, "USING")) {
+                    for (Expression name : ExpressionTypes.columns(part)) {
+                        visit(name, types.compared(List.of(name)));
+                    }
+                } else if (clause.has(0, "FROM", "JOIN")) {
+                    visit(part, untraced);
                 } else {
                     visit(part, clause.has(0, "LIMIT", "OFFSET") ? ExpressionTypes.COUNT : UNKNOWN);
                 }
@@ -163,7 +191,10 @@ final class ParameterTypes {
         Expression value = MySqlSyntax.unaliased(item);
         String alias =
                 value.size() < item.size() ? item.tokens().get(item.size() - 1).name() : "";
-        visit(value, (expected.isUnknown() ? aliases.getOrDefault(alias, UNKNOWN) : expected).through(Use.PASSED));
+        visit(
+                value,
+                (expected.isUnknown() ? aliases.getOrDefault(alias, moreExact(expected, untraced)) : expected)
+                        .through(Use.PASSED));
     }
 
     /** Values in parentheses, or a subquery. */
@@ -200,7 +231,7 @@ final class ParameterTypes {
         } else if (part.has(0, "NOT", "DISTINCT")) {
             visit(tail(part, 1), UNKNOWN);
         } else if (MySqlSyntax.compared(part).size() > 1) {
-            comparison(MySqlSyntax.compared(part));
+            comparison(MySqlSyntax.compared(part), MySqlSyntax.isEquality(part));
         } else if (in < part.size()) {
             List<Expression> operands = new ArrayList<>(List.of(part.part(0, in - (part.has(in - 1, "NOT") ? 1 : 0))));
             Expression list = tail(part, in + 1);
@@ -208,28 +239,29 @@ final class ParameterTypes {
                     .filter(call -> !MySqlSyntax.isQuery(call.inside()))
                     .map(Call::arguments)
                     .orElse(List.of(list)));
-            comparison(operands);
+            comparison(operands, true);
         } else {
             operand(part, expected);
         }
     }
 
-    private void comparison(List<Expression> operands) throws SQLException {
+    private void comparison(List<Expression> operands, boolean equality) throws SQLException {
         int width = operands.stream()
                 .mapToInt(each -> ExpressionTypes.columns(each).size())
                 .max()
                 .orElse(1);
         if (width == 1) {
-            visitAll(operands, types.compared(operands));
+            visitAll(operands, equality ? types.equal(operands) : types.compared(operands));
             return;
         }
         List<MySqlParameter> columns = new ArrayList<>();
         for (int i = 0; i < width; i++) {
             int index = i;
-            columns.add(types.compared(operands.stream()
+            List<Expression> column = operands.stream()
                     .flatMap(each ->
                             ExpressionTypes.columns(each).stream().skip(index).limit(1))
-                    .toList()));
+                    .toList();
+            columns.add(equality ? types.equal(column) : types.compared(column));
         }
         for (Expression operand : operands) {
             row(operand, columns);
@@ -259,15 +291,27 @@ final class ParameterTypes {
 
     /** A name, a literal, or a form that isn't known, whose parentheses may hold known ones. */
     private void other(Expression part, MySqlParameter expected) throws SQLException {
-        if (!expected.isUnknown() && (part.size() == 1 || (part.size() == 3 && part.has(1, ".")))) {
-            aliases.putIfAbsent(part.tokens().get(part.size() - 1).name(), expected);
+        if (part.size() == 1 || (part.size() == 3 && part.has(1, "."))) {
+            aliases.merge(part.tokens().get(part.size() - 1).name(), expected, ParameterTypes::moreExact);
         }
+        MySqlParameter inner = insideOf(part, expected);
         for (int at = 0; at < part.size(); at = MySqlSyntax.after(part, at)) {
             boolean called = at > 0 && part.tokens().get(at - 1).isName() && part.has(at, "(");
-            if (part.has(at, "(", "CASE")) {
-                visit(part.part(called ? at - 1 : at, MySqlSyntax.after(part, at)), UNKNOWN);
+            if (part.has(at, "(", "CASE") || part.tokens().get(at).isParameter()) {
+                visit(part.part(called ? at - 1 : at, MySqlSyntax.after(part, at)), inner);
             }
         }
+    }
+
+    /** A test passes no value on, and the operators for bits round theirs. */
+    private static MySqlParameter insideOf(Expression form, MySqlParameter expected) {
+        if (form.find("COLLATE") < form.size()) {
+            return MySqlFunctions.STRING;
+        }
+        if (form.find("IS", "LIKE", "REGEXP", "RLIKE", "MEMBER") < form.size()) {
+            return UNKNOWN;
+        }
+        return form.find("|", "&", "^") < form.size() ? MySqlParameter.TOWARDS_INTEGER : expected.throughUnknownForm();
     }
 
     /** @param inside what stands between CASE and END */
@@ -282,7 +326,7 @@ final class ParameterTypes {
             visitAll(tests, UNKNOWN);
         } else {
             tests.add(0, parts.get(0));
-            comparison(tests);
+            comparison(tests, true);
         }
         visitAll(results, types.oneOf(results, expected).through(Use.BRANCH));
     }
@@ -292,7 +336,7 @@ final class ParameterTypes {
         Expression first = arguments.get(0);
         Expression last = arguments.get(arguments.size() - 1);
         if (MySqlSyntax.isQuery(call.inside())) {
-            clauses(call.inside(), call.name().isEmpty() ? List.of(expected) : List.of());
+            clauses(call.inside(), call.name().matches("|any|some|all") ? List.of(expected) : List.of());
             return;
         }
         switch (call.name()) {
@@ -314,6 +358,7 @@ final class ParameterTypes {
                 int end = call.inside().find("AS", ",", "USING");
                 visit(call.inside().part(0, end), MySqlFunctions.cast(tail(call.inside(), end + 1)));
             }
+            case "field" -> comparison(arguments, true);
             case "extract" -> visit(tail(first, first.find("FROM") + 1), MySqlFunctions.TIME);
             case "timestampadd" -> {
                 for (int i = 1; i < arguments.size(); i++) {
@@ -322,11 +367,13 @@ final class ParameterTypes {
             }
             case "json_table" ->
                 visit(first, MySqlFunctions.argument(call.name(), 0).orElseThrow());
-            default -> routine(call, false);
+            default ->
+                routine(call, false, HarmlessFunctions.computes(call.name()) ? UNKNOWN : expected.throughUnknownForm());
         }
     }
 
-    private void routine(Call call, boolean procedure) throws SQLException {
+    /** @param otherwise what is expected of an argument whose type is neither known nor declared */
+    private void routine(Call call, boolean procedure, MySqlParameter otherwise) throws SQLException {
         List<Expression> arguments = call.arguments();
         for (int i = 0; i < arguments.size(); i++) {
             Optional<MySqlParameter> known = procedure ? Optional.empty() : MySqlFunctions.argument(call.name(), i);
@@ -334,7 +381,7 @@ final class ParameterTypes {
             List<MySqlType> declared = asks ? catalog.parameters(call.name(), procedure) : List.of();
             visit(
                     arguments.get(i),
-                    i < declared.size() ? new MySqlParameter(declared.get(i), Use.PASSED) : known.orElse(UNKNOWN));
+                    i < declared.size() ? new MySqlParameter(declared.get(i), Use.PASSED) : known.orElse(otherwise));
         }
     }
 }

@@ -1,15 +1,11 @@
 package io.effectivelyonce.jdbc.mysql.statement;
 
-import io.effectivelyonce.database.FailureCause;
-import io.effectivelyonce.database.MySqlLiterals;
 import io.effectivelyonce.jdbc.mysql.value.ServerWarnings;
 import io.effectivelyonce.jdbc.statement.AffectedRows;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Executes statements so that they end: after a time limit, or when another thread cancels them. Thread-safe. */
@@ -17,14 +13,10 @@ public final class RunningStatements {
     private final Map<Connection, Statement> running = new ConcurrentHashMap<>();
 
     /** Returns the number of rows that the statement has affected or returned. */
-    int execute(Connection connection, String sql, Object[] arguments) throws SQLException {
-        return run(connection, sql, arguments, (statement, text) -> {
+    int execute(Connection connection, String sql) throws SQLException {
+        return run(connection, sql, (statement, text) -> {
             int affected = AffectedRows.of(statement, statement.execute(text));
-            // MariaDB deletes the row 7 for the text 7x, and only warns
-            Optional<SQLWarning> misread = ServerWarnings.find(statement, FailureCause.MISREAD_VALUE);
-            if (misread.isPresent()) {
-                throw misread.get();
-            }
+            ServerWarnings.throwMisread(statement);
             return affected;
         });
     }
@@ -34,12 +26,12 @@ public final class RunningStatements {
         int of(Statement statement, String text) throws SQLException;
     }
 
-    public int run(Connection connection, String sql, Object[] arguments, Execution execution) throws SQLException {
+    public int run(Connection connection, String sql, Execution execution) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.setQueryTimeout(seconds(connection));
             statement.setEscapeProcessing(false);
             running.put(connection, statement);
-            return execution.of(statement, MySqlLiterals.inline(sql, arguments));
+            return execution.of(statement, sql);
         } finally {
             running.remove(connection);
         }

@@ -5,15 +5,20 @@ import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.mysql.value.MySqlColumns;
 import io.effectivelyonce.jdbc.mysql.value.MySqlType;
 import io.effectivelyonce.jdbc.sql.Expression;
+import io.effectivelyonce.jdbc.sql.Token;
 import io.effectivelyonce.mysql.MySqlCatalog;
 import java.sql.Connection;
+import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /** The types of the columns and of the routines' parameters that a statement names. */
 final class StatementCatalog {
@@ -80,6 +85,53 @@ final class StatementCatalog {
                 table,
                 "SELECT column_name FROM information_schema.columns" + MySqlCatalog.OF_TABLE
                         + " AND extra NOT LIKE '%INVISIBLE%' ORDER BY ordinal_position");
+    }
+
+    /**
+     * Asks the server for the kind of an expression's result, with a query that returns no row. Empty if the expression can't be evaluated
+     * on one of the statement's tables alone.
+     */
+    Optional<MySqlType> resultOf(Expression expression) throws SQLException {
+        String select = "SELECT " + new SqlTemplate(expression).withAll("NULL");
+        List<String> sources = new ArrayList<>(List.of(""));
+        for (NamedTable table : tables.keySet()) {
+            sources.add(" FROM " + table.name().sql() + " " + aliasIn(expression, table));
+        }
+        for (String source : sources) {
+            try (Statement query = connection.createStatement()) {
+                query.setEscapeProcessing(false);
+                return Optional.of(
+                        kindOf(query.executeQuery(select + source + " LIMIT 0").getMetaData()));
+            } catch (SQLException e) {
+                // a name of another table or of a subquery, or words that are no expression by themselves
+                if (!String.valueOf(e.getSQLState()).startsWith("42")) {
+                    throw e;
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The table's alias as the expression spells it; empty if it doesn't use it. */
+    private static String aliasIn(Expression expression, NamedTable table) {
+        return IntStream.range(0, expression.size())
+                .filter(i -> expression.has(i + 1, "."))
+                .mapToObj(expression.tokens()::get)
+                .filter(token -> token.name().equals(table.alias()))
+                .map(Token::source)
+                .findFirst()
+                .orElse("");
+    }
+
+    /** Any type that is neither a number nor a string is called json here. Values are compared with it as they are. */
+    private static MySqlType kindOf(ResultSetMetaData result) throws SQLException {
+        String name = result.getColumnTypeName(1);
+        if (name.matches(".*(CHAR|TEXT|BINARY|BLOB)")) {
+            return MySqlFunctions.TEXT;
+        }
+        return name.matches("(\\w*INT\\w*|DECIMAL|FLOAT|DOUBLE).*") && !name.endsWith("POINT")
+                ? MySqlFunctions.DECIMAL
+                : MySqlType.of("json");
     }
 
     /** The parameters of a stored routine, which whoever may execute it can see; none if there is no such routine. */

@@ -8,6 +8,7 @@ import io.effectivelyonce.jdbc.sql.ParsedSql;
 import io.effectivelyonce.mysql.MySqlCatalog;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Optional;
 
 /** Finds what keeps a statement from running with the guarantees. */
@@ -31,7 +32,10 @@ public final class StatementCheck {
                             + " can't be checked: for REPLACE and ON DUPLICATE KEY UPDATE the server counts"
                             + " a changed row twice, and an unchanged one like a new one. Remove the option, or use INSERT or UPDATE");
         }
-        MySqlCatalog.check(connection, MultiRowInsert.text(all));
+        MySqlCatalog.check(connection, new SqlTemplate(all).withAll("?"));
+        if (all.has(0, "CALL")) {
+            MySqlCatalog.checkProcedure(connection, new SqlTemplate(all.part(1, all.find("(", ";"))).with(List.of()));
+        }
         if (all.has(0, "CALL") && MySqlCatalog.lacksXa(connection)) {
             return Optional.of(
                     "statement '" + statement + "' calls a procedure. Only an XA transaction keeps that from committing"
@@ -57,6 +61,12 @@ public final class StatementCheck {
             return Optional.empty();
         }
         return Optional.of(NamedTable.at(all, at).name());
+    }
+
+    /** The index after the name of the table that an INSERT fills. */
+    static int afterTarget(Expression all) {
+        int at = afterVerb(all);
+        return at + (all.has(at + 1, ".") ? 3 : 1);
     }
 
     static int afterVerb(Expression all) {

@@ -1,6 +1,7 @@
 package io.effectivelyonce.jdbc.mysql.table;
 
 import io.effectivelyonce.database.IdentifierSyntax;
+import io.effectivelyonce.database.MySqlLiterals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntConsumer;
@@ -39,6 +40,10 @@ final class BoundSql {
 
     String text() {
         return text.toString();
+    }
+
+    String withValues() {
+        return MySqlLiterals.inline(text(), values.toArray());
     }
 
     List<Object> values() {

@@ -8,6 +8,7 @@ import io.effectivelyonce.jdbc.table.ColumnRules;
 import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.data.Schema;
@@ -82,7 +83,11 @@ final class MySqlColumnRules implements ColumnRules {
         boolean becameText = value.value() instanceof String
                 && LogicalType.of(value.schema()) == LogicalType.NONE
                 && type.isNumber();
-        return Stream.concat(wider(type, value.schema()), becameText ? Stream.of(TEXT) : Stream.empty())
+        return Stream.of(
+                        wider(type, value.schema()),
+                        withAllCharacters(type, value.schema()),
+                        Stream.of(TEXT).filter(text -> becameText))
+                .flatMap(types -> types)
                 .filter(wider -> type.changedTo(wider).holds(value))
                 .findFirst();
     }
@@ -115,6 +120,19 @@ final class MySqlColumnRules implements ColumnRules {
             case "json" -> Stream.of(TEXT);
             default -> Stream.empty();
         };
+    }
+
+    /** The same and the wider types in utf8mb4, which has each collation of utf8mb3 with the same rules. */
+    private static Stream<String> withAllCharacters(MySqlType type, Schema field) {
+        if (type.family() != MySqlType.Family.TEXT || type.charset().equals("utf8mb4")) {
+            return Stream.empty();
+        }
+        boolean hasCounterpart =
+                type.charset().startsWith("utf8") || type.collation().endsWith("_bin");
+        String rules =
+                hasCounterpart ? type.collation().substring(type.charset().length()) : "_general_ci";
+        return Stream.concat(Stream.of(type.declared()), wider(type, field))
+                .map(wider -> wider + " CHARACTER SET utf8mb4 COLLATE utf8mb4" + rules);
     }
 
     /** Begins with the places of the source, because each change of the type copies the table. */

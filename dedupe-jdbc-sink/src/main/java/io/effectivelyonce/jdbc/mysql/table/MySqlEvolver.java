@@ -5,6 +5,7 @@ import io.effectivelyonce.database.IdentifierSyntax;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.jdbc.mysql.statement.HiddenTriggers;
 import io.effectivelyonce.jdbc.mysql.value.MySqlType;
 import io.effectivelyonce.jdbc.table.ColumnRules;
 import io.effectivelyonce.jdbc.table.SchemaEvolver;
@@ -40,7 +41,7 @@ final class MySqlEvolver extends SchemaEvolver {
 
     @Override
     protected TableCatalog catalog(Connection connection) {
-        return new MySqlTableCatalog(connection);
+        return new MySqlTableCatalog(connection, new HiddenTriggers());
     }
 
     /** With this collation, keys that differ in Kafka are different rows. */
@@ -59,6 +60,9 @@ final class MySqlEvolver extends SchemaEvolver {
     protected String widening(TableDefinition table, String column, String type) {
         ColumnShape shape = table.column(column);
         String attributes = shape.sqlType().replaceFirst(Pattern.quote(((MySqlType) shape.type()).declared()), "");
+        if (type.contains(" COLLATE ")) {
+            attributes = attributes.replaceFirst("^( CHARACTER SET \\w+)?( COLLATE \\w+)?", "");
+        }
         return "ALTER TABLE " + table.sql() + " MODIFY " + BoundSql.quoted(column) + " " + type
                 + NOW.matcher(attributes).replaceAll("$1 CURRENT_TIMESTAMP(6)");
     }

@@ -29,13 +29,14 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Writes rows in the order of their events, and adjacent ones of the same form with one statement. Nothing is reordered, because the
- * server hides triggers from most users.
+ * Writes rows in the order of their events, and adjacent ones of the same form with one statement. Nothing is reordered. A table with a
+ * trigger gets a statement for each row.
  */
 final class MySqlRows implements RowStore {
     private static final int MOST_INSERTS = 5_000;
 
     private final SqlRunner runner;
+    private final MySqlTableCatalog catalog;
     private final TableConfig config;
     private final Optional<String> versionColumn;
     private final RowStates states;
@@ -46,8 +47,9 @@ final class MySqlRows implements RowStore {
 
     private String target = "no table";
 
-    MySqlRows(SqlRunner runner, TableConfig config, Optional<DeletedRowsTable> deletedRows) {
+    MySqlRows(SqlRunner runner, MySqlTableCatalog catalog, TableConfig config, Optional<DeletedRowsTable> deletedRows) {
         this.runner = runner;
+        this.catalog = catalog;
         this.config = config;
         this.versionColumn = config.guard().map(TableConfig.Guard::column);
         this.states = new RowStates(runner, versionColumn);
@@ -65,9 +67,18 @@ final class MySqlRows implements RowStore {
         for (List<WritePlanner.Step> run : DistinctKeyBatches.inOrder(
                 steps.stream().filter(step -> step.write().hasEffect()).toList(),
                 WritePlanner.Step::hasFormOf,
-                step -> step.write().kind() == RowWrite.Kind.UPDATE ? step.key() : null)) {
+                this::onceInStatement)) {
             writeAlike(run.stream().map(WritePlanner.Step::write).toList());
         }
+    }
+
+    /** What two rows of one statement must not have in common; null if there is nothing. */
+    private Object onceInStatement(WritePlanner.Step step) {
+        TableDefinition table = step.row().definition();
+        if (!catalog.sharesStatements(table)) {
+            return table.sql();
+        }
+        return step.write().kind() == RowWrite.Kind.UPDATE ? step.key() : null;
     }
 
     private void writeAlike(List<RowWrite> writes) throws SQLException, DatabaseException {

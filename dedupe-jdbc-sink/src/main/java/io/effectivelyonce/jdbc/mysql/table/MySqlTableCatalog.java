@@ -3,7 +3,10 @@ package io.effectivelyonce.jdbc.mysql.table;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.TableConfig;
-import io.effectivelyonce.jdbc.mysql.statement.MySqlReach;
+import io.effectivelyonce.jdbc.mysql.statement.CatalogTable;
+import io.effectivelyonce.jdbc.mysql.statement.HiddenTriggers;
+import io.effectivelyonce.jdbc.mysql.statement.TableDefinitionText;
+import io.effectivelyonce.jdbc.mysql.value.Collations;
 import io.effectivelyonce.jdbc.mysql.value.MySqlColumns;
 import io.effectivelyonce.jdbc.mysql.value.MySqlType;
 import io.effectivelyonce.jdbc.sharing.SharedState;
@@ -12,6 +15,7 @@ import io.effectivelyonce.jdbc.table.TableDefinition;
 import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
 import io.effectivelyonce.mysql.MySqlCatalog;
 import io.effectivelyonce.mysql.MySqlDatabase;
+import io.effectivelyonce.mysql.MySqlGrants;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -22,7 +26,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 
 /** Reads the definitions of tables. The names of columns match in any case, as they do in the server. */
 final class MySqlTableCatalog implements TableCatalog {
@@ -30,12 +33,13 @@ final class MySqlTableCatalog implements TableCatalog {
             "SELECT TABLE_SCHEMA, TABLE_NAME, TABLE_TYPE = 'VIEW' FROM information_schema.TABLES"
                     + MySqlCatalog.OF_TABLE;
 
-    private static final Pattern NEXT_NUMBER = Pattern.compile(" AUTO_INCREMENT=\\d+");
-
     private final Connection connection;
+    private final HiddenTriggers hiddenTriggers;
+    private final Map<String, Boolean> sharing = new HashMap<>();
 
-    MySqlTableCatalog(Connection connection) {
+    MySqlTableCatalog(Connection connection, HiddenTriggers hiddenTriggers) {
         this.connection = connection;
+        this.hiddenTriggers = hiddenTriggers;
     }
 
     static Set<String> inAnyCase(List<String> columns) {
@@ -62,7 +66,13 @@ final class MySqlTableCatalog implements TableCatalog {
                         table
                                 + " is a view, whose keys and engine the server doesn't show; name its table, or write to it with statements")
                 : MySqlCatalog.engineProblem(connection, table);
-        List<String> lines = view ? List.of() : fullCreateTable(table).lines().toList();
+        List<String> lines = view
+                ? List.of()
+                : TableDefinitionText.full(connection, table).lines().toList();
+        if (!view && lines.isEmpty()) {
+            problem = Optional.of("the user has grants only on columns of " + table
+                    + ", so the server hides its definition; grant SELECT on the whole table");
+        }
         List<MySqlColumns.Column> all = MySqlColumns.inOrder(connection, table);
         Map<String, ColumnShape> columns = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         all.forEach(column -> columns.put(
@@ -113,26 +123,9 @@ final class MySqlTableCatalog implements TableCatalog {
     public Map<TableName, String> digests(Set<TableName> tables) throws SQLException {
         Map<TableName, String> digests = new HashMap<>();
         for (TableName table : tables) {
-            digests.put(table, NEXT_NUMBER.matcher(createTable(table)).replaceAll(""));
+            digests.put(table, TableDefinitionText.version(connection, table));
         }
         return digests;
-    }
-
-    /** Modes such as ANSI change the quotes and leave out attributes. The session keeps them for the user's statements. */
-    String fullCreateTable(TableName table) throws SQLException {
-        Sql.run(
-                connection,
-                "SET @effectively_once_modes = @@sql_mode, sql_mode = 'STRICT_ALL_TABLES', sql_quote_show_create = 1");
-        try {
-            return createTable(table);
-        } finally {
-            Sql.run(connection, "SET sql_mode = @effectively_once_modes");
-        }
-    }
-
-    private String createTable(TableName table) throws SQLException {
-        return Sql.query(connection, "SHOW CREATE TABLE " + table.sql(), row -> row.getString(2))
-                .get(0);
     }
 
     /** Only altering it would tell. */
@@ -163,13 +156,24 @@ final class MySqlTableCatalog implements TableCatalog {
 
     @Override
     public List<SharedState> sharedState(TableName table, String writes, TableConfig config) throws SQLException {
-        return SharedState.in(MySqlReach.of(connection, List.of(MySqlReach.statement("table " + table, writes))));
+        List<CatalogTable> found = CatalogTable.read(connection, table, new MySqlGrants(connection)).stream()
+                .toList();
+        hiddenTriggers.warn(connection, found);
+        List<SharedState> shared =
+                found.stream().flatMap(CatalogTable::sharedStates).toList();
+        read(table).ifPresent(definition -> sharing.put(definition.sql(), shared.isEmpty()));
+        return shared;
+    }
+
+    /** Whether several rows of the table may be written with one statement, as far as {@link #sharedState} has found. */
+    boolean sharesStatements(TableDefinition table) {
+        return sharing.getOrDefault(table.sql(), false);
     }
 
     @Override
     public Optional<String> makingExact(TableDefinition table, String column) throws SQLException {
         ColumnShape shape = table.column(column);
-        if (ComparableKeys.isExact((MySqlType) shape.type())) {
+        if (Collations.isExact((MySqlType) shape.type())) {
             return Optional.empty();
         }
         String exact = "$1 CHARACTER SET utf8mb4 COLLATE " + MySqlCatalog.exactCollation(connection);

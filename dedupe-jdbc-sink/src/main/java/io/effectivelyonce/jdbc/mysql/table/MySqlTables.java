@@ -3,11 +3,11 @@ package io.effectivelyonce.jdbc.mysql.table;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.jdbc.mysql.statement.HiddenTriggers;
 import io.effectivelyonce.jdbc.mysql.statement.RunningStatements;
 import io.effectivelyonce.jdbc.table.ColumnRules;
 import io.effectivelyonce.jdbc.table.DeletedRowsTable;
 import io.effectivelyonce.jdbc.table.TableAccess;
-import io.effectivelyonce.jdbc.table.TableCatalog;
 import java.sql.Connection;
 import java.util.Optional;
 
@@ -17,9 +17,13 @@ public final class MySqlTables {
 
     /** The factory opens connections for statements that must not be part of the transaction */
     public static TableAccess on(
-            Connection connection, ConnectionFactory others, TableConfig config, RunningStatements running) {
+            Connection connection,
+            ConnectionFactory others,
+            TableConfig config,
+            RunningStatements running,
+            HiddenTriggers hiddenTriggers) {
         SqlRunner runner = new SqlRunner(connection, running);
-        TableCatalog catalog = new MySqlTableCatalog(connection);
+        MySqlTableCatalog catalog = new MySqlTableCatalog(connection, hiddenTriggers);
         ColumnRules columns = new MySqlColumnRules();
         Optional<DeletedRowsTable> deletedRows = config.guard()
                 .filter(guard -> config.remembersDeleted())
@@ -31,7 +35,7 @@ public final class MySqlTables {
                 catalog,
                 columns,
                 new MySqlEvolver(others, config, columns),
-                new MySqlRows(runner, config, deletedRows),
+                new MySqlRows(runner, catalog, config, deletedRows),
                 deletedRows);
     }
 }

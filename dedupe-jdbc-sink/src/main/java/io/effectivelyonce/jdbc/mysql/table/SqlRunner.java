@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc.mysql.table;
 
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.mysql.statement.RunningStatements;
+import io.effectivelyonce.jdbc.mysql.value.Collations;
 import io.effectivelyonce.jdbc.mysql.value.PacketLimit;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -24,20 +25,28 @@ final class SqlRunner {
 
     /** Divides rows, in their order, into those of one statement each. */
     <T> List<List<T>> split(List<T> rows, int mostRows, ToLongFunction<T> size) throws SQLException {
+        return packets().split(rows, mostRows, size);
+    }
+
+    Collations collations() throws SQLException {
+        return new Collations(connection, packets());
+    }
+
+    private PacketLimit packets() throws SQLException {
         if (packets == null) {
             packets = PacketLimit.read(connection);
         }
-        return packets.split(rows, mostRows, size);
+        return packets;
     }
 
     /** Returns the number of rows that were found. */
     int update(BoundSql sql) throws SQLException {
-        return running.run(connection, sql.text(), sql.values().toArray(), Statement::executeUpdate);
+        return running.run(connection, sql.withValues(), Statement::executeUpdate);
     }
 
     /** Returns the number of rows that were read. */
     int query(BoundSql sql, Sql.RowUser reader) throws SQLException {
-        return running.run(connection, sql.text(), sql.values().toArray(), (statement, text) -> {
+        return running.run(connection, sql.withValues(), (statement, text) -> {
             int count = 0;
             try (ResultSet rows = statement.executeQuery(text)) {
                 while (rows.next()) {

@@ -21,6 +21,8 @@ public record MySqlParameter(MySqlType type, Use use, String placeholder) {
     /** Nothing is known, so the record's type applies. */
     public static final MySqlParameter UNKNOWN = new MySqlParameter(MySqlType.UNKNOWN, Use.DIRECT);
 
+    public static final MySqlParameter TOWARDS_INTEGER = new MySqlParameter(MySqlType.UNKNOWN, Use.TOWARDS_INTEGER);
+
     private static final MySqlType JSON = MySqlType.of("json");
     private static final MySqlType DATETIME = MySqlType.of("datetime(6)");
 
@@ -40,7 +42,11 @@ public record MySqlParameter(MySqlType type, Use use, String placeholder) {
         /** It becomes a member or an element of JSON. */
         JSON_VALUE,
         /** It does so through a function, whose result the server takes for a number or a text. */
-        TOWARDS_JSON
+        TOWARDS_JSON,
+        /** It is tested for equality with an expression that is no column. The type is that of the expression, if the server told it. */
+        EQUALS,
+        /** It may become an integer in a way that the sink can't follow. */
+        TOWARDS_INTEGER
     }
 
     /** JSON text, which the statement must parse where it has the parameter. SQL has no boolean, and would quote a document. */
@@ -61,7 +67,7 @@ public record MySqlParameter(MySqlType type, Use use, String placeholder) {
                 type,
                 switch (use) {
                     case DIRECT, PASSED -> way;
-                    case BRANCH, TIME -> use;
+                    case BRANCH, TIME, EQUALS, TOWARDS_INTEGER -> use;
                     case JSON_VALUE, TOWARDS_JSON -> Use.TOWARDS_JSON;
                 },
                 placeholder);
@@ -79,13 +85,18 @@ public record MySqlParameter(MySqlType type, Use use, String placeholder) {
         return type.name().isEmpty() && use != Use.JSON_VALUE && use != Use.TOWARDS_JSON;
     }
 
+    /** What is left of this expectation for the parts of an expression whose form the sink doesn't know. */
+    public MySqlParameter throughUnknownForm() {
+        return type.family() == MySqlType.Family.INTEGER || use == Use.TOWARDS_INTEGER ? TOWARDS_INTEGER : UNKNOWN;
+    }
+
     /** The record's timestamp, which Connect provides in milliseconds, in the form that this parameter needs. */
     public SelectedValue timestamp(SelectedValue millis) {
         return MySqlValues.timestamp(millis, use == Use.DIRECT || type.isNumber() ? type : MySqlType.UNKNOWN);
     }
 
     /**
-     * The value for {@code setObject}, or {@link Json}.
+     * The value for a literal, or {@link Json}.
      *
      * @throws RecordException if the server would change the value
      */
@@ -105,6 +116,9 @@ public record MySqlParameter(MySqlType type, Use use, String placeholder) {
                             + " directly, or as in json_extract(coalesce(cast(:name as char), 'false'), '$')")
                     .withContext(name.get());
         }
+        if (use == Use.EQUALS || use == Use.TOWARDS_INTEGER) {
+            return untyped(value, MySqlValues.of(value, MySqlType.UNKNOWN, encoder, name), name);
+        }
         try {
             Object bound = MySqlValues.of(value, typeFor(value), encoder, name);
             // the number 0 would equal any text that is no number
@@ -114,6 +128,17 @@ public record MySqlParameter(MySqlType type, Use use, String placeholder) {
                 return UNFIT;
             }
             throw e;
+        }
+    }
+
+    private Object untyped(SelectedValue value, Object bound, Supplier<String> name) {
+        try {
+            if (value.value() instanceof Boolean) {
+                return bound;
+            }
+            return use == Use.EQUALS ? UntypedValues.comparedWith(type, bound) : UntypedValues.whole(bound);
+        } catch (RecordException e) {
+            throw e.withContext(name.get());
         }
     }
 

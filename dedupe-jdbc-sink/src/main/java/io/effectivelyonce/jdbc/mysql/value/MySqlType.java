@@ -142,9 +142,10 @@ public record MySqlType(
         }
     }
 
-    /** The type after the column was altered, which keeps its collation. */
+    /** The type after the column was altered, which keeps its collation unless the new type names one. */
     public MySqlType changedTo(String other) {
-        return of(other, collation, false);
+        String[] parts = other.split(" COLLATE ", 2);
+        return of(parts[0], parts.length == 2 ? parts[1] : collation, false);
     }
 
     public boolean isNumber() {

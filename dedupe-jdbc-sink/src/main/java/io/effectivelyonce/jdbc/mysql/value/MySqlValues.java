@@ -2,12 +2,14 @@ package io.effectivelyonce.jdbc.mysql.value;
 
 import io.effectivelyonce.core.data.ConnectValues;
 import io.effectivelyonce.core.data.LogicalType;
+import io.effectivelyonce.database.MySqlLiterals;
 import io.effectivelyonce.jdbc.encoding.NamedValueEncoder;
 import io.effectivelyonce.jdbc.encoding.Unions;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.util.Date;
 import java.util.function.Supplier;
 import org.apache.kafka.connect.data.Struct;
@@ -26,16 +28,12 @@ public final class MySqlValues {
     private static final MySqlType BYTES = MySqlType.of("longblob");
     private static final MySqlType TEXT = MySqlType.of("longtext");
 
-    /** Room for quotes, a prefix and a comma, or for a number that isn't a decimal. */
-    private static final int OVERHEAD = 28;
-
-    /** Only longer values are measured exactly. */
     private static final int SHORT = 256;
 
     private MySqlValues() {}
 
     /**
-     * The value for {@code setObject}: null, a Long, a BigDecimal, a Double, a String or bytes.
+     * The value for a literal: null, a Long, a BigDecimal, a Double, a String or bytes.
      *
      * @throws RecordException if the type can't represent the value
      */
@@ -51,31 +49,14 @@ public final class MySqlValues {
                 : SelectedValue.of(Timestamp.SCHEMA, millis.value());
     }
 
-    /** The most bytes that a parameter takes in a statement. A driver may send bytes as two digits each. */
-    public static long size(Object parameter) {
-        if (parameter instanceof MySqlParameter.Json json) {
-            return OVERHEAD + size(json.text());
-        }
-        if (parameter instanceof String text) {
-            return OVERHEAD + (text.length() <= SHORT ? 3L * text.length() : escapedSize(text));
-        }
-        if (parameter instanceof BigDecimal number) {
-            return OVERHEAD + number.precision() + Math.abs((long) number.scale());
-        }
-        return OVERHEAD + (parameter instanceof byte[] bytes ? 2L * bytes.length : 0);
+    /** The most bytes that a value takes in a statement, with a separator. */
+    public static long size(Object value) {
+        return sqlSize(MySqlLiterals.of(value));
     }
 
-    private static long escapedSize(String text) {
-        long size = text.length();
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            if (c >= 0x800 && !Character.isSurrogate(c)) {
-                size += 2;
-            } else if (c >= 0x80 || c < ' ' || c == '\'' || c == '"' || c == '\\') {
-                size++;
-            }
-        }
-        return size;
+    /** The most bytes that a part of a statement takes, with a separator. Only longer ones are measured exactly. */
+    public static long sqlSize(String sql) {
+        return 1 + (sql.length() <= SHORT ? 3L * sql.length() : sql.getBytes(StandardCharsets.UTF_8).length);
     }
 
     /** The text without spaces at its end, which char and most collations ignore. */

@@ -30,19 +30,14 @@ public record PacketLimit(long bytes) {
      * @throws RecordException if a row doesn't fit alone
      */
     public <T> List<List<T>> split(List<T> rows, int mostRows, ToLongFunction<T> size) {
-        long room = bytes - Math.min(TEXT, bytes / 2);
         List<List<T>> parts = new ArrayList<>();
         long used = 0;
         for (T row : rows) {
             long needed = size.applyAsLong(row);
-            if (needed > room) {
-                throw new RecordException("the record takes up to " + needed
-                        + " bytes in a statement, and the server's max_allowed_packet leaves " + room
-                        + "; raise it and restart the task, or send smaller records");
-            }
+            check(needed);
             if (parts.isEmpty()
                     || parts.get(parts.size() - 1).size() == mostRows
-                    || used + needed > Math.min(room, PREFERRED)) {
+                    || used + needed > Math.min(room(), PREFERRED)) {
                 parts.add(new ArrayList<>());
                 used = 0;
             }
@@ -50,5 +45,18 @@ public record PacketLimit(long bytes) {
             used += needed;
         }
         return parts;
+    }
+
+    /** Rejects a record that needs more bytes than a statement has room for. */
+    public void check(long needed) {
+        if (needed > room()) {
+            throw new RecordException("the record takes up to " + needed
+                    + " bytes in a statement, and the server's max_allowed_packet leaves " + room()
+                    + "; raise it and restart the task, or send smaller records");
+        }
+    }
+
+    private long room() {
+        return bytes - Math.min(TEXT, bytes / 2);
     }
 }

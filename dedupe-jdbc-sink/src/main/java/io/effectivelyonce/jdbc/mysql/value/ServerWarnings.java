@@ -21,4 +21,12 @@ public final class ServerWarnings {
                 .filter(warning -> SqlStateClassifier.causeOf(DatabaseKind.MYSQL, warning) == cause)
                 .findFirst();
     }
+
+    /** Treats a value that the server could not read as an error. MariaDB deletes the row 7 for the text 7x, and only warns. */
+    public static void throwMisread(Statement statement) throws SQLException {
+        Optional<SQLWarning> misread = find(statement, FailureCause.MISREAD_VALUE);
+        if (misread.isPresent()) {
+            throw misread.get();
+        }
+    }
 }

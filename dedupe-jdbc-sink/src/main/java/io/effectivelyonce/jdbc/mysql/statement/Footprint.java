@@ -1,0 +1,95 @@
+package io.effectivelyonce.jdbc.mysql.statement;
+
+import io.effectivelyonce.jdbc.config.StatementConfig;
+import io.effectivelyonce.jdbc.sharing.SharedState;
+import io.effectivelyonce.jdbc.sharing.SharedState.Need;
+import io.effectivelyonce.jdbc.sql.Expression;
+import io.effectivelyonce.jdbc.sql.TableStatement;
+import io.effectivelyonce.jdbc.sql.Token;
+import io.effectivelyonce.mysql.MySqlGrants;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What a statement can read and change, as far as its words and the catalog show it.
+ *
+ * @param plain the statement if it names one table and has no subquery
+ * @param tables the tables and views that it names; the first is the one that a plain statement changes
+ */
+record Footprint(StatementConfig config, Expression all, Optional<TableStatement> plain, List<CatalogTable> tables) {
+
+    static Footprint of(Connection connection, StatementConfig config, MySqlGrants grants) throws SQLException {
+        Expression all = new Expression(config.sql().tokens());
+        List<CatalogTable> tables = new ArrayList<>();
+        for (NamedTable table : all.has(0, "CALL") ? List.<NamedTable>of() : NamedTable.in(all)) {
+            CatalogTable.read(connection, table.name(), grants).ifPresent(tables::add);
+        }
+        return new Footprint(config, all, TableStatement.find(config.sql()).filter(any -> tables.size() == 1), tables);
+    }
+
+    /** The table, if the statement is plain and the catalog proves that the table is too. */
+    Optional<CatalogTable> plainTable() {
+        return plain.map(any -> tables.get(0)).filter(CatalogTable::isPlain);
+    }
+
+    /** What keeps all statements from being combined or moved, because this one may read or change more than its words show. */
+    Stream<SharedState> sharedStates() {
+        List<SharedState> found = new ArrayList<>();
+        // a full-text search finds only committed rows
+        if (all.calls().contains("against") || all.names().contains("innodb_trx")) {
+            found.add(new SharedState(Need.OWN_TRANSACTION, this + " reads what only a commit changes"));
+        }
+        unknownCode().ifPresent(code -> found.add(CatalogTable.ownStatements(this + " " + code)));
+        return Stream.concat(found.stream(), tables.stream().flatMap(CatalogTable::sharedStates));
+    }
+
+    /** How the statement may use the state of the session or run code of the user, as the end of a sentence. */
+    private Optional<String> unknownCode() {
+        if (all.has(0, "CALL")) {
+            return Optional.of("calls a procedure");
+        }
+        // the name of an INSERT's table stands before a parenthesis too
+        int first = all.has(0, "INSERT", "REPLACE") ? StatementCheck.afterTarget(all) : 0;
+        for (int i = first; i < all.size(); i++) {
+            Token token = all.tokens().get(i);
+            if (all.has(i, "@", "NEXTVAL", "CURRVAL") || (all.has(i, "VALUE") && all.has(i + 1, "FOR"))) {
+                return Optional.of("uses a variable or a sequence");
+            }
+            if (token.isName()
+                    && all.has(i + 1, "(")
+                    && (all.has(i - 1, ".") || !HarmlessFunctions.contains(token.source()))) {
+                return Optional.of("uses " + token.source() + "(), which isn't known to be harmless");
+            }
+        }
+        return Optional.empty();
+    }
+
+    static boolean readsClock(Expression part) {
+        return CatalogTable.CLOCK
+                .matcher(part.tokens().stream()
+                        .map(token -> (token.isName() ? " " : "") + token.source())
+                        .collect(Collectors.joining()))
+                .find();
+    }
+
+    /** The names in a part of the statement, in lower case because the server ignores the case of columns. */
+    static Set<String> names(Expression part) {
+        return part.names().stream().map(Footprint::folded).collect(Collectors.toSet());
+    }
+
+    static String folded(String name) {
+        return name.toLowerCase(Locale.ROOT);
+    }
+
+    @Override
+    public String toString() {
+        return "statement '" + config + "'";
+    }
+}

@@ -1,0 +1,40 @@
+package io.effectivelyonce.jdbc.mysql.statement;
+
+import io.effectivelyonce.database.DatabaseKind;
+import io.effectivelyonce.database.TableName;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Warns once of each table whose triggers the catalog may hide from the sink's user. Thread-safe. */
+public final class HiddenTriggers {
+    private static final Logger LOG = LoggerFactory.getLogger(HiddenTriggers.class);
+
+    private final Set<TableName> warned = ConcurrentHashMap.newKeySet();
+
+    public void warn(Connection connection, Collection<CatalogTable> tables) throws SQLException {
+        List<TableName> hidden = tables.stream()
+                .filter(table ->
+                        !table.showsTriggers() && table.sharedStates().findAny().isEmpty())
+                .map(CatalogTable::name)
+                .filter(warned::add)
+                .toList();
+        if (!hidden.isEmpty()) {
+            String user = DatabaseKind.MYSQL.database().grantee(connection);
+            LOG.warn(
+                    "The sink can't see whether {} have triggers. It sends the inserts of several events in one statement, which a trigger"
+                            + " could notice, and it sums no updates. In a copy, a trigger would also fire a second time."
+                            + " Let the sink look, and restart the task: {}",
+                    hidden,
+                    hidden.stream()
+                            .map(table -> "GRANT TRIGGER ON " + table.sql() + " TO " + user)
+                            .collect(Collectors.joining("; ")));
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package io.effectivelyonce.jdbc.mysql.statement;
+
+import io.effectivelyonce.jdbc.sharing.SharedState;
+import io.effectivelyonce.jdbc.sql.Expression;
+import io.effectivelyonce.jdbc.sql.TableStatement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+
+/** The executions that share a statement get one time from the clock. That is harmless only where the time is merely stored. */
+final class StoredTimes {
+    private StoredTimes() {}
+
+    /** What could notice that several rows have the same time. */
+    static Optional<SharedState> noticed(List<Footprint> statements) {
+        for (Footprint writer : statements) {
+            Optional<SharedState> found = writer.plain().flatMap(plain -> noticed(writer, plain, statements));
+            if (found.isPresent()) {
+                return found;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<SharedState> noticed(Footprint writer, TableStatement plain, List<Footprint> statements) {
+        CatalogTable table = writer.tables().get(0);
+        if (plain.insert().isPresent() && writer.plainTable().isEmpty() && Footprint.readsClock(writer.all())) {
+            return Optional.of(CatalogTable.ownStatements(writer
+                    + " stores fractions of a second, which a hidden trigger of " + table.name() + " could compare"));
+        }
+        Set<String> timed = timedColumns(plain, table);
+        return table.keyedTime(timed)
+                .or(() -> statements.stream()
+                        .filter(reader -> reader.tables().stream()
+                                .anyMatch(each -> each.simpleName().equals(table.simpleName())))
+                        .flatMap(reader -> timed.stream()
+                                .filter(column -> reads(reader, column))
+                                .map(column -> reader + " reads the time in " + column))
+                        .findFirst()
+                        .map(CatalogTable::ownStatements));
+    }
+
+    private static Set<String> timedColumns(TableStatement statement, CatalogTable table) {
+        Set<String> timed = new TreeSet<>(table.timedColumns());
+        statement.assignments().forEach((column, value) -> {
+            if (Footprint.readsClock(value)) {
+                timed.add(Footprint.folded(column));
+            }
+        });
+        statement.insert().ifPresent(insert -> {
+            List<String> columns = insert.columns().isEmpty() ? table.visibleColumns() : insert.columns();
+            IntStream.range(0, Math.min(columns.size(), insert.values().size()))
+                    .filter(i -> Footprint.readsClock(insert.values().get(i)))
+                    .forEach(i -> timed.add(Footprint.folded(columns.get(i))));
+        });
+        return timed;
+    }
+
+    private static boolean reads(Footprint reader, String column) {
+        if (reader.plain().isEmpty()) {
+            Expression all = reader.all();
+            return Footprint.names(all).contains(column)
+                    || IntStream.range(0, all.size()).anyMatch(i -> all.has(i, "*") && all.has(i - 1, "SELECT", "."));
+        }
+        TableStatement statement = reader.plain().get();
+        List<Expression> read = new ArrayList<>(statement.expressions());
+        statement.assignments().forEach((assigned, value) -> {
+            if (Footprint.folded(assigned).equals(column) && isCopy(value)) {
+                read.remove(value);
+            }
+        });
+        return read.stream().anyMatch(each -> Footprint.names(each).contains(column));
+    }
+
+    /** Whether an upsert only takes over what it would have inserted, as {@code VALUES(at)} and {@code new.at} do. */
+    private static boolean isCopy(Expression value) {
+        return (value.size() == 4 && value.has(0, "VALUES", "VALUE")) || (value.size() == 3 && value.has(1, "."));
+    }
+}

@@ -1,0 +1,182 @@
+package io.effectivelyonce.jdbc.mysql.statement;
+
+import static io.effectivelyonce.jdbc.sql.NotCombinableException.refuseIf;
+
+import io.effectivelyonce.jdbc.mysql.value.Collations;
+import io.effectivelyonce.jdbc.mysql.value.MySqlColumns;
+import io.effectivelyonce.jdbc.mysql.value.MySqlType;
+import io.effectivelyonce.jdbc.sql.Expression;
+import io.effectivelyonce.jdbc.sql.NotCombinableException;
+import io.effectivelyonce.jdbc.sql.TableStatement;
+import io.effectivelyonce.jdbc.sql.Token;
+import io.effectivelyonce.jdbc.statement.IncrementSums;
+import io.effectivelyonce.jdbc.statement.KeySort;
+import java.math.BigDecimal;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** An UPDATE that adds amounts to the columns of a plain table, so that its executions on a row can be replaced by {@link IncrementSums}. */
+final class SummedUpdate {
+    private static final String OPERAND = "(`[^`]+`|-?[0-9.]+)";
+    private static final String LIMIT = OPERAND + " [<>]=? " + OPERAND;
+
+    /** A check, without its parentheses, that accepts every value between two that it accepts. */
+    private static final Pattern LIMITS = Pattern.compile(".* check " + LIMIT + "( and " + LIMIT + ")*,?");
+
+    private final TableStatement statement;
+    private final CatalogTable table;
+    private final Map<String, MySqlType> columns;
+    private final Set<String> changed;
+
+    /** For each parameter the decimal places that an amount may have; -1 if it is no amount. */
+    private final int[] scales;
+
+    private final Set<Token> constants = new HashSet<>();
+
+    /** The type of the column that each parameter of the key equals. Executions with different keys change different rows. */
+    private final Map<Integer, MySqlType> key = new TreeMap<>();
+
+    private final SqlTemplate sql;
+
+    SummedUpdate(Connection connection, Footprint footprint) throws NotCombinableException, SQLException {
+        this.statement = footprint.plain().orElseThrow();
+        this.table = footprint
+                .plainTable()
+                .orElseThrow(() -> new NotCombinableException(
+                        "the sink can't see whether its table has triggers without the grant TRIGGER"));
+        this.columns = MySqlColumns.read(connection, table.name());
+        this.changed =
+                statement.assignments().keySet().stream().map(Footprint::folded).collect(Collectors.toSet());
+        this.scales = new int[footprint.config().sql().parameters().size()];
+        Arrays.fill(scales, -1);
+        checkForm();
+        for (Map.Entry<String, Expression> assignment : statement.assignments().entrySet()) {
+            addAssignment(assignment.getKey(), assignment.getValue());
+        }
+        statement.equalities().forEach((column, parameter) -> {
+            if (columns.containsKey(column) && hasOneSpelling(columns.get(column))) {
+                key.put(parameter, columns.get(column));
+            }
+        });
+        this.sql = new SqlTemplate(statement.all(), constants, scales.length);
+    }
+
+    /** Whether the statement is an UPDATE that adds to a column. */
+    static boolean adds(TableStatement statement) {
+        return statement.insert().isEmpty()
+                && statement.assignments().keySet().stream()
+                        .anyMatch(column -> statement.increment(column).isPresent());
+    }
+
+    private void checkForm() throws NotCombinableException {
+        Expression all = statement.all();
+        refuseIf(
+                all.find("LIMIT", "ORDER", "XOR", "|", "&") < all.size()
+                        || all.tokens().stream()
+                                .anyMatch(token -> token.source().startsWith("\""))
+                        || all.calls().contains("uuid")
+                        || MySqlSyntax.split(all, ",").size() != changed.size(),
+                "it has more than plain assignments and conditions");
+        refuseIf(
+                readsChanged(statement.condition()) || Footprint.readsClock(statement.condition()),
+                "its WHERE may depend on earlier executions");
+    }
+
+    /** A column with ON UPDATE changes too. */
+    private boolean readsChanged(Expression part) {
+        return Footprint.names(part).stream().anyMatch(name -> changed.contains(name) || table.changesOnUpdate(name));
+    }
+
+    private void addAssignment(String column, Expression value) throws NotCombinableException {
+        Optional<TableStatement.Increment> increment = statement.increment(column);
+        for (String line : table.linesThatUse(column).toList()) {
+            refuseIf(
+                    !CatalogTable.isPlainIndex(line)
+                            && !(CatalogTable.isCheck(line) && (increment.isEmpty() || onlyLimits(line))),
+                    "a key, a constraint or a generated column has to see each value of " + column);
+        }
+        if (increment.isEmpty()) {
+            refuseIf(readsChanged(value), "the new value of " + column + " may depend on earlier executions");
+            return;
+        }
+        MySqlType type = columns.getOrDefault(column, MySqlType.UNKNOWN);
+        refuseIf(!isExactNumber(type), "sums in " + column + " would be rounded");
+        Token amount = increment.get().amount().signedOperand().orElseThrow();
+        if (amount.isParameter()) {
+            scales[amount.parameter()] = Math.max(0, type.scale());
+        } else {
+            constants.add(amount);
+        }
+    }
+
+    private boolean onlyLimits(String check) {
+        return LIMITS.matcher(check.replaceAll("[()]", "")).matches()
+                && changed.stream()
+                                .filter(column -> CatalogTable.uses(check, column))
+                                .count()
+                        == 1;
+    }
+
+    private static boolean isExactNumber(MySqlType type) {
+        return type.family() == MySqlType.Family.DECIMAL
+                || (type.isNumber() && type.name().endsWith("int"));
+    }
+
+    /** Whether {@link #comparable} can tell which values the server takes for equal. */
+    private static boolean hasOneSpelling(MySqlType type) {
+        return isExactNumber(type) || type.family() == MySqlType.Family.TEXT || type.family() == MySqlType.Family.BYTES;
+    }
+
+    /**
+     * The statements that replace these executions, sorted by key so that tasks lock rows in one order. Empty if an amount can't be summed.
+     *
+     * @param rows the values of each execution
+     */
+    Optional<List<String>> summed(List<List<Object>> rows, Collations collations) throws SQLException {
+        List<List<String>> literals =
+                rows.stream().map(MySqlStatement::literals).toList();
+        Map<Integer, Map<String, String>> spellings = new TreeMap<>();
+        for (Map.Entry<Integer, MySqlType> part : key.entrySet()) {
+            Map<String, Object> values = new LinkedHashMap<>();
+            for (int i = 0; i < rows.size(); i++) {
+                values.put(literals.get(i).get(part.getKey()), rows.get(i).get(part.getKey()));
+            }
+            spellings.put(part.getKey(), comparable(values, part.getValue(), collations));
+        }
+        Function<List<String>, String> keyOf = row -> spellings.entrySet().stream()
+                .map(part -> part.getValue().get(row.get(part.getKey())))
+                .collect(Collectors.joining("\0"));
+        return IncrementSums.of(literals, scales, keyOf)
+                .map(sums -> KeySort.sorted(sums, keyOf).stream().map(sql::with).toList());
+    }
+
+    /** For the literal of each value, a text that is equal for the values that match the same rows. */
+    private static Map<String, String> comparable(Map<String, Object> values, MySqlType type, Collations collations)
+            throws SQLException {
+        Map<String, String> texts = collations.comparable(
+                values.values().stream()
+                        .filter(String.class::isInstance)
+                        .map(String.class::cast)
+                        .toList(),
+                type);
+        Map<String, String> comparable = new HashMap<>();
+        values.forEach((literal, value) -> comparable.put(
+                literal,
+                value instanceof Number
+                        ? new BigDecimal(literal).stripTrailingZeros().toPlainString()
+                        : value instanceof String text ? texts.get(text) : literal));
+        return comparable;
+    }
+}

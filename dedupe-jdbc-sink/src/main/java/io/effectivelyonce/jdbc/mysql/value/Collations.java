@@ -1,0 +1,56 @@
+package io.effectivelyonce.jdbc.mysql.value;
+
+import io.effectivelyonce.database.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+
+/** Asks the server which texts a column takes for equal, as it does {@code Abc} and {@code abc} by default. */
+public record Collations(Connection connection, PacketLimit packets) {
+    private static final int MOST_VALUES = 500;
+
+    /** Room for the functions around a value. */
+    private static final int EXPRESSION = 300;
+
+    /** Whether the column tells all texts apart. */
+    public static boolean isExact(MySqlType type) {
+        return type.family() != MySqlType.Family.TEXT
+                || (!pads(type) && type.collation().endsWith("_bin"));
+    }
+
+    private static boolean pads(MySqlType type) {
+        return !type.collation().contains("nopad") && !type.collation().contains("_0900_");
+    }
+
+    /** For each text a form that is equal for those that are equal in the column. Deleted rows' versions are stored under these forms. */
+    public Map<String, String> comparable(Collection<String> texts, MySqlType type) throws SQLException {
+        Map<String, String> forms = new HashMap<>();
+        texts.forEach(text -> forms.put(text, pads(type) ? MySqlValues.withoutPadding(text) : text));
+        if (type.collation().endsWith("_bin")) {
+            return forms;
+        }
+        String weight = "WEIGHT_STRING(CONVERT(%s USING " + type.charset() + ") COLLATE " + type.collation() + ")";
+        // other characters may weigh as much as a space
+        String trim = pads(type) ? "TRIM(TRAILING " + weight.formatted("' '") + " FROM " : "(";
+        String item = trim + weight.formatted("?") + ") AS w";
+        for (List<String> part :
+                packets.split(List.copyOf(forms.keySet()), MOST_VALUES, text -> EXPRESSION + MySqlValues.size(text))) {
+            Sql.RowUser weights = row -> {
+                for (int i = 0; i < part.size(); i++) {
+                    forms.put(
+                            part.get(i), type.collation() + ":" + HexFormat.of().formatHex(row.getBytes(i + 1)));
+                }
+            };
+            Sql.forEach(
+                    connection,
+                    "SELECT " + Sql.repeated(part.size(), item),
+                    weights,
+                    part.stream().map(forms::get).toArray());
+        }
+        return forms;
+    }
+}

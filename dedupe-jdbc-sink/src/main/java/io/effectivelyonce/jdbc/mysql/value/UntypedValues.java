@@ -1,0 +1,55 @@
+package io.effectivelyonce.jdbc.mysql.value;
+
+import io.effectivelyonce.sink.RecordException;
+import java.math.BigDecimal;
+import java.util.regex.Pattern;
+
+/** Sends the values of parameters to which no column gives a type, so that the server neither rounds them nor matches other rows. */
+final class UntypedValues {
+    /** The server compares a number and a text as doubles, which keep this many digits. */
+    private static final int DIGITS_OF_DOUBLE = 15;
+
+    private static final Pattern PLAIN_NUMBER = Pattern.compile("-?(0|[1-9]\\d{0,64})(\\.\\d{1,30})?");
+    private static final Pattern ANY_NUMBER =
+            Pattern.compile("[+-]?(\\d{1,99}\\.?\\d{0,99}|\\.\\d{1,99})([eE][+-]?\\d{1,3})?");
+
+    private UntypedValues() {}
+
+    /**
+     * The value for a test of equality. A whole number is sent as its digits unless the other side is a number, because 7 would equal the
+     * text 007. A short fraction stays a number, because 1.5 and 1.50 are one amount.
+     *
+     * @param other the type of the other side; unknown if the server could not tell it
+     */
+    static Object comparedWith(MySqlType other, Object value) {
+        if (!(value instanceof Number
+                || (value instanceof String text && PLAIN_NUMBER.matcher(text).matches()))) {
+            return value;
+        }
+        BigDecimal number = new BigDecimal(value.toString());
+        boolean isLong = number.precision() > DIGITS_OF_DOUBLE;
+        if (other.isNumber()) {
+            return isLong && value instanceof String ? number : value;
+        }
+        if (isLong && other.equals(MySqlType.UNKNOWN)) {
+            throw new RecordException(
+                    "the sink can't tell whether this long number is compared with a text or a number, and the"
+                            + " wrong choice would match other rows; write cast(:name as char) or cast(:name as decimal(65, 0))");
+        }
+        return value instanceof Number && (isLong || number.scale() <= 0) ? number.toPlainString() : value;
+    }
+
+    /** The value for a place from which it may get into a column of integers unchanged. */
+    static Object whole(Object value) {
+        boolean isNumber = value instanceof Number
+                || (value instanceof String text
+                        && ANY_NUMBER.matcher(text.strip()).matches());
+        if (isNumber
+                && new BigDecimal(value.toString().strip()).stripTrailingZeros().scale() > 0) {
+            throw new RecordException(
+                    "the sink can't tell where this number with a fraction goes, and the server might round it without"
+                            + " a warning; write cast(:name as decimal(30, 10)) if its column keeps fractions, or round(:name)");
+        }
+        return value;
+    }
+}
