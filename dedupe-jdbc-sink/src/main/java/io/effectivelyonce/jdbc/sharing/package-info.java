@@ -1,5 +1,2 @@
-/**
- * Finds out whether the events of a batch could notice that they share a transaction, a statement or a session. It reads the words of all SQL that
- * they reach. In doubt it says yes, because that only costs speed.
- */
+/** Names the ways in which the events of a batch are kept apart. Each dialect finds out which way its statements need. */
 package io.effectivelyonce.jdbc.sharing;
