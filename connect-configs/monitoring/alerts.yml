@@ -1,4 +1,4 @@
-# Alerts for the sinks and their workers. What each one says and what to do: docs/operating/monitoring.md.
+# Alerts for the connectors, their workers and replication slots. Each runbook_url says what the alert means and what to do.
 # Names of metrics as jmx-exporter.yml makes them.
 groups:
   - name: effectively-once
@@ -19,6 +19,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: The worker {{ $labels.instance }} does not answer
+          runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#connectworkerdown
 
       - alert: ConnectTaskFailed
         # not the connector's state, which stays "running", and not our own metrics, which go away with the task
@@ -27,6 +28,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: '{{ $value }} task(s) of {{ $labels.connector }} have failed and do nothing'
+          runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#connecttaskfailed
 
       - alert: DeadLetters
         # rejected by the sink, or not even readable for the converter. A counter that is seen for the first time counts
@@ -39,6 +41,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: '{{ $labels.connector }} rejected records'
+          runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#deadletters
 
       - alert: UnknownRequests
         # counted whole at the first scrape, as above
@@ -48,6 +51,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: '{{ $labels.connector }} does not know whether requests were done ({{ $labels.choice }})'
+          runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#unknownrequests
 
       - alert: TooOldRecords
         expr: |
@@ -56,6 +60,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: '{{ $labels.connector }} got records from before what it remembers'
+          runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#toooldrecords
 
       - alert: ReusedOffsets
         expr: |
@@ -64,6 +69,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: '{{ $labels.connector }} takes new events of a recreated topic for old ones'
+          runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#reusedoffsets
 
       - alert: RecordsLost
         expr: |
@@ -73,6 +79,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: 'Kafka has removed records that {{ $labels.connector }} had not read'
+          runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#recordslost
 
       - alert: UnreadRecordsExpire
         # the seconds left, once half of the retention is over; status knows each topic's own, also of a stopped sink
@@ -86,6 +93,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: 'Kafka may remove unread records of {{ $labels.connector }} in {{ $value | humanizeDuration }}'
+          runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#unreadrecordsexpire
 
       - alert: SinkStoppedTooLong
         # shorten the time if a topic's retention or the brokers' offsets.retention.minutes is less than a week
@@ -96,6 +104,37 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: '{{ $labels.connector }} has read nothing for three days; by default Kafka forgets its records and offsets in four more'
+          runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#sinkstoppedtoolong
+
+      - alert: SourceStopped
+        # A paused source fails no task, and a stopped one has no metrics of its own. Debezium's slot keeps the log meanwhile.
+        expr: |
+          max by (connector) (kafka_connect_connector_status{status=~"stopped|paused"})
+            and on (connector) kafka_connect_connector_connector_type{connector_type="source"}
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $labels.connector }} is paused or stopped, and has published nothing for 15 minutes'
+          runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#sourcestopped
+
+      # These two need the metrics of postgres_exporter. Physical slots, which standbys use, have no database.
+      - alert: ReplicationSlotBehind
+        # Set the limit well below the free space of the server's disk and below max_slot_wal_keep_size; here 1 GiB.
+        expr: max by (instance, slot_name) (pg_replication_slots_pg_wal_lsn_diff{database!=""}) > 1073741824
+        for: 10m
+        labels: {severity: critical}
+        annotations:
+          summary: 'The slot {{ $labels.slot_name }} keeps {{ $value | humanize1024 }}B of log on {{ $labels.instance }}'
+          runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#replicationslotbehind
+
+      - alert: ReplicationSlotInactive
+        # Nobody reads the copy of a slot on a standby, so a slot counts as read if it is active on any server.
+        expr: max by (database, slot_name) (pg_replication_slots_active{database!=""}) == 0
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: 'Nothing reads the slot {{ $labels.slot_name }} of the database {{ $labels.database }}'
+          runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#replicationslotinactive
 
       # These three need the metrics of effectively-once status --prometheus: no worker knows of their causes.
       - alert: HangingTransaction
@@ -104,18 +143,21 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: '{{ $labels.connector }} can''t read past a transaction that doesn''t end'
+          runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#hangingtransaction
 
       - alert: DeadLettersExpire
         expr: max by (connector) (effectively_once_needs_attention{kind="queue"})
         labels: {severity: warning}
         annotations:
           summary: 'The queue of {{ $labels.connector }} has lost dead letters, or will lose open ones'
+          runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#deadlettersexpire
 
       - alert: OffsetsExpired
         expr: max by (connector) (effectively_once_needs_attention{kind="offsets"})
         labels: {severity: warning}
         annotations:
           summary: '{{ $labels.connector }} doesn''t run and has no committed offsets'
+          runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#offsetsexpired
 
       - alert: StatusNotRunning
         # without it the three above are silent. A failed run leaves no metric, so this looks back.
@@ -123,6 +165,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: effectively-once status has given no metrics for ten minutes
+          runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#statusnotrunning
 
       - alert: SinkStalled
         # lag without progress: records wait, in Kafka or in the task, and for ten minutes none got an outcome
@@ -139,6 +182,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: '{{ $labels.connector }}, task {{ $labels.task }}, can''t write its records'
+          runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#sinkstalled
 
       - alert: ServerWaiting
         expr: max by (connector, task) (kafka_connect_plugins_waiting) == 1
@@ -146,6 +190,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: '{{ $labels.connector }}, task {{ $labels.task }}, waits for its server'
+          runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#serverwaiting
 
       - alert: OutboxBacklog
         expr: max by (connector) (kafka_connect_plugins_oldest_unpublished_age_ms) > 60000
@@ -153,6 +198,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: 'Rows wait more than a minute in the outbox of {{ $labels.connector }}'
+          runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#outboxbacklog
 
       - alert: ConnectRebalancing
         # "rebalancing" is 1 only while a worker starts what it was given. One that waits for the others of its group, or for the
@@ -164,12 +210,14 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: The worker {{ $labels.instance }} has been rebalancing, or outside its group, for five minutes
+          runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#connectrebalancing
 
       - alert: ConnectRebalancesOften
         expr: increase(kafka_connect_worker_rebalance_completed_rebalances_total[1h]) > 20
         labels: {severity: warning}
         annotations:
           summary: The worker {{ $labels.instance }} has rebalanced {{ $value | printf "%.0f" }} times within an hour
+          runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#connectrebalancesoften
 
       - alert: DuplicatesJump
         expr: |
@@ -179,6 +227,7 @@ groups:
         labels: {severity: info}
         annotations:
           summary: Most of what {{ $labels.connector }} reads has had its effect already; a replay is going on
+          runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#duplicatesjump
 
       - alert: NearlyEverythingStale
         expr: |
@@ -189,6 +238,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: Nearly every record of {{ $labels.connector }} is older than what is there; the target may be frozen
+          runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#nearlyeverythingstale
 
       - alert: ClaimsShorterThanReplay
         expr: |
@@ -198,6 +248,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: A replay can reach further back than the claims of {{ $labels.connector }} remember
+          runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#claimsshorterthanreplay
 
       - alert: ExpiredClaimsStay
         # the oldest partition should have been dropped: the cleanup is locked out or lacks a privilege
@@ -208,3 +259,4 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: Expired claims of {{ $labels.connector }} have not been dropped for two days
+          runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#expiredclaimsstay

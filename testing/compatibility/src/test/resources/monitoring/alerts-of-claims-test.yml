@@ -13,6 +13,7 @@ tests:
           - exp_labels: {severity: warning, connector: c}
             exp_annotations:
               summary: "A replay can reach further back than the claims of c remember"
+              runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#claimsshorterthanreplay
 
   - name: claims of more than seven days
     interval: 1h
@@ -41,6 +42,7 @@ tests:
           - exp_labels: {severity: warning, connector: c}
             exp_annotations:
               summary: "Expired claims of c have not been dropped for two days"
+              runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#expiredclaimsstay
 
   - name: partitions that are all wanted
     interval: 1h

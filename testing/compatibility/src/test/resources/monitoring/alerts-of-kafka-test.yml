@@ -14,6 +14,7 @@ tests:
           - exp_labels: {severity: critical, connector: c}
             exp_annotations:
               summary: "Kafka has removed records that c had not read"
+              runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#recordslost
 
   - name: a resumed task has lost records before its first scrape
     interval: 1m
@@ -27,6 +28,7 @@ tests:
           - exp_labels: {severity: critical, connector: c}
             exp_annotations:
               summary: "Kafka has removed records that c had not read"
+              runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#recordslost
 
   - name: status sees the loss of a stopped sink
     interval: 1m
@@ -40,6 +42,7 @@ tests:
           - exp_labels: {severity: critical, connector: c}
             exp_annotations:
               summary: "Kafka has removed records that c had not read"
+              runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#recordslost
 
   - name: a record of five days waits; one of three days, and an old event that passes, are harmless
     interval: 1m
@@ -55,6 +58,7 @@ tests:
           - exp_labels: {severity: critical, connector: c}
             exp_annotations:
               summary: "Kafka may remove unread records of c in 2d 0h 0m 0s"
+              runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#unreadrecordsexpire
 
   - name: status knows the time left
     interval: 1m
@@ -70,6 +74,7 @@ tests:
           - exp_labels: {severity: critical, connector: c}
             exp_annotations:
               summary: "Kafka may remove unread records of c in 1h 0m 0s"
+              runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#unreadrecordsexpire
 
   - name: a sink that is stopped for three days; not a running one, nor a source
     interval: 5m
@@ -88,6 +93,7 @@ tests:
           - exp_labels: {severity: warning, connector: c}
             exp_annotations:
               summary: "c has read nothing for three days; by default Kafka forgets its records and offsets in four more"
+              runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#sinkstoppedtoolong
 
   - name: a hanging transaction
     interval: 1m
@@ -101,6 +107,7 @@ tests:
           - exp_labels: {severity: critical, connector: c}
             exp_annotations:
               summary: "c can't read past a transaction that doesn't end"
+              runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#hangingtransaction
 
   - name: a queue that loses letters
     interval: 1m
@@ -115,6 +122,7 @@ tests:
           - exp_labels: {severity: warning, connector: c}
             exp_annotations:
               summary: "The queue of c has lost dead letters, or will lose open ones"
+              runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#deadlettersexpire
 
   - name: an expired group
     interval: 1m
@@ -128,6 +136,7 @@ tests:
           - exp_labels: {severity: warning, connector: c}
             exp_annotations:
               summary: "c doesn't run and has no committed offsets"
+              runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#offsetsexpired
 
   - name: status runs for twenty minutes, and then fails
     interval: 1m
@@ -141,3 +150,4 @@ tests:
           - exp_labels: {severity: warning}
             exp_annotations:
               summary: "effectively-once status has given no metrics for ten minutes"
+              runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#statusnotrunning

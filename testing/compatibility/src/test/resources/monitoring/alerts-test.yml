@@ -14,6 +14,7 @@ tests:
           - exp_labels: {severity: critical, job: connect, instance: w}
             exp_annotations:
               summary: "The worker w does not answer"
+              runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#connectworkerdown
 
   - name: a failed task, on the second of two workers
     interval: 1m
@@ -28,6 +29,7 @@ tests:
           - exp_labels: {severity: critical, connector: c}
             exp_annotations:
               summary: "1 task(s) of c have failed and do nothing"
+              runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#connecttaskfailed
 
   - name: a rejected record; ten minutes later it is history
     interval: 1m
@@ -41,6 +43,7 @@ tests:
           - exp_labels: {severity: warning, connector: c}
             exp_annotations:
               summary: "c rejected records"
+              runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#deadletters
 
   - name: silent again
     interval: 1m
@@ -61,6 +64,7 @@ tests:
           - exp_labels: {severity: warning, connector: c}
             exp_annotations:
               summary: "c rejected records"
+              runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#deadletters
 
   - name: a record that the converter could not read
     interval: 1m
@@ -74,6 +78,7 @@ tests:
           - exp_labels: {severity: warning, connector: c}
             exp_annotations:
               summary: "c rejected records"
+              runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#deadletters
 
   - name: a request of which nobody knows whether it was done
     interval: 1m
@@ -87,6 +92,7 @@ tests:
           - exp_labels: {severity: warning, connector: c, choice: skip}
             exp_annotations:
               summary: "c does not know whether requests were done (skip)"
+              runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#unknownrequests
       - {eval_time: 20m, alertname: UnknownRequests, exp_alerts: []}
 
   - name: lag in Kafka while nothing gets through
@@ -103,6 +109,7 @@ tests:
           - exp_labels: {severity: critical, connector: c, task: 0}
             exp_annotations:
               summary: "c, task 0, can't write its records"
+              runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#sinkstalled
 
   - name: records in the task that get no outcome
     interval: 1m
@@ -118,6 +125,7 @@ tests:
           - exp_labels: {severity: critical, connector: c, task: 0}
             exp_annotations:
               summary: "c, task 0, can't write its records"
+              runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#sinkstalled
 
   - name: lag that is being worked off
     interval: 1m
@@ -166,6 +174,7 @@ tests:
           - exp_labels: {severity: warning, connector: c, task: 1}
             exp_annotations:
               summary: "c, task 1, waits for its server"
+              runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#serverwaiting
 
   - name: a rebalance that doesn't end
     interval: 1m
@@ -179,6 +188,7 @@ tests:
           - exp_labels: {severity: warning, instance: w}
             exp_annotations:
               summary: "The worker w has been rebalancing, or outside its group, for five minutes"
+              runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#connectrebalancing
 
   - name: a worker that can't reach its group, and one that could not for a moment
     interval: 1m
@@ -195,6 +205,7 @@ tests:
           - exp_labels: {severity: warning, instance: w}
             exp_annotations:
               summary: "The worker w has been rebalancing, or outside its group, for five minutes"
+              runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#connectrebalancing
 
   - name: rebalances again and again; a rolling restart is not that
     interval: 1m
@@ -208,6 +219,7 @@ tests:
           - exp_labels: {severity: warning, instance: w}
             exp_annotations:
               summary: "The worker w has rebalanced 59 times within an hour"
+              runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#connectrebalancesoften
 
   - name: a replay
     interval: 1m
@@ -222,6 +234,7 @@ tests:
           - exp_labels: {severity: info, connector: c}
             exp_annotations:
               summary: "Most of what c reads has had its effect already; a replay is going on"
+              runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#duplicatesjump
 
   - name: some duplicates after a crash
     interval: 1m
@@ -244,6 +257,7 @@ tests:
           - exp_labels: {severity: critical, connector: c}
             exp_annotations:
               summary: "Nearly every record of c is older than what is there; the target may be frozen"
+              runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#nearlyeverythingstale
 
   - name: some stale versions among new ones
     interval: 1m
@@ -265,6 +279,7 @@ tests:
           - exp_labels: {severity: warning, connector: c}
             exp_annotations:
               summary: "c got records from before what it remembers"
+              runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#toooldrecords
       - {eval_time: 20m, alertname: TooOldRecords, exp_alerts: []}
 
   - name: a sink that takes new events of a recreated topic for old ones
@@ -279,6 +294,7 @@ tests:
           - exp_labels: {severity: critical, connector: c}
             exp_annotations:
               summary: "c takes new events of a recreated topic for old ones"
+              runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#reusedoffsets
       - {eval_time: 20m, alertname: ReusedOffsets, exp_alerts: []}
 
   - name: an outbox that keeps up, and then falls behind
@@ -293,3 +309,4 @@ tests:
           - exp_labels: {severity: critical, connector: c}
             exp_annotations:
               summary: "Rows wait more than a minute in the outbox of c"
+              runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#outboxbacklog

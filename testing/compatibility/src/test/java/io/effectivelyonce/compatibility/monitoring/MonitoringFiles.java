@@ -13,6 +13,9 @@ final class MonitoringFiles {
     private static final Path FOLDER = Path.of(System.getProperty("project.root"), "connect-configs", "monitoring");
     private static final Pattern SPAN = Pattern.compile("(\\[|for: |offset )([0-9]+)([hm])\\b");
 
+    /** The bytes of log that a slot may keep in the faster copy of the rules. */
+    static final int SLOT_LIMIT = 8 << 20;
+
     private MonitoringFiles() {}
 
     static Path alerts() {
@@ -44,7 +47,9 @@ final class MonitoringFiles {
     private static String quickened(String rules) {
         Matcher spans = SPAN.matcher(rules.replace("for: 50h", "for: 5m")
                 .replace("for: 72h", "for: 20m")
+                .replace("for: 30m", "for: 5m")
                 .replace("168 * 3600000", "20000")
+                .replace("> 1073741824", "> " + SLOT_LIMIT)
                 .replace("_seconds_ago > 30", "_seconds_ago > 10"));
         return spans.replaceAll(
                 span -> span.group(1) + span.group(2) + (span.group(3).equals("h") ? "m" : "s"));

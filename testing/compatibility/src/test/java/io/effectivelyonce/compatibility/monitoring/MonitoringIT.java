@@ -62,6 +62,9 @@ class MonitoringIT {
     /** The metrics of {@code status --prometheus}, which the command's tests check. */
     private static final String OF_THE_COMMAND = "effectively_once_";
 
+    /** The metrics of postgres_exporter, which {@link SourceMonitoringIT} checks. */
+    private static final String OF_SLOTS = "pg_replication_slots_";
+
     /** An alert, and the sink or address that raised it. */
     private record Raised(String alert, String about) {}
 
@@ -190,6 +193,7 @@ class MonitoringIT {
     void everyQueryOfTheDashboardReturnsDataOnEveryWorker() throws Exception {
         List<PanelQuery> queries = PanelQuery.all().stream()
                 .filter(query -> !query.expression().contains(OF_THE_COMMAND))
+                .filter(query -> !query.expression().contains(OF_SLOTS))
                 .toList();
         assertThat(queries).hasSizeGreaterThan(20);
         List<String> empty = new ArrayList<>();
@@ -231,13 +235,15 @@ class MonitoringIT {
         }
     }
 
-    /** {@link RulesIT} lets every alert fire, also those that read only the metrics of {@code status}. */
+    /** {@link RulesIT} lets every alert fire, also those that read only the metrics of {@code status}. {@link SourceMonitoringIT} raises those of sources and slots. */
     @Test
     @Order(7)
     void everyAlertThatReadsAWorkersMetricsHasFired() throws Exception {
         List<String> ofWorkers = RulesIT.expressions().entrySet().stream()
                 .filter(alert ->
                         alert.getValue().contains("kafka_") || !alert.getValue().contains(OF_THE_COMMAND))
+                .filter(alert ->
+                        !alert.getValue().contains(OF_SLOTS) && !alert.getKey().equals("SourceStopped"))
                 .map(Map.Entry::getKey)
                 .toList();
 
@@ -262,7 +268,7 @@ class MonitoringIT {
     void everyMetricInTheTestsOfTheRulesIsScraped() throws Exception {
         assertThat(prometheus.names())
                 .containsAll(RuleTests.read().metrics().stream()
-                        .filter(name -> !name.startsWith(OF_THE_COMMAND))
+                        .filter(name -> !name.startsWith(OF_THE_COMMAND) && !name.startsWith(OF_SLOTS))
                         .toList());
     }
 

@@ -22,7 +22,8 @@ record RuleTests(List<Map<String, Object>> tests) {
     static final List<Path> FILES = List.of(
             FOLDER.resolve("alerts-test.yml"),
             FOLDER.resolve("alerts-of-claims-test.yml"),
-            FOLDER.resolve("alerts-of-kafka-test.yml"));
+            FOLDER.resolve("alerts-of-kafka-test.yml"),
+            FOLDER.resolve("alerts-of-sources-test.yml"));
 
     @SuppressWarnings("unchecked") // promtool refuses files with another structure
     static RuleTests read() throws IOException {

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -59,10 +60,18 @@ class RulesIT {
     }
 
     @Test
-    void thePageHasASectionForEachAlert() throws IOException {
-        String page = Files.readString(Path.of(System.getProperty("project.root"), "docs", "operating/monitoring.md"));
+    void everyAlertLinksToASectionOfItsOwn() throws IOException {
+        Path root = Path.of(System.getProperty("project.root"));
+        String files = Files.readString(root.resolve("mkdocs.yml"))
+                .replaceFirst("(?s).*\nrepo_url: (\\S+).*", "$1/blob/main/");
 
-        assertThat(alerts()).allSatisfy(alert -> assertThat(page).contains("\n### " + alert + "\n"));
+        for (Map<?, ?> alert : alertRules()) {
+            String name = alert.get("alert").toString();
+            String link = String.valueOf(((Map<?, ?>) alert.get("annotations")).get("runbook_url"));
+            assertThat(link).as(name).startsWith(files).endsWith("#" + name.toLowerCase(Locale.ROOT));
+            Path page = root.resolve(link.substring(files.length(), link.indexOf('#')));
+            assertThat(Files.readString(page)).containsPattern("\n#+ " + name + "\n");
+        }
     }
 
     /** The names of all alerts. */
@@ -73,11 +82,18 @@ class RulesIT {
     /** The expression of each alert, by its name. */
     static Map<String, String> expressions() throws IOException {
         Map<String, String> alerts = new TreeMap<>();
+        alertRules()
+                .forEach(rule -> alerts.put(
+                        rule.get("alert").toString(), rule.get("expr").toString()));
+        return alerts;
+    }
+
+    private static List<Map<?, ?>> alertRules() throws IOException {
+        List<Map<?, ?>> alerts = new ArrayList<>();
         for (Object group : (List<?>) RuleTests.yaml(MonitoringFiles.alerts()).get("groups")) {
             for (Object rule : (List<?>) ((Map<?, ?>) group).get("rules")) {
                 if (rule instanceof Map<?, ?> fields && fields.containsKey("alert")) {
-                    alerts.put(
-                            fields.get("alert").toString(), fields.get("expr").toString());
+                    alerts.add(fields);
                 }
             }
         }
