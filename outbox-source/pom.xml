@@ -14,6 +14,12 @@
   <name>Effectively Once :: outbox-source</name>
   <description>Publishes the rows of an outbox table without a replication slot.</description>
 
+  <properties>
+    <spring-boot.version>3.5.16</spring-boot.version>
+    <spring-modulith.version>1.4.13</spring-modulith.version>
+    <eventuate-tram.version>0.35.0.RELEASE</eventuate-tram.version>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.effectivelyonce</groupId>
@@ -101,6 +107,75 @@
           <exclusions>
             <exclusion>
               <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <!-- The guide's recipes run against these libraries, and through the transform. -->
+        <dependency>
+          <groupId>io.effectivelyonce</groupId>
+          <artifactId>outbox-smt</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot-starter-jdbc</artifactId>
+          <version>${spring-boot.version}</version>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>org.springframework.boot</groupId>
+              <artifactId>spring-boot-starter-logging</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>org.springframework.modulith</groupId>
+          <artifactId>spring-modulith-events-api</artifactId>
+          <version>${spring-modulith.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.springframework.modulith</groupId>
+          <artifactId>spring-modulith-events-core</artifactId>
+          <version>${spring-modulith.version}</version>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>org.slf4j</groupId>
+              <artifactId>jcl-over-slf4j</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>org.springframework.modulith</groupId>
+          <artifactId>spring-modulith-events-jdbc</artifactId>
+          <version>${spring-modulith.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.springframework.modulith</groupId>
+          <artifactId>spring-modulith-events-jackson</artifactId>
+          <version>${spring-modulith.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.eventuate.tram.core</groupId>
+          <artifactId>eventuate-tram-spring-producer-jdbc</artifactId>
+          <version>${eventuate-tram.version}</version>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>mysql</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+            <exclusion>
+              <groupId>org.postgresql</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+            <exclusion>
+              <groupId>com.microsoft.sqlserver</groupId>
               <artifactId>*</artifactId>
             </exclusion>
           </exclusions>

@@ -13,12 +13,18 @@ import io.effectivelyonce.localstack.proxy.TcpProxy;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.source.config.SourceConfig;
 import io.effectivelyonce.source.table.RowState;
+import io.eventuate.tram.messaging.producer.MessageBuilder;
+import io.eventuate.tram.messaging.producer.MessageProducer;
+import io.eventuate.tram.spring.messaging.producer.jdbc.TramMessageProducerJdbcConfiguration;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -29,10 +35,17 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Import;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** Outboxes that other relays have filled, in the shapes that their frameworks give them. Names in double quotes keep their capitals. */
 @Timeout(120)
 abstract class AbstractExistingOutboxIT extends SourceFixture {
+    static final Map<String, Object> MODULITH =
+            Map.of("spring.modulith.events.jdbc.schema-initialization.enabled", "true");
+
     private static final String RAILS = """
             create table outbox_event (id {serial} primary key, type varchar(255), status int not null default 0,
               attempts int not null default 0, available_at {time}, sent_at {time}, created_at {time})""";
@@ -90,6 +103,122 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
 
     private List<String> indexAdvice(String... options) {
         return advice(options).stream().filter(sql -> sql.contains(" INDEX ")).toList();
+    }
+
+    @EnableAutoConfiguration(
+            excludeName = {
+                "org.springframework.modulith.events.jdbc.JdbcEventPublicationAutoConfiguration",
+                "org.springframework.modulith.events.config.EventPublicationAutoConfiguration",
+                "org.springframework.modulith.events.config.EventExternalizationAutoConfiguration"
+            })
+    @Import(TramMessageProducerJdbcConfiguration.class)
+    static class EventuateShop {}
+
+    /** Eventuate ships the definitions of its tables only in its images. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theGuidesRecipePublishesWhatEventuateCommitsDespiteRetriesAndACrash(boolean databaseIds) throws Exception {
+        run("create table message ("
+                + (databaseIds ? "dbid {serial} primary key, id text" : "id varchar(255) primary key") + ", "
+                + "destination text not null, headers text not null, payload text not null, published smallint default 0,"
+                + " message_partition smallint, creation_time bigint)");
+        Map<String, String> recipe = PollingGuide.connector();
+        PollingGuide.block("Eventuate Tram", "properties")
+                .lines()
+                .map(line -> line.split("=", 2))
+                .forEach(option -> recipe.put(option[0], option[1]));
+        recipe.remove("transforms.outbox.event.type.header");
+        recipe.put("table.name", "message");
+        Map<String, Object> properties = new HashMap<>(Map.of("eventuate.database.schema", "none"));
+        if (databaseIds) {
+            assertThat(notes(PollingGuide.inTurn(recipe))).anyMatch(note -> note.contains("table.field.event.id=dbid"));
+            properties.put("eventuate.outbox.id", "1");
+            recipe.putAll(Map.of("order.column", "dbid", "transforms.outbox.table.field.event.id", "dbid"));
+        }
+        String[] options = PollingGuide.inTurn(recipe);
+        assertThat(problems(options)).isEmpty();
+
+        try (ConfigurableApplicationContext shop =
+                SpringApplications.start(database, properties, EventuateShop.class)) {
+            for (String attempt : List.of("first", "rolled back", "retried", "last")) {
+                shop.getBean(TransactionTemplate.class).executeWithoutResult(transaction -> {
+                    shop.getBean(MessageProducer.class)
+                            .send(
+                                    "orders",
+                                    MessageBuilder.withPayload(attempt)
+                                            .withHeader("PARTITION_ID", "order-1")
+                                            .withHeader("event-type", "OrderPaid")
+                                            .build());
+                    if (attempt.equals("rolled back")) {
+                        transaction.setRollbackOnly();
+                    }
+                });
+            }
+        }
+
+        try (SourceHarness crashed = start(options);
+                SourceHarness source = start(options).labelledBy("payload")) {
+            assertThat(crashed.poll()).hasSize(3);
+            List<SourceRecord> events = source.drainThroughTransform();
+            assertThat(events)
+                    .map(event -> event.topic() + " " + event.key() + " "
+                            + event.headers().lastWithName("event-type").value() + " " + event.value())
+                    .containsExactly(
+                            "orders order-1 OrderPaid first",
+                            "orders order-1 OrderPaid retried",
+                            "orders order-1 OrderPaid last");
+            assertThat(events)
+                    .map(event -> event.headers().lastWithName("id").value().toString())
+                    .doesNotHaveDuplicates()
+                    .doesNotContain("");
+        }
+        assertThat(database.rows("select published from message")).containsExactly("1", "1", "1");
+    }
+
+    @Test
+    void theRegistryOfSpringModulithIsRefusedForANewConnectorButNotForOneThatRuns() throws Exception {
+        SpringApplications.start(database, MODULITH, ModulithShop.class).close();
+        String table = database.url().contains("postgres") ? "event_publication" : "EVENT_PUBLICATION";
+        UnaryOperator<String> spelled = table.startsWith("E") ? name -> name.toUpperCase(Locale.ROOT) : name -> name;
+        String[] options = {
+            "table.name",
+            table,
+            "order.column",
+            spelled.apply("publication_date"),
+            "published.column",
+            spelled.apply("completion_date"),
+            "pending.condition",
+            "listener_id = 'ours'"
+        };
+
+        assertThat(tableProblem(options)).contains("Spring Modulith", "@EventListener");
+
+        try (SourceHarness running = start(options)) {
+            assertThat(running.drain()).isEmpty();
+        }
+        assertThat(problems(options)).isEmpty();
+        assertThat(notes(options)).anyMatch(note -> note.contains("Spring Modulith"));
+    }
+
+    @Test
+    void theTableOfCapGetsAWarningAndItsExpiryIsRefusedAsADueTime() {
+        run("""
+                create table published ("Id" bigint primary key, "Version" varchar(20), "Name" varchar(200), "Content" text, "Retries" int,
+                  "Added" {time}, "ExpiresAt" {time}, "StatusName" varchar(50))""");
+        String[] options = {
+            "table.name",
+            "published",
+            "order.column",
+            "Id",
+            "pending.condition",
+            sql("\"StatusName\" in ('Scheduled', 'Failed')"),
+            "published.assignments",
+            sql("\"StatusName\" = 'Succeeded'")
+        };
+
+        assertThat(problems(options)).isEmpty();
+        assertThat(notes(options)).anyMatch(note -> note.contains("header.cap-msg-id"));
+        assertThat(tableProblem(with(options, "due.column", "ExpiresAt"))).contains("the time when CAP deletes it");
     }
 
     @Test

@@ -5,10 +5,20 @@ import static org.awaitility.Awaitility.await;
 
 import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.sink.testing.LogCapture;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.modulith.events.IncompleteEventPublications;
+import org.springframework.transaction.support.TransactionTemplate;
 
 class PostgresExistingOutboxIT extends AbstractExistingOutboxIT {
     @RegisterExtension
@@ -120,5 +130,45 @@ class PostgresExistingOutboxIT extends AbstractExistingOutboxIT {
 
         assertThat(problems(options)).isEmpty();
         assertThat(notes(options)).anyMatch(note -> note.contains("could not be counted"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"update", "delete"})
+    void theGuidesListenerPublishesEachEventOfSpringModulithOnceDespiteFailuresAndRetries(String completion)
+            throws Exception {
+        postgres.run(PollingGuide.block("The table that you have", "sql"));
+        Map<String, Object> properties = new HashMap<>(MODULITH);
+        properties.put("spring.modulith.events.completion-mode", completion);
+        List<String> orders = IntStream.range(0, 10).mapToObj(i -> "order-" + i).toList();
+
+        try (ConfigurableApplicationContext shop =
+                SpringApplications.start(postgres, properties, ModulithShop.class, ModulithShop.OutboxWriter.class)) {
+            TransactionTemplate transactions = shop.getBean(TransactionTemplate.class);
+            for (String order : orders) {
+                transactions.executeWithoutResult(transaction -> {
+                    shop.publishEvent(new ModulithShop.OrderPaid(order));
+                    transaction.setRollbackOnly();
+                });
+                transactions.executeWithoutResult(transaction -> shop.publishEvent(new ModulithShop.OrderPaid(order)));
+            }
+            assertThat(postgres.count("event_publication where completion_date is null"))
+                    .isEqualTo(orders.size());
+            // Modulith completes its rows although no source has run, which is why they can't be polled.
+            await().atMost(Duration.ofSeconds(50)).until(() -> {
+                shop.getBean(IncompleteEventPublications.class).resubmitIncompletePublications(publication -> true);
+                return postgres.count("event_publication where completion_date is null") == 0;
+            });
+        }
+
+        try (SourceHarness source = start(PollingGuide.inTurn(PollingGuide.connector()))) {
+            assertThat(source.drainThroughTransform())
+                    .map(event -> event.key().toString())
+                    .isEqualTo(orders);
+        }
+        Path listener = Path.of(
+                System.getProperty("project.root"),
+                "outbox-source/src/test/java/io/effectivelyonce/source/ModulithShop.java");
+        assertThat(Files.readString(listener))
+                .containsIgnoringWhitespaces(PollingGuide.block("Spring Modulith", "java"));
     }
 }

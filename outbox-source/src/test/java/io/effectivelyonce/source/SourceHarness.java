@@ -3,7 +3,9 @@ package io.effectivelyonce.source;
 import static org.awaitility.Awaitility.await;
 
 import io.effectivelyonce.localstack.DatabaseExtension;
+import io.effectivelyonce.outbox.OutboxEventRouter;
 import io.effectivelyonce.sink.testing.FakePluginMetrics;
+import io.effectivelyonce.source.config.SourceConfig;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -112,6 +114,19 @@ final class SourceHarness implements SourceTaskContext, OffsetStorageReader, Aut
             types.addAll(confirm(records));
         }
         return types;
+    }
+
+    /** Publishes until a poll returns nothing, and returns the records as the configured outbox-smt makes them. */
+    List<SourceRecord> drainThroughTransform() throws InterruptedException {
+        List<SourceRecord> events = new ArrayList<>();
+        try (OutboxEventRouter<SourceRecord> router = new OutboxEventRouter<>()) {
+            router.configure(SourceConfig.of(config).router().orElseThrow().options());
+            for (List<SourceRecord> records = poll(); !records.isEmpty(); records = poll()) {
+                records.forEach(record -> events.add(router.apply(record)));
+                confirm(records);
+            }
+        }
+        return events;
     }
 
     long metric(String name) {
