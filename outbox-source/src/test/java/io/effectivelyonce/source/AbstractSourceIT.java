@@ -1,8 +1,8 @@
 package io.effectivelyonce.source;
 
+import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.Sql;
@@ -17,7 +17,6 @@ import io.effectivelyonce.source.table.RowState;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -318,19 +317,18 @@ abstract class AbstractSourceIT extends SourceFixture {
                 Connection other = database.connection()) {
             source.drain();
             database.run("insert into outbox_event (type, created_at) values ('a', now() - interval '1' hour)");
-            await().atMost(Duration.ofSeconds(50)).until(() -> source.metric("oldest-unpublished-age-ms") > 3_599_000);
+            await().until(() -> source.metric("oldest-unpublished-age-ms") > 3_599_000);
             assertThat(inspector.stall()).isEmpty();
 
             source.confirm(source.poll());
             other.setAutoCommit(false);
             Sql.run(other, "select * from outbox_event for update");
             source.poll();
-            await().atMost(Duration.ofSeconds(50)).until(() -> inspector.stall().isPresent());
+            await().until(() -> inspector.stall().isPresent());
             assertThat(inspector.stall().orElseThrow().reason()).containsIgnoringCase("lock");
 
             other.rollback();
             await().pollInSameThread()
-                    .atMost(Duration.ofSeconds(50))
                     .until(() -> source.poll().isEmpty() && inspector.stall().isEmpty());
             assertThat(unpublished()).isEmpty();
         }
@@ -393,7 +391,7 @@ abstract class AbstractSourceIT extends SourceFixture {
                 values ('recent', '2020-01-01', now() - interval '50' minute), ('waiting', '2020-01-01', null)""");
         try (SourceHarness source = start("published.retention.ms", "3600000")) {
             List<SourceRecord> records = source.poll();
-            await().atMost(Duration.ofSeconds(50)).until(() -> database.count("outbox_event where type = 'old'") == 0);
+            await().until(() -> database.count("outbox_event where type = 'old'") == 0);
             assertThat(database.count("outbox_event")).isEqualTo(2);
             source.confirm(records);
         }

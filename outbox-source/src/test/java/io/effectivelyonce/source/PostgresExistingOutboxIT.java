@@ -1,13 +1,12 @@
 package io.effectivelyonce.source;
 
+import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.sink.testing.LogCapture;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,9 +50,8 @@ class PostgresExistingOutboxIT extends AbstractExistingOutboxIT {
     @Override
     long rowsReadBy(String table, Work poll) throws Exception {
         poll.run();
-        await().atMost(Duration.ofSeconds(50))
-                .until(() ->
-                        postgres.count("pg_stat_user_tables where relname = '" + table + "' and n_tup_upd > 0") == 1);
+        await().until(() ->
+                postgres.count("pg_stat_user_tables where relname = '" + table + "' and n_tup_upd > 0") == 1);
         return Long.parseLong(postgres.rows(
                         "select seq_tup_read + idx_tup_fetch from pg_stat_user_tables where relname = '" + table + "'")
                 .get(0));
@@ -154,7 +152,7 @@ class PostgresExistingOutboxIT extends AbstractExistingOutboxIT {
             assertThat(postgres.count("event_publication where completion_date is null"))
                     .isEqualTo(orders.size());
             // Modulith completes its rows although no source has run, which is why they can't be polled.
-            await().atMost(Duration.ofSeconds(50)).until(() -> {
+            await().until(() -> {
                 shop.getBean(IncompleteEventPublications.class).resubmitIncompletePublications(publication -> true);
                 return postgres.count("event_publication where completion_date is null") == 0;
             });

@@ -1,8 +1,8 @@
 package io.effectivelyonce.source;
 
+import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.ConnectionFactory;
@@ -126,12 +126,10 @@ class PostgresSourceIT extends AbstractSourceIT {
         }
         // a session reports its counts when it ends; the index of the large values is scanned once for each insert and
         // each fetch
-        await().atMost(Duration.ofSeconds(50))
-                .until(() ->
-                        postgres.count("pg_stat_user_tables where relname = 'outbox_event' and n_tup_upd = 80") == 1
-                                && postgres.count(
-                                                "pg_stat_activity where application_name like 'outbox-source%' and datname = current_database()")
-                                        == 0);
+        await().until(() -> postgres.count("pg_stat_user_tables where relname = 'outbox_event' and n_tup_upd = 80") == 1
+                && postgres.count(
+                                "pg_stat_activity where application_name like 'outbox-source%' and datname = current_database()")
+                        == 0);
         long scans = Long.parseLong(postgres.rows(
                         "select idx_scan from pg_stat_all_tables where relid = (select reltoastrelid from pg_class where relname = 'outbox_event')")
                 .get(0));

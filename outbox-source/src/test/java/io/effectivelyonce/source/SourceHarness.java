@@ -1,6 +1,6 @@
 package io.effectivelyonce.source;
 
-import static org.awaitility.Awaitility.await;
+import static io.effectivelyonce.sink.testing.Waiting.await;
 
 import io.effectivelyonce.localstack.DatabaseExtension;
 import io.effectivelyonce.outbox.OutboxEventRouter;
@@ -83,7 +83,6 @@ final class SourceHarness implements SourceTaskContext, OffsetStorageReader, Aut
     List<SourceRecord> awaitRecords() {
         return await().pollInSameThread()
                 .pollInterval(Duration.ofMillis(10))
-                .atMost(Duration.ofSeconds(60))
                 .until(this::poll, records -> !records.isEmpty());
     }
 
