@@ -32,7 +32,10 @@ class ExamplesOnPagesTest {
     void springAndJpaCodeOnEveryPageIsTakenFromTheExample() throws IOException {
         List<String> blocks = new ArrayList<>();
         for (Path page : pages()) {
-            blocks.addAll(blocks(Files.readString(page), "java"));
+            // The tests of outbox-source run that page's listener with Spring Modulith, which the example doesn't use.
+            if (!page.endsWith("polling-outbox.md")) {
+                blocks.addAll(blocks(Files.readString(page), "java"));
+            }
         }
         blocks.removeIf(SPRING_OR_JPA.asPredicate().negate());
 
