@@ -47,6 +47,8 @@ record Fault(int after, Kind kind, int choice) {
         /** The row that events refer to is written by someone else. */
         PARENT_ARRIVES,
         /** The retention cutoff moves, and old claims are deleted. */
-        CLEANUP
+        CLEANUP,
+        /** A migration after which events may not share a transaction. Then an outage is a crash, which loses what isn't flushed. */
+        TRIGGER
     }
 }

@@ -11,7 +11,9 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * A database of keys and values that behaves like PostgreSQL at READ COMMITTED: with row locks, deadlocks, time limits, and a log whose end a
@@ -51,6 +53,9 @@ final class MemoryDatabase {
 
     /** Faults that wait for a request that they can hit. */
     private final Set<Fault.Kind> armed = EnumSet.noneOf(Fault.Kind.class);
+
+    /** How many of the latest commits are not flushed. */
+    private int unflushed;
 
     private long downUntil;
 
@@ -107,8 +112,22 @@ final class MemoryDatabase {
                 .filter(client -> !pooled || client.inTransaction)
                 .forEach(Client::terminate);
         standbyBehindUntil = 0;
+        return lose(hasStandby ? undo.size() : Math.max(lostCommits, unflushed));
+    }
+
+    /** What a crash loses; empty if nothing. With a synchronous standby, only a failover loses commits here. */
+    Optional<List<Object>> loseUnflushed() {
+        if (hasStandby || unflushed == 0) {
+            return Optional.empty();
+        }
+        history.note("database", "loses what is not flushed", unflushed);
+        return Optional.of(lose(unflushed));
+    }
+
+    private List<Object> lose(int commits) {
+        unflushed = 0;
         List<Object> lost = new ArrayList<>();
-        for (int i = 0; (hasStandby || i < lostCommits) && !undo.isEmpty(); i++) {
+        for (int i = 0; i < commits && !undo.isEmpty(); i++) {
             history.note("database", "loses a commit", undo.peek().keySet());
             lost.addAll(undo.peek().keySet());
             undo.pop().forEach(this::store);
@@ -119,6 +138,7 @@ final class MemoryDatabase {
     /** The standby has caught up. */
     void replicate() {
         undo.clear();
+        unflushed = 0;
         observer.safe();
     }
 
@@ -147,6 +167,11 @@ final class MemoryDatabase {
         T run() throws SQLException;
     }
 
+    /** The work of the server for a message that commits by itself. */
+    interface Block {
+        int run(Client server) throws SQLException;
+    }
+
     /** A connection and its transaction. */
     final class Client {
         private final String name;
@@ -165,6 +190,9 @@ final class MemoryDatabase {
         private boolean closed;
         private boolean knownClosed;
         private long activeUntil;
+
+        /** Runs the latest block of this client. */
+        private Client backend;
 
         private Client(String name, SimulatedScheduler.Jvm jvm) {
             this.name = name;
@@ -191,6 +219,57 @@ final class MemoryDatabase {
                 aborted = true;
                 throw e;
             }
+        }
+
+        /** Commits without a flush, and lets the server run the block. It finishes that even if this client has gone. */
+        int sendBlock(Block block) throws SQLException {
+            return send("runs a loop", "", () -> {
+                commitWithoutFlush();
+                Client running = connect(name + "'s loop", server);
+                running.inTransaction = true;
+                backend = running;
+                AtomicReference<Object> result = new AtomicReference<>();
+                scheduler.start(server, () -> {
+                    try {
+                        running.requireOpen();
+                        result.set(block.run(running));
+                    } catch (SQLException e) {
+                        result.set(e);
+                    }
+                    running.close();
+                });
+                if (takeFault(Fault.Kind.LOST_COMMIT_ANSWER)) {
+                    note("leaves its loop running");
+                    close();
+                }
+                scheduler.await(() -> closed || result.get() != null, 600 * SECOND);
+                requireOpen();
+                if (result.get() instanceof SQLException failure) {
+                    throw failure;
+                }
+                return (Integer) result.get();
+            });
+        }
+
+        /** The next transaction begins at once. Now and then the server flushes its log by itself. */
+        void commitWithoutFlush() {
+            unflushed += writes.isEmpty() ? 0 : 1;
+            publish();
+            if (!hasStandby && scheduler.random().nextInt(8) == 0) {
+                unflushed = 0;
+                observer.safe();
+            }
+            undo();
+        }
+
+        /** Drops the writes and the locks. The next transaction begins at once. */
+        void undo() {
+            writes.clear();
+            locks.clear();
+        }
+
+        SimulatedScheduler scheduler() {
+            return scheduler;
         }
 
         void note(String what) {
@@ -335,7 +414,7 @@ final class MemoryDatabase {
             return !writes.isEmpty() || locks.containsValue(true);
         }
 
-        private void apply() {
+        private void publish() {
             if (!writes.isEmpty()) {
                 if (jvm.replaced && !jvm.dead) {
                     note("writes although it was replaced");
@@ -345,7 +424,12 @@ final class MemoryDatabase {
                 observer.committing(writes);
                 writes.forEach((key, value) -> replaced.put(key, store(key, value)));
             }
-            if (!hasStandby) {
+        }
+
+        private void apply() {
+            publish();
+            if (!hasStandby && (isLogged() || unflushed == 0)) {
+                unflushed = 0;
                 observer.safe();
             } else if (isLogged() && !isStandbyBehind()) {
                 replicate();
@@ -379,6 +463,10 @@ final class MemoryDatabase {
         void cancel() {
             note("is cancelled");
             cancelled = true;
+            if (backend != null) {
+                backend.cancelled = true;
+                backend.close();
+            }
         }
 
         void close() {

@@ -61,7 +61,7 @@ final class MemoryRows implements RowStore {
                         "makingExact",
                         any -> Optional.empty(),
                         "sharedState",
-                        any -> List.of()));
+                        any -> table.sharedState().stream().toList()));
         this.deletedRows = config.guard().map(DeletedRows::new);
     }
 

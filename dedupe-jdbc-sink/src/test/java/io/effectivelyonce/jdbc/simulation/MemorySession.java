@@ -6,6 +6,7 @@ import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.claims.TransactionStart;
 import io.effectivelyonce.jdbc.config.BatchOrder;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
+import io.effectivelyonce.jdbc.dialect.CommitLoop;
 import io.effectivelyonce.jdbc.dialect.WriteSession;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable;
@@ -49,9 +50,10 @@ final class MemorySession implements WriteSession {
     private final InstantSource clock;
     private final JdbcSinkConfig config;
     private final Optional<TableWriter> tables;
-    private final TransactionStart start = new Start();
+    private final TransactionStart start = new Start(true);
     private final Statements statements = new Update();
     private final int planned;
+    private final boolean hadTrigger;
 
     MemorySession(Client client, MemoryTable table, InstantSource clock, JdbcSinkConfig config) {
         this.client = client;
@@ -59,6 +61,7 @@ final class MemorySession implements WriteSession {
         this.clock = clock;
         this.config = config;
         this.planned = table.version;
+        this.hadTrigger = table.hasTrigger;
         this.tables = config.table().map(rows -> new TableWriter(new MemoryRows(client, table, rows).access()));
     }
 
@@ -75,6 +78,17 @@ final class MemorySession implements WriteSession {
     @Override
     public Optional<TableWriter> tables() {
         return tables;
+    }
+
+    @Override
+    public boolean needsOwnCommit(Optional<RowChange> row) {
+        return row.map(change -> tables.orElseThrow().sharedState(change).isPresent())
+                .orElse(hadTrigger);
+    }
+
+    @Override
+    public Optional<CommitLoop> loop() {
+        return Optional.of(new MemoryLoop(client, table, statements, config, new Start(false)));
     }
 
     @Override
@@ -175,6 +189,13 @@ final class MemorySession implements WriteSession {
     }
 
     private final class Start implements TransactionStart {
+        /** If not, it only reads offsets and claims. */
+        private final boolean writes;
+
+        Start(boolean writes) {
+            this.writes = writes;
+        }
+
         @Override
         public void begin(Optional<OffsetUpdates> offsets, boolean alone) throws DatabaseException {
             try {
@@ -195,7 +216,7 @@ final class MemorySession implements WriteSession {
             rows.keySet().forEach(name -> previous.compute(name, (key, none) -> (OffsetUpdates.Row) client.read(key)));
             offsets.ifPresent(updates -> updates.setPrevious(previous));
             for (Map.Entry<TopicPartition, OptionalLong> row : rows.entrySet()) {
-                if (row.getValue().isPresent()) {
+                if (writes && row.getValue().isPresent()) {
                     long next = row.getValue().getAsLong();
                     client.lock(row.getKey(), true);
                     if (!(client.read(row.getKey()) instanceof OffsetUpdates.Row held) || held.next() < next) {
@@ -209,7 +230,7 @@ final class MemorySession implements WriteSession {
         @Override
         public ClaimedIds claim(Optional<OffsetUpdates> offsets, Map<EventId, Optional<LocalDate>> ids, boolean alone)
                 throws SQLException {
-            return client.send("claims", rows(offsets), () -> {
+            return client.send(writes ? "claims" : "looks up claims", rows(offsets), () -> {
                 store(offsets);
                 Set<EventId> fresh = new HashSet<>();
                 for (Map.Entry<EventId, Optional<LocalDate>> id : ids.entrySet()) {
@@ -225,6 +246,9 @@ final class MemorySession implements WriteSession {
         public Optional<ClaimedIds> insertAll(
                 Optional<OffsetUpdates> offsets, Map<EventId, Optional<LocalDate>> ids, boolean alone)
                 throws SQLException {
+            if (!writes) {
+                return Optional.of(claim(offsets, ids, alone));
+            }
             return client.send("claims optimistically", rows(offsets), () -> {
                 store(offsets);
                 for (Map.Entry<EventId, Optional<LocalDate>> id : ids.entrySet()) {
@@ -239,6 +263,9 @@ final class MemorySession implements WriteSession {
         /** Waits for a transaction that inserts or deletes the same claim. */
         private boolean insert(Map.Entry<EventId, Optional<LocalDate>> id) throws SQLException {
             Claim claim = Claim.of(id.getKey());
+            if (!writes) {
+                return client.read(claim) == null;
+            }
             client.awaitOthers(claim, true);
             boolean fresh = client.read(claim) == null;
             if (fresh) {

@@ -1,6 +1,7 @@
 package io.effectivelyonce.jdbc.simulation;
 
 import io.effectivelyonce.jdbc.encoding.ColumnType;
+import io.effectivelyonce.jdbc.sharing.SharedState;
 import io.effectivelyonce.jdbc.simulation.MemoryDatabase.Client;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.selector.SelectedValue;
@@ -9,6 +10,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
@@ -63,6 +65,9 @@ final class MemoryTable {
     /** Rises with each migration. */
     int version;
 
+    /** Whether it has a further trigger, which would notice a shared transaction. */
+    boolean hasTrigger;
+
     boolean hasCheck = true;
     boolean hasAllPartitions;
     boolean hasParent;
@@ -101,10 +106,16 @@ final class MemoryTable {
         if (rows > 1 && database.takeFault(Fault.Kind.COMBINED_WRITE_FAILS)) {
             throw SAME_ROW_TWICE.exception();
         }
-        if (rows > 1 && planned != version) {
+        if (rows > 1 && (planned != version || hasTrigger)) {
             client.note("uses an outdated plan");
             client.writeUnlocked(WRONG_PLAN, true);
         }
+    }
+
+    /** What the catalog shows. */
+    Optional<SharedState> sharedState() {
+        return Optional.of(new SharedState(SharedState.Need.OWN_COMMIT, "orders has a trigger"))
+                .filter(any -> hasTrigger);
     }
 
     void put(Client client, int id, int n, int amount, String parent) throws SQLException {

@@ -34,6 +34,8 @@ class PlantedFaultsTest {
             a writer without a marker       # BatchWriter        # store.markersFor(records, index)                 # store.checksFor(records)
             a delete that is forgotten      # TableWriter        # !plan.deleted().isEmpty()                        # false
             overtaking a waiting record     # WaitingRecords     # blocked.add(record.assignment());                # ;
+            a result beyond the loop's end  # LoopWriter         # each <= commits                                  # each <= Math.min(commits + 1, message.events().size())
+            a loop's events taken for done  # LoopProgress       # value >= of(record).after()                      # true
             a dead letter that is trusted   # DeadLetterReporter # tolerance.hasQueue() && future.isDone()          # false
             """)
     void theRunsFind(String fault, String type, String right, String wrong) throws Exception {

@@ -171,7 +171,10 @@ final class Run {
                 connect.inject(ConnectFault.REFUSED_DEAD_LETTERS, choice);
             }
             case SLOW_STANDBY -> database.standbyBehindUntil = until + length;
-            case OUTAGE -> database.goDown(choice == 11 ? LONG_OUTAGE : length);
+            case OUTAGE -> {
+                database.goDown(choice == 11 ? LONG_OUTAGE : length);
+                database.loseUnflushed().ifPresent(checks::lost);
+            }
             case FAILOVER -> {
                 boolean losesCommits =
                         scenario.setup().offsets() || scenario.setup().standby();
@@ -179,10 +182,11 @@ final class Run {
             }
             case LOCKED_ROW -> inBackground(client -> hold(client, new MemoryTable.Row(choice % 2), length));
             case SLOW_SERVER -> table.slowUntil = Math.max(table.slowUntil, until);
-            case MIGRATION ->
+            case MIGRATION, TRIGGER ->
                 inBackground(client -> {
                     hold(client, MemoryTable.LOCK, length / 8);
                     table.version++;
+                    table.hasTrigger |= fault == Fault.Kind.TRIGGER;
                 });
             case MISSING_TABLE -> {
                 checks.allowFailure();

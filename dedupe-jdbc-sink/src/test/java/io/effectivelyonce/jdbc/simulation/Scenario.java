@@ -6,6 +6,7 @@ import io.effectivelyonce.sink.simulation.Simulated;
 import io.effectivelyonce.sink.simulation.SimulatedScheduler;
 import io.effectivelyonce.sink.simulation.Simulation;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -25,7 +26,13 @@ record Scenario(long schedule, Setup setup, List<Event> events, List<Fault> faul
         SplittableRandom random = new SplittableRandom(seed);
         Setup setup = Setup.random(random);
         List<Event> events = events(random, setup);
-        return new Scenario(random.nextLong(), setup, events, faults(random, setup, events.size()));
+        long schedule = random.nextLong();
+        List<Fault> faults = faults(random, setup, events.size());
+        if (setup.offsets() && random.nextInt(4) == 0) {
+            // mostly first, so that the other faults meet the loop that commits each event
+            faults.add(Math.min(faults.size(), random.nextInt(4) / 3), new Fault(0, Fault.Kind.TRIGGER, 0));
+        }
+        return new Scenario(schedule, setup, events, faults);
     }
 
     private static List<Event> events(SplittableRandom random, Setup setup) {
@@ -68,7 +75,8 @@ record Scenario(long schedule, Setup setup, List<Event> events, List<Fault> faul
 
     /** Each run has few kinds of faults, so that rare combinations of them come often. */
     private static List<Fault> faults(SplittableRandom random, Setup setup, int events) {
-        List<Fault.Kind> kinds = someOf(random, 6, Fault.Kind.values());
+        List<Fault.Kind> kinds = someOf(
+                random, 6, EnumSet.complementOf(EnumSet.of(Fault.Kind.TRIGGER)).toArray(Fault.Kind[]::new));
         kinds.add(setup.retention() ? Fault.Kind.CLEANUP : Fault.Kind.CRASH);
         kinds.add(random.nextBoolean() ? Fault.Kind.FAILOVER : Fault.Kind.REBALANCE);
         if (!setup.retention()) {
