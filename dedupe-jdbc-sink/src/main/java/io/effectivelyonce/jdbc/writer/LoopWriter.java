@@ -80,12 +80,9 @@ final class LoopWriter {
     /** Sends one message. If it is committed, the results are those of the first records, and the offsets are lowered to fit them. */
     TransactionResult write(WriteSession session, List<PendingRecord<JdbcEvent>> records, OffsetUpdates offsets) {
         transactions.begin(records);
-        boolean sending = false;
         boolean sent = false;
         try {
-            Message message = prepare(session, records, offsets);
-            sending = true;
-            TransactionResult result = send(session, records, offsets, message);
+            TransactionResult result = send(session, records, offsets, prepare(session, records, offsets));
             sent = result instanceof Committed;
             return result;
         } catch (DatabaseException e) {
@@ -95,7 +92,9 @@ final class LoopWriter {
         } catch (RecordException e) {
             return records.size() > 1 ? new RecordFailed(e) : leaveAlone(records.get(0));
         } finally {
-            transactions.end(session, sending, sent);
+            // An abandoned loop is cancelled, or the next message would wait for an event that hangs. That message
+            // flushes by itself.
+            transactions.end(session, false, sent);
         }
     }
 

@@ -109,8 +109,9 @@ class ServerLimitsIT {
                 END $$;
                 CREATE TRIGGER dawdle BEFORE INSERT ON notes FOR EACH ROW EXECUTE FUNCTION dawdle()""");
         postgres.run("ALTER DATABASE " + postgres.name() + " SET statement_timeout = '700ms'");
-        try (SinkTaskHarness task =
-                notes("INSERT INTO notes VALUES (:event.id, :body)").start()) {
+        try (SinkTaskHarness task = notes("INSERT INTO notes VALUES (:event.id, :body)")
+                .set("transaction.per.event", "never")
+                .start()) {
             task.write(notes(0, 200));
             assertThat(task.count("retries-total", "57014")).isBetween(1L, 8L);
             assertThat(task.metric("in-flight-limit").intValue()).isLessThan(100);

@@ -141,7 +141,9 @@ class SqlStatesIT {
     void configurationErrorsFailATaskThatHasWrittenNothing() {
         for (String state : OF_CONFIGURATIONS) {
             raises(MARKED, state);
-            try (SinkTaskHarness task = setup().start()) {
+            // in transactions of their own, the events before the marked one would be written
+            try (SinkTaskHarness task =
+                    setup().set("transaction.per.event", "never").start()) {
                 assertThatThrownBy(() -> task.write(threeWithOneMarked(0)))
                         .isInstanceOf(ConnectException.class)
                         .hasMessageContaining(state)

@@ -356,7 +356,7 @@ class TableFaultsIT {
 
     private static long looksAtTables() throws IOException {
         try (Stream<String> lines = Files.lines(postgres.server().log())) {
-            return lines.filter(line -> line.contains("pg_partition_tree")).count();
+            return lines.filter(line -> line.contains("WITH RECURSIVE below")).count();
         }
     }
 }

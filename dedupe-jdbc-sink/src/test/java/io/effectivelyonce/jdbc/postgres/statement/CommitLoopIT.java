@@ -13,6 +13,7 @@ import io.effectivelyonce.localstack.proxy.TcpProxy;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import java.nio.ByteBuffer;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -33,6 +34,9 @@ class CommitLoopIT {
 
     /** The event at which the loop waits while a test holds the lock. */
     private static final int HELD = 7;
+
+    /** The code by which the protocol marks a request to cancel a statement. */
+    private static final int CANCEL_REQUEST = 80_877_102;
 
     @RegisterExtension
     static final PostgresExtension postgres = new PostgresExtension(JdbcSinkProperties.TABLES + """
@@ -197,7 +201,13 @@ class CommitLoopIT {
     @ParameterizedTest
     @ValueSource(strings = {"table", "none"})
     void aLostConnectionRepeatsNoEventAlthoughTheServerGoesOn(String dedupeMode) throws SQLException {
-        try (TcpProxy wire = new TcpProxy(postgres.server().port());
+        TcpProxy.Filter withoutCancelRequests = new TcpProxy.Filter() {
+            @Override
+            public boolean passesRequest(byte[] bytes, int length) {
+                return length < 8 || ByteBuffer.wrap(bytes).getInt(4) != CANCEL_REQUEST;
+            }
+        };
+        try (TcpProxy wire = new TcpProxy(postgres.server().port(), client -> withoutCancelRequests);
                 SinkTaskHarness task = setup(dedupeMode)
                         .set("connection.url", postgres.server().jdbcUrl(wire.port(), postgres.name()))
                         .start()) {
