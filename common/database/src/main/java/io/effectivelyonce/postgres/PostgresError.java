@@ -54,7 +54,7 @@ record PostgresError(ServerFailure failure, boolean unanswered) implements Datab
             Map.entry(
                     "42725",
                     "several operators or functions fit; give each parameter a type with a cast, as in -(:name::numeric)"),
-            Map.entry("42804", "datatype mismatch"),
+            Map.entry("42804", "datatype mismatch; in a statement, add a cast such as :name::int"),
             Map.entry("42883", "no such function or operator"),
             Map.entry("42809", "wrong object type"),
             Map.entry("42P01", "no such table"),
