@@ -66,8 +66,18 @@ class UsageTest {
     }
 
     @Test
+    void aQuotedNumberInTheWorkersPropertiesIsNamed() throws IOException {
+        Path worker = Files.writeString(folder.resolve("worker.properties"), "offset.flush.interval.ms=\"1000\"");
+        Path sink = Files.writeString(folder.resolve("sink.properties"), "name=sink\nconnector.class=DedupeJdbcSink");
+
+        Run.of("status", sink.toString(), "--worker-config=" + worker)
+                .exits(3)
+                .prints("offset.flush.interval.ms", "without quotes");
+    }
+
+    @Test
     void aFileThatIsNoJsonIsNamedWithThePosition() throws IOException {
-        Path file = Files.writeString(folder.resolve("sink.json"), "{\n  \"name\": secret\n}");
+        Path file = Files.writeString(folder.resolve("SINK.JSON"), "{\n  \"name\": secret\n}");
 
         Run.of("preview", file.toString())
                 .exits(3)

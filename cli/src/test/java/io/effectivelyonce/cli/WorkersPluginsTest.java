@@ -58,6 +58,18 @@ class WorkersPluginsTest {
     }
 
     @Test
+    void aConverterWithAnOptionOfANewerWorkerIsTakenFromItsJars() throws IOException {
+        String options = """
+                value.converter.schemas.enable=true
+                value.converter.schema.content={"type":"struct","fields":[{"field":"amount","type":"int32"}]}
+                """;
+
+        preview(options, "--plugin-path=" + PARTS.resolve("worker-secured/target/lib"))
+                .exits(0)
+                .prints("{\"amount\":7}");
+    }
+
+    @Test
     void aPluginsOwnFolderWorksAsPathUnlessAnotherVersionIsPinned() throws IOException {
         String own = "--plugin-path=" + PARTS.resolve("debezium-postgres/target/lib");
 

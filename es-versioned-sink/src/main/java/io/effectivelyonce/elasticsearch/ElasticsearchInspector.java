@@ -21,6 +21,9 @@ import io.effectivelyonce.sink.inspect.TestTarget;
 import io.effectivelyonce.sink.inspect.WriteSet;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
 import io.effectivelyonce.sink.task.DetachedTask;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -69,6 +72,11 @@ public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
         }
     }
 
+    /** The settings by which an index stores something else than it was sent. */
+    private static final Pattern REWRITES =
+            Pattern.compile("(default|final)_pipeline=(?!_none)|mode=(?i:synthetic|logsdb|time_series)");
+
+    private final Map<String, Boolean> storesAsSent = new HashMap<>();
     private final ElasticsearchSinkConfig config;
     private final HttpTransport transport;
     private final IndexRegistry indices;
@@ -107,8 +115,28 @@ public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
 
     @Override
     protected List<Evidence> examine(List<Read<BulkOperation>> events) {
+        DocumentAdapter.Request request = new DocumentAdapter(config, indices).newRequest();
         return new StoredVersions(this::ask, config.indexRules())
-                .compare(events.stream().map(Read::event).toList());
+                .compare(events.stream().map(Read::event).toList(), i -> document(request, events.get(i)));
+    }
+
+    /** Empty if it is unknown what the index would store, because of an ingest pipeline or a mapping that can't be read. */
+    private Optional<String> document(DocumentAdapter.Request request, Read<BulkOperation> read) {
+        return Optional.of(read.event())
+                .filter(operation ->
+                        storesAsSent.computeIfAbsent(operation.key().index(), this::readMapping))
+                .map(operation -> request.adapt(operation, read.record()).document());
+    }
+
+    private boolean readMapping(String index) {
+        try {
+            indices.readOnly(index, this::ask);
+            String definition = ask("GET", "/" + URLEncoder.encode(index, StandardCharsets.UTF_8), "")
+                    .toString();
+            return config.pipeline().isEmpty() && !REWRITES.matcher(definition).find();
+        } catch (ConnectException e) {
+            return false;
+        }
     }
 
     /** The version protects a document, but the server soon forgets that of a deleted one. */

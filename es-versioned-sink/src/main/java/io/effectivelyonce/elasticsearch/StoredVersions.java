@@ -7,14 +7,25 @@ import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.Finding;
 import io.effectivelyonce.sink.inspect.SearchCluster;
 import io.effectivelyonce.sink.json.JsonObjects;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.apache.kafka.connect.errors.ConnectException;
 
-/** Compares the versions of operations with those of the documents. */
+/** Compares the versions of operations with those of the documents, and their contents if the versions are equal. */
 final class StoredVersions {
+    /** How many documents one request fetches with their contents. */
+    private static final int WHOLE_DOCUMENTS = 200;
+
     private final SearchCluster cluster;
     private final IndexRequirements rules;
 
@@ -23,20 +34,79 @@ final class StoredVersions {
         this.rules = rules;
     }
 
-    List<Evidence> compare(List<BulkOperation> operations) {
+    /** @param written the document that the sink makes of the operation at an index of the list; empty if the server may change it */
+    List<Evidence> compare(List<BulkOperation> operations, IntFunction<Optional<String>> written) {
+        List<Map<?, ?>> versions = documents(operations, false);
+        List<Evidence> found = new ArrayList<>();
+        IntStream.range(0, operations.size()).forEach(i -> found.add(evidence(operations.get(i), versions.get(i))));
+        List<Integer> current = IntStream.range(0, operations.size())
+                .filter(i -> found.get(i).finding() == Finding.APPLIED
+                        && !operations.get(i).removes())
+                .boxed()
+                .toList();
+        for (int from = 0; from < current.size(); from += WHOLE_DOCUMENTS) {
+            List<Integer> page = current.subList(from, Math.min(current.size(), from + WHOLE_DOCUMENTS));
+            Iterator<Map<?, ?>> stored =
+                    documents(page.stream().map(operations::get).toList(), true).iterator();
+            for (int i : page) {
+                Map<?, ?> document = stored.next();
+                // a task may have written a newer version between the two requests
+                if (Objects.equals(document.get("_version"), versions.get(i).get("_version"))
+                        && written.apply(i)
+                                .filter(own -> differs(parsed(own), document.get("_source")))
+                                .isPresent()) {
+                    found.set(
+                            i,
+                            new Evidence(
+                                    Finding.OTHER_CONTENT,
+                                    found.get(i).reason()
+                                            + " with other contents: the document was edited, or two events have this version, or a transform has changed"));
+                }
+            }
+        }
+        return found;
+    }
+
+    private List<Map<?, ?>> documents(List<BulkOperation> operations, boolean withSource) {
         String request = JsonObjects.text(Map.of(
                 "docs",
                 operations.stream().map(operation -> address(operation.key())).toList()));
-        Object answer = cluster.ask("POST", "/_mget?_source=false", request)
+        Object answer = cluster.ask("POST", "/_mget?_source=" + withSource, request)
                 .orElse(Map.of())
                 .get("docs");
         if (!(answer instanceof List<?> documents) || documents.size() != operations.size()) {
             throw new ConnectException(
                     "the server doesn't answer like Elasticsearch or OpenSearch; check connection.url");
         }
-        return IntStream.range(0, operations.size())
-                .mapToObj(i -> evidence(operations.get(i), (Map<?, ?>) documents.get(i)))
+        return documents.stream()
+                .<Map<?, ?>>map(document -> (Map<?, ?>) document)
                 .toList();
+    }
+
+    private static Object parsed(String document) {
+        try {
+            return JsonObjects.value(document);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** A field that only one side has is no difference, because a mapping can keep fields out of {@code _source}. */
+    private static boolean differs(Object written, Object stored) {
+        if (written instanceof Map<?, ?> fields) {
+            return stored instanceof Map<?, ?> others
+                    && fields.entrySet().stream()
+                            .anyMatch(field -> others.containsKey(field.getKey())
+                                    && differs(field.getValue(), others.get(field.getKey())));
+        }
+        if (written instanceof List<?> elements && stored instanceof List<?> others) {
+            return elements.size() != others.size()
+                    || IntStream.range(0, elements.size()).anyMatch(i -> differs(elements.get(i), others.get(i)));
+        }
+        if (written instanceof Number && stored instanceof Number) {
+            return new BigDecimal(written.toString()).compareTo(new BigDecimal(stored.toString())) != 0;
+        }
+        return !Objects.equals(written, stored);
     }
 
     private static Map<String, String> address(DocumentKey key) {

@@ -84,7 +84,7 @@ final class DeadLetterChoice {
 
     /** Says that nothing was done. That is success only if nothing was named, or an earlier run has done it all. */
     int noneIsOpen(List<Assessment> chosen, Predicate<State> wanted, Report report) {
-        Plan.printStates(chosen, report);
+        report.table("found", Plan.states(chosen));
         report.note("No such dead letter is open.");
         return ExitCodes.okIf((search.isEmpty() && reason.isEmpty())
                 || (!chosen.isEmpty() && chosen.stream().map(Assessment::state).allMatch(wanted)));

@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -27,7 +26,7 @@ import picocli.CommandLine.Parameters;
                 "Records what the service says about requests in doubt. After the last one, restarts the failed tasks.",
         footer =
                 "  effectively-once unknown decide sink-emails sent \\%n    --id 0197a3f0-7c1e-7d2a-9b44-3f5a6b7c8d9e --execute")
-final class DecideCommand extends AbstractCommand {
+final class DecideCommand extends AbstractRepairCommand {
     @Parameters(index = "0", paramLabel = "CONNECTOR", description = NAME_OR_FILE)
     String connector;
 
@@ -39,12 +38,6 @@ final class DecideCommand extends AbstractCommand {
 
     @Option(names = "--id", required = true, paramLabel = "ID", description = "The event. Repeatable.")
     Set<String> ids;
-
-    @Mixin
-    Authorship authorship = new Authorship();
-
-    @Mixin
-    Execution execution = new Execution();
 
     @Override
     int run(Cluster cluster, Report report) {
@@ -91,7 +84,7 @@ final class DecideCommand extends AbstractCommand {
     /** The table has the result; this adds who and why. It needs Kafka, which this command can do without. */
     private void keep(Sink sink, List<RequestsInDoubt.Request> chosen, boolean done, Report report) {
         try (SinkSteps steps = new SinkSteps(sink, report)) {
-            Repairs repairs = authorship.repairs(steps, Map.of());
+            Repairs repairs = repairs(steps, Map.of());
             repairs.store(chosen.stream()
                     .map(request -> repairs.answered(request.eventId(), done))
                     .toList());

@@ -3,7 +3,6 @@ package io.effectivelyonce.cli.command;
 import io.effectivelyonce.cli.evidence.Assessment;
 import io.effectivelyonce.cli.evidence.SinkEvidence;
 import io.effectivelyonce.cli.evidence.State;
-import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.Place;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
@@ -24,18 +23,12 @@ import picocli.CommandLine.Parameters;
         name = "dismiss",
         description = "Closes dead letters without their effect, so that no replay applies them.",
         footer = "  effectively-once dead-letters dismiss sink-business --record orders:2:41 \\%n    --execute")
-final class DismissCommand extends AbstractCommand {
+final class DismissCommand extends AbstractRepairCommand {
     @Parameters(paramLabel = "CONNECTOR", description = NAME_OR_FILE)
     String connector;
 
     @Mixin
     DeadLetterChoice choice = new DeadLetterChoice();
-
-    @Mixin
-    Authorship authorship = new Authorship();
-
-    @Mixin
-    Execution execution = new Execution();
 
     @Override
     int run(Cluster cluster, Report report) {
@@ -61,7 +54,7 @@ final class DismissCommand extends AbstractCommand {
             try (SinkSteps steps = new SinkSteps(sink, report)) {
                 sink.requireWorkersPlugins();
                 steps.requireDecisions();
-                Repairs repairs = authorship.repairs(steps, evidence.queue().ends());
+                Repairs repairs = repairs(steps, evidence.queue().ends());
                 for (int i = 0; i < due.size(); i++) {
                     Place place = due.get(i).place();
                     repairs.dismiss(due.get(i))
@@ -80,14 +73,11 @@ final class DismissCommand extends AbstractCommand {
         Set<Place> queued = evidence.queue().letters().stream()
                 .map(letter -> Place.of(letter.original()))
                 .collect(Collectors.toSet());
-        List<OffsetRange> named = choice.search.places().stream()
-                .filter(place -> !queued.contains(place))
-                .flatMap(place -> sink.reader().ranges(sink.topics()).stream()
-                        .filter(range -> range.partition().equals(place.partition()))
-                        .map(range -> range.notBefore(place.offset()).before(place.offset() + 1)))
-                .toList();
-        return named.stream()
-                .flatMap(range -> evidence.assessor().assess(sink.reader().firstOfEach(List.of(range))).stream());
+        return choice.search.places().stream()
+                .filter(place -> !queued.contains(place)
+                        && sink.topics().contains(place.partition().topic()))
+                .flatMap(place -> sink.reader().find(place).stream())
+                .flatMap(record -> evidence.assessor().assess(List.of(record)).stream());
     }
 
     private static Row row(Assessment record) {

@@ -26,6 +26,7 @@ import org.apache.kafka.connect.errors.ConnectException;
 final class IndexCopy {
     private static final String MARK = "effectively_once_copy_of";
     private static final String WRITES = "effectively_once_copied_writes";
+    private static final String CHANGES = "effectively_once_changes";
     private static final Pattern NO_REINDEX = Pattern.compile("POST /_reindex.*(\\b405\\b|no handler found)");
     private static final List<String> OWN_SETTINGS =
             List.of("uuid", "creation_date", "provided_name", "version", "blocks", "resize", "history");
@@ -54,7 +55,7 @@ final class IndexCopy {
                 || !source.path("excludes").isEmpty()) {
             throw CommandException.refused(
                     from + " doesn't store its documents whole (_source in its mapping), so a copy would lack"
-                            + " fields; give the sink an empty index, and replay");
+                            + " fields. If its topics still have every document, give the sink an empty index, and replay");
         }
     }
 
@@ -75,9 +76,21 @@ final class IndexCopy {
         JsonNode origin = definition.at("/settings/index/uuid");
         definition.withObject("/settings/index").remove(OWN_SETTINGS);
         changes.ifPresent(patch -> merge(patch, definition));
-        definition.withObject("/mappings/_meta").set(MARK, origin);
-        definition.withObject("/mappings/_meta").remove(WRITES);
+        definition
+                .withObject("/mappings/_meta")
+                .put(MARK, origin.asText())
+                .put(CHANGES, changes.map(JsonNode::toString).orElse(""))
+                .remove(WRITES);
         ask("PUT", path(to), definition);
+    }
+
+    /** Refuses changes that an existing new index may lack. */
+    void requireCreatedWith(JsonNode changes) {
+        if (!newMeta().path(CHANGES).asText().equals(changes.toString())) {
+            throw CommandException.refused(
+                    "an earlier run created " + to
+                            + ", and not with these --changes; choose another --to, or leave out --changes to keep it as it is");
+        }
     }
 
     /** A JSON merge patch, as in RFC 7386. */

@@ -69,11 +69,13 @@ final class MoveIndexCommand extends AbstractCommand {
         Optional<JsonNode> changes = changesFile.map(ConfigFiles::json);
         boolean moved = hasMoved(sink);
         if (moved && copy.isReplaced()) {
+            changes.ifPresent(copy::requireCreatedWith);
             report.note("Nothing is left to do: " + from + " names " + to + ".");
             return ExitCodes.OK;
         }
         copy.requireWholeSource();
         boolean begun = copy.hasBegun();
+        changes.filter(given -> begun).ifPresent(copy::requireCreatedWith);
         if (moved && !begun) {
             throw CommandException.refused(
                     connector + " already names " + to + ", which doesn't exist; set " + INDEX + "=" + from + " first");

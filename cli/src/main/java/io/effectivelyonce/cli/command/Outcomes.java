@@ -1,11 +1,13 @@
 package io.effectivelyonce.cli.command;
 
 import io.effectivelyonce.cli.evidence.Assessment;
+import io.effectivelyonce.cli.evidence.State;
 import io.effectivelyonce.cli.kafka.Place;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.output.Row;
 import io.effectivelyonce.cli.repair.Repairs;
+import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.task.DetachedTask;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +28,8 @@ final class Outcomes implements AutoCloseable {
     void add(Assessment record, DetachedTask.Result result) {
         rows.add(record.event()
                 .row()
-                .cell("outcome", result.outcome())
+                .cell("outcome", result.outcome() == Outcome.STALE ? State.SUPERSEDED : result.outcome())
+                .field("outcome", result.outcome())
                 .below("why", Place.removedFrom(result.reason())));
         report.progress("Writing", rows.size(), total);
         done += Repairs.succeeded(result) ? 1 : 0;

@@ -6,6 +6,7 @@ import io.effectivelyonce.cli.evidence.Assessor;
 import io.effectivelyonce.cli.evidence.Plan;
 import io.effectivelyonce.cli.evidence.ReplayEffect;
 import io.effectivelyonce.cli.evidence.SinkEvidence;
+import io.effectivelyonce.cli.evidence.State;
 import io.effectivelyonce.cli.kafka.Place;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ExitCodes;
@@ -45,7 +46,7 @@ import picocli.CommandLine.Parameters;
             "  effectively-once reapply sink-business --key order-17 --values",
             "  effectively-once reapply sink-business --key order-17 --execute"
         })
-final class ReapplyCommand extends AbstractCommand {
+final class ReapplyCommand extends AbstractRepairCommand {
     @Parameters(paramLabel = "CONNECTOR", description = NAME_OR_FILE)
     String connector;
 
@@ -73,12 +74,6 @@ final class ReapplyCommand extends AbstractCommand {
     @Option(names = "--force", description = "Accept the risks that the plan names.")
     boolean force;
 
-    @Mixin
-    Authorship authorship = new Authorship();
-
-    @Mixin
-    Execution execution = new Execution();
-
     @Override
     int run(Cluster cluster, Report report) {
         search.requireChoice();
@@ -103,7 +98,7 @@ final class ReapplyCommand extends AbstractCommand {
         SinkEvidence evidence = new SinkEvidence(sink, original -> places.contains(Place.of(original)));
         Assessor assessor = evidence.assessor();
         List<Assessment> found = assessor.assess(records);
-        Plan.printStates(found, report);
+        report.table("found", Plan.states(found));
         List<Assessment> due = due(sink, assessor, found, report);
         if (due.isEmpty()) {
             return ExitCodes.okIf(found.stream().allMatch(each -> each.state().isDone() || wasApplied(each)));
@@ -131,7 +126,8 @@ final class ReapplyCommand extends AbstractCommand {
     private Row row(Assessment record) {
         return record.event()
                 .row()
-                .cell("state", record.state())
+                .cell("outcome", record.state())
+                .field("state", record.state())
                 .cell("at", record.isClaimed() ? record.facts().target().at() : Optional.empty())
                 .below("risk", record.isClaimed() || wasApplied(record) ? record.riskOfRepeating() : record.risk())
                 .below("correction", record.correction().map(value -> "it is written with its corrected value"));
@@ -182,6 +178,9 @@ final class ReapplyCommand extends AbstractCommand {
             return Optional.of(
                     "it was " + record.facts().dismissal().get() + ". To revoke that, name it with --record");
         }
+        if (record.isClaimed() && record.state() == State.SUPERSEDED) {
+            return Optional.of(record.why());
+        }
         if (record.ifWritten() == ReplayEffect.DUPLICATE) {
             Optional<Instant> at = record.facts().target().at();
             if (at.isEmpty()
@@ -210,7 +209,7 @@ final class ReapplyCommand extends AbstractCommand {
             }
             // the plan has refused what is too old and has no claim, unless that is forced
             steps.startTask(true);
-            Repairs repairs = authorship.repairs(steps, evidence.queue().ends());
+            Repairs repairs = repairs(steps, evidence.queue().ends());
             try (Outcomes outcomes = new Outcomes(report, due.size())) {
                 for (Assessment each : due) {
                     outcomes.add(

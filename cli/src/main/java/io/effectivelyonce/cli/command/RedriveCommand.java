@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
             "  effectively-once dead-letters redrive sink-business --all --execute",
             "  effectively-once dead-letters redrive sink-business --record orders:2:41 \\%n    --value-file fixed.json"
         })
-final class RedriveCommand extends AbstractCommand {
+final class RedriveCommand extends AbstractRepairCommand {
     @Parameters(paramLabel = "CONNECTOR", description = NAME_OR_FILE)
     String connector;
 
@@ -43,12 +43,6 @@ final class RedriveCommand extends AbstractCommand {
 
     @Option(names = "--force", description = "Accept the risks that the plan names.")
     boolean force;
-
-    @Mixin
-    Authorship authorship = new Authorship();
-
-    @Mixin
-    Execution execution = new Execution();
 
     @Override
     int run(Cluster cluster, Report report) {
@@ -65,7 +59,7 @@ final class RedriveCommand extends AbstractCommand {
         List<Assessment> due = assessor.forWriting(value.map(bytes -> List.of(corrected(sink, assessor, open, bytes)))
                 .orElse(open));
         List<Row> rows = due.stream().map(RedriveCommand::row).toList();
-        Plan.printStates(due, report);
+        report.json("found", Plan.states(due).stream().map(Row::json).toList());
         report.summary("events", rows, row -> row.has("risk"));
         if (value.isPresent() && due.get(0).invalid().isEmpty()) {
             report.table(
@@ -84,7 +78,7 @@ final class RedriveCommand extends AbstractCommand {
         try (SinkSteps steps = new SinkSteps(sink, report)) {
             steps.requireDecisions();
             steps.startTask(force);
-            Repairs repairs = authorship.repairs(steps, evidence.queue().ends());
+            Repairs repairs = repairs(steps, evidence.queue().ends());
             Decision.Kind kind = value.isPresent() ? Decision.Kind.CORRECTED : Decision.Kind.REDRIVEN;
             try (Outcomes outcomes = new Outcomes(report, due.size())) {
                 due.forEach(each -> outcomes.add(each, repairs.write(each, kind, force)));

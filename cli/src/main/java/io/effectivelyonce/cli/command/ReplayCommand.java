@@ -23,12 +23,13 @@ import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.cli.status.RemovedRecords;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -39,7 +40,7 @@ import picocli.CommandLine.Parameters;
             "  effectively-once replay sink-business --from 6h",
             "  effectively-once replay sink-business --from beginning --execute"
         })
-final class ReplayCommand extends AbstractCommand {
+final class ReplayCommand extends AbstractRepairCommand {
     @Parameters(paramLabel = "CONNECTOR", description = "A connector's name.")
     String connector;
 
@@ -53,12 +54,6 @@ final class ReplayCommand extends AbstractCommand {
     @Option(names = "--force", description = "Replay although it is not known to be safe.")
     boolean force;
 
-    @Mixin
-    Authorship authorship = new Authorship();
-
-    @Mixin
-    Execution execution = new Execution();
-
     @Override
     int run(Cluster cluster, Report report) {
         Sink sink = cluster.deployedSink(connector);
@@ -69,7 +64,7 @@ final class ReplayCommand extends AbstractCommand {
                 sink.reader().ranges(sink.topics()),
                 sink.reader().ranges(sink.topics(), from));
         try (SinkSteps steps = new SinkSteps(sink, report)) {
-            Repairs repairs = authorship.repairs(steps, evidence.queue().ends());
+            Repairs repairs = repairs(steps, evidence.queue().ends());
             List<Decision> replayed = new ArrayList<>();
             Consumer<Assessment> noting = each -> {
                 if (each.isOutdatedByReplay()) {
@@ -119,6 +114,15 @@ final class ReplayCommand extends AbstractCommand {
                                 .cell("new", range.from()))
                         .toList(),
                 row -> false);
+        List<OffsetRange> all = sink.reader().ranges(sink.topics());
+        rewind.moved().stream()
+                .filter(range -> from.isAfter(Instant.EPOCH)
+                        && range.from() > 0
+                        && all.stream().anyMatch(whole -> whole.first().equals(range.first())))
+                .flatMap(range -> sink.reader().firstOfEach(List.of(range)).stream())
+                .max(Comparator.comparingLong(ConsumerRecord::timestamp))
+                .ifPresent(first -> report.note("Kafka has removed the records before " + Place.of(first) + " of "
+                        + Instant.ofEpochMilli(first.timestamp()) + ", so the replay begins later than --from."));
         if (sink.connector().isStandingStill()
                 && positions.committed().isEmpty()
                 && rewind.moved().isEmpty()) {

@@ -22,7 +22,7 @@ abstract class ReportingCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print one JSON object.")
     boolean json;
 
-    @Option(names = "--verbose", description = "Print the warnings of sinks and clients.")
+    @Option(names = "--verbose", description = "Print advice, and the warnings of sinks and clients.")
     boolean verbose;
 
     /** Returns the exit code. */
@@ -42,8 +42,7 @@ abstract class ReportingCommand implements Callable<Integer> {
                 report.error(e.getMessage());
                 return e.exitCode();
             } catch (KafkaException e) {
-                report.error(
-                        Texts.withoutInvalidValue(String.valueOf(innermost(e).getMessage())));
+                report.error(Texts.messageOf(innermost(e)));
             } catch (LinkageError e) {
                 report.error("a plugin can't be loaded (" + e + "); add the jars that it needs to CLASSPATH");
             } catch (RuntimeException e) {

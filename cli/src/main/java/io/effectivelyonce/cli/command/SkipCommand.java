@@ -30,7 +30,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -41,7 +40,7 @@ import picocli.CommandLine.Parameters;
             "  effectively-once skip payments",
             "  effectively-once skip payments --record payments:0:41 --execute"
         })
-final class SkipCommand extends AbstractCommand {
+final class SkipCommand extends AbstractRepairCommand {
     /** How far behind the committed offset a converter's failure is looked for. */
     private static final int SEARCHED = 100_000;
 
@@ -59,12 +58,6 @@ final class SkipCommand extends AbstractCommand {
 
     @Option(names = "--force", description = "Skip although reading the other records is not known to be safe.")
     boolean force;
-
-    @Mixin
-    Authorship authorship = new Authorship();
-
-    @Mixin
-    Execution execution = new Execution();
 
     @Override
     int run(Cluster cluster, Report report) {
@@ -183,8 +176,7 @@ final class SkipCommand extends AbstractCommand {
                 sink.reader().read(List.of(part), earlier::addAll);
                 assessor.assess(earlier).forEach(each -> write(steps, sink, assessor, each));
             }
-            authorship
-                    .repairs(steps, evidence.queue().ends())
+            repairs(steps, evidence.queue().ends())
                     .skip(
                             record,
                             () -> OffsetMove.to(

@@ -109,7 +109,7 @@ final class StatusCommand extends AbstractCommand {
             }
             report.error(e.getMessage());
         } catch (KafkaException e) {
-            report.error(Texts.withoutInvalidValue(String.valueOf(e.getMessage())));
+            report.error(Texts.messageOf(e));
         } finally {
             failures.clear();
             cluster.closeSinks();
@@ -151,18 +151,16 @@ final class StatusCommand extends AbstractCommand {
                         "tasks",
                         connector.status().map(known -> Collections.frequency(tasks, "RUNNING") + "/" + tasks.size()))
                 .cell("lag", health.lag())
-                .cell("since", health.since())
-                .below("why", health.why())
-                .below("do", health.remedy());
+                .cell("since", health.since());
+        if (health.isFine() && !json && !verbose && health.notices().stream().noneMatch(Notice::isAlwaysShown)) {
+            return row;
+        }
+        row.below("why", health.why()).below("do", health.remedy());
         health.notices().stream()
+                .filter(notice -> json || verbose || notice.isAlwaysShown() || notice.kind() == Notice.Kind.RATE)
                 .collect(Collectors.groupingBy(
-                        Notice::kind, LinkedHashMap::new, Collectors.mapping(Notice::text, Collectors.toList())))
-                .forEach((kind, texts) -> row.below(
-                        Texts.word(kind),
-                        kind == Notice.Kind.ADVICE && !json && !verbose
-                                ? "warnings about its table: " + texts.size()
-                                        + "; --verbose shows them with their remedies"
-                                : String.join(". ", texts)));
+                        Notice::kind, LinkedHashMap::new, Collectors.mapping(Notice::text, Collectors.joining(". "))))
+                .forEach((kind, text) -> row.below(Texts.word(kind), text));
         if (json) {
             health.figures().forEach((figure, value) -> row.below(Texts.word(figure), value));
         }
@@ -192,7 +190,7 @@ final class StatusCommand extends AbstractCommand {
                     .orElseGet(() -> SourceHealth.of(connector, cluster.worker()));
         } catch (CommandException | KafkaException e) {
             failures.add(e);
-            return Health.unanswered(connector, Texts.withoutInvalidValue(String.valueOf(e.getMessage())));
+            return Health.unanswered(connector, Texts.messageOf(e));
         }
     }
 }

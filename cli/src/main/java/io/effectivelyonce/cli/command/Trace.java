@@ -82,7 +82,7 @@ final class Trace {
     }
 
     private Row row(Optional<Place> place, Optional<String> id, RecordEvidence facts) {
-        String why = facts.why();
+        String why = facts.judgement().why();
         return row(place, id, facts.state(), facts.at(), why)
                 .below(
                         "decisions",

@@ -1,6 +1,8 @@
 package io.effectivelyonce.cli.command;
 
+import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.TopicReader;
+import io.effectivelyonce.cli.kafka.Transactions;
 import io.effectivelyonce.cli.outbox.Outboxes;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ExitCodes;
@@ -73,14 +75,21 @@ final class TraceCommand extends AbstractCommand {
             return outboxes.exitCode().get();
         }
         if (rows.isEmpty()) {
-            report.note("No such event is in "
-                    + (sinks.isEmpty()
-                            ? "the outbox"
-                            : found.keySet().stream()
-                                    .map(Source::topic)
-                                    .sorted()
-                                    .toList())
-                    + ". It has expired, or the source has not published it: see status.");
+            List<String> topics =
+                    found.keySet().stream().map(Source::topic).sorted().toList();
+            sinks.stream()
+                    .filter(sink -> !failed.contains(sink))
+                    .flatMap(sink -> new Transactions(sink.admin())
+                                    .open(sink.reader().ranges(sink.topics()).stream()
+                                            .map(OffsetRange::partition)
+                                            .toList())
+                                    .stream())
+                    .findFirst()
+                    .ifPresent(open -> report.note("An open transaction in "
+                            + open.heldBack().partition().topic() + " may hide the newest records."));
+            report.note(
+                    "No such event is in " + (sinks.isEmpty() ? "the outbox" : topics)
+                            + ". Its key or id may be spelt otherwise, it may have expired, or the source may not have published it: see status.");
         }
         // each failure has one row
         return rows.size() > failed.size() || failed.isEmpty() ? ExitCodes.okIf(!rows.isEmpty()) : ExitCodes.FAILED;

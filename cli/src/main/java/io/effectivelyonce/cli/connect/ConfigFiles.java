@@ -84,7 +84,7 @@ public final class ConfigFiles {
 
     /** A connector's properties, or its JSON in either form that Connect takes. */
     public static Map<String, String> connector(Path file) {
-        Map<String, String> config = file.toString().endsWith(".json") ? options(json(file)) : properties(file);
+        Map<String, String> config = file.toString().matches("(?is).*\\.json") ? options(json(file)) : properties(file);
         if (!config.containsKey("name")) {
             throw new CommandException(
                     file + " has no name; add that of the connector, on which its offsets and claims depend");
@@ -92,7 +92,7 @@ public final class ConfigFiles {
         return config;
     }
 
-    static Map<String, String> options(JsonNode connector) {
+    public static Map<String, String> options(JsonNode connector) {
         Map<String, String> options = new TreeMap<>();
         Stream.of(connector, connector.path("config"))
                 .flatMap(JsonNode::propertyStream)

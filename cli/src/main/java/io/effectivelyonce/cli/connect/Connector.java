@@ -32,6 +32,12 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
         return OptionText.text(config, "connector.class");
     }
 
+    /** The consumer group of a sink, with any reference to a secret unresolved. */
+    public String group() {
+        String own = OptionText.text(config, "consumer.override.group.id");
+        return own.isEmpty() ? "connect-" + name() : own;
+    }
+
     public boolean is(String state) {
         return status.filter(node -> node.at("/connector/state").asText().equals(state))
                 .isPresent();

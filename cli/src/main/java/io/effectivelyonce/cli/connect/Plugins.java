@@ -71,6 +71,13 @@ public final class Plugins {
                                 + byVersion.keySet() + "; name the folder with that version in --plugin-path"));
     }
 
+    /** One of Kafka's own plugins from the worker's jars, if those are at hand. */
+    public <T> Optional<T> ofWorker(Class<T> kind, T bundled) {
+        Class<?> type = bundled.getClass();
+        return ofWorker.map(jars ->
+                inContextOf(type, () -> jars.load(kind, type.getName()).plugin()));
+    }
+
     public static <T> T configured(T plugin, Consumer<T> configure) {
         return inContextOf(plugin.getClass(), () -> {
             configure.accept(plugin);

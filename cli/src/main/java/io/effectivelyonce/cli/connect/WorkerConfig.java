@@ -77,9 +77,18 @@ public final class WorkerConfig {
         return given ? Optional.of(under("consumer.auto.offset.").getOrDefault("reset", byDefault)) : Optional.empty();
     }
 
+    public Optional<String> configTopic() {
+        return Optional.ofNullable(under("config.storage.").get("topic")).map(String::strip);
+    }
+
     public Duration commitInterval() {
-        return Duration.ofMillis(Long.parseLong(
-                under("offset.flush.").getOrDefault("interval.ms", "60000").trim()));
+        String millis =
+                under("offset.flush.").getOrDefault("interval.ms", "60000").strip();
+        if (!millis.matches("\\+?\\d{1,15}")) {
+            throw new CommandException(
+                    "offset.flush.interval.ms in --worker-config is no number; write only digits, without quotes");
+        }
+        return Duration.ofMillis(Long.parseLong(millis));
     }
 
     /** Replaces references such as {@code ${env:PASSWORD}}, as the worker would. */

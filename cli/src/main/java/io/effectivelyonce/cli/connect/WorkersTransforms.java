@@ -12,14 +12,15 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Kafka's transforms and predicates from a worker's own jars. They need the {@code ConfigDef} of their version, which their interfaces
+ * Kafka's transforms, predicates and converters from a worker's own jars. They need the {@code ConfigDef} of their version, which their interfaces
  * name. So they get their own copy of those too, and are called through a proxy. Records are shared.
  */
 final class WorkersTransforms {
 
-    private static final Pattern JAR = Pattern.compile("(connect-api|connect-transforms|kafka-clients)-(\\d.*)\\.jar");
-    private static final Pattern OWN =
-            Pattern.compile("org\\.apache\\.kafka\\.(connect\\.transforms|common\\.config|common\\.utils)\\..*");
+    private static final Pattern JAR =
+            Pattern.compile("(connect-api|connect-json|connect-transforms|kafka-clients)-(\\d.*)\\.jar");
+    private static final Pattern OWN = Pattern.compile(
+            "org\\.apache\\.kafka\\.(connect\\.(transforms|json|storage)|common\\.config|common\\.utils)\\..*");
 
     private final ClassLoader loader;
     private final String version;
@@ -35,7 +36,7 @@ final class WorkersTransforms {
         List<Path> jars = files.stream()
                 .filter(file -> JAR.matcher(file.getFileName().toString()).matches())
                 .toList();
-        return jars.size() == 3 ? Optional.of(new WorkersTransforms(jars)) : Optional.empty();
+        return jars.size() == 4 ? Optional.of(new WorkersTransforms(jars)) : Optional.empty();
     }
 
     static boolean has(Class<?> type) {

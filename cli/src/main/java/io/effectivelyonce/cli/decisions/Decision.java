@@ -98,50 +98,34 @@ public record Decision(
         return aboutLoss(Kind.ACKNOWLEDGED, removed, author);
     }
 
-    private static Decision aboutLoss(Kind kind, OffsetRange removed, Author author) {
-        return new Decision(
-                UUID.randomUUID().toString(),
-                kind,
-                true,
-                Optional.empty(),
-                Optional.empty(),
-                Instant.now(),
-                Optional.of(author),
-                Optional.empty(),
-                Optional.empty(),
-                Map.of(),
-                Optional.of(removed),
-                Optional.empty());
+    private static Decision aboutLoss(Kind kind, OffsetRange gap, Author author) {
+        return intended(kind, Optional.empty(), Optional.empty(), Instant.now(), author, Map.of())
+                .finished(kind, Optional.of(gap), Optional.empty());
     }
 
     public Decision done() {
-        return new Decision(key, kind, true, record, eventId, at, author, value, claim, queueEnds, removed, reason);
+        return finished(kind, removed, reason);
     }
 
-    /** What takes the place of a write that had no effect. */
+    /** What takes the place of a write that had no effect. Its corrected value is not kept. */
     public Decision rejected(String why) {
-        return new Decision(
-                key,
-                Kind.REJECTED,
-                true,
-                record,
-                eventId,
-                at,
-                author,
-                Optional.empty(),
-                Optional.empty(),
-                queueEnds,
-                removed,
-                Optional.of(why));
+        return with(Optional.empty(), Optional.empty()).finished(Kind.REJECTED, removed, Optional.of(why));
+    }
+
+    private Decision finished(Kind as, Optional<OffsetRange> gap, Optional<String> why) {
+        return new Decision(key, as, true, record, eventId, at, author, value, claim, queueEnds, gap, why);
     }
 
     public Decision withValue(byte[] corrected) {
-        Optional<byte[]> bytes = Optional.of(corrected);
-        return new Decision(key, kind, finished, record, eventId, at, author, bytes, claim, queueEnds, removed, reason);
+        return with(Optional.of(corrected), claim);
     }
 
     public Decision withClaim(Optional<Claim> row) {
-        return new Decision(key, kind, finished, record, eventId, at, author, value, row, queueEnds, removed, reason);
+        return with(value, row);
+    }
+
+    private Decision with(Optional<byte[]> bytes, Optional<Claim> row) {
+        return new Decision(key, kind, finished, record, eventId, at, author, bytes, row, queueEnds, removed, reason);
     }
 
     public boolean lacksDetails() {

@@ -45,6 +45,12 @@ public final class Decisions {
         return readError;
     }
 
+    /** Whether nothing was decided about its record or event afterwards. */
+    public boolean isLast(Decision decision) {
+        List<Decision> related = about(decision.record(), decision.eventId());
+        return related.indexOf(decision) == related.size() - 1;
+    }
+
     /** The last write of this record by a command that the sink has rejected. */
     public Optional<Decision> lastRejected(String record) {
         return Optional.ofNullable(rejected.get(record));

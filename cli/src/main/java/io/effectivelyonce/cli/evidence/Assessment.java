@@ -28,11 +28,11 @@ public record Assessment(Event event, Optional<byte[]> correction, RecordEvidenc
     }
 
     public String why() {
-        return facts.why();
+        return facts.judgement().why();
     }
 
     public boolean isMissing() {
-        return facts.rule().isMissing();
+        return facts.judgement().gap() == Judgement.Gap.MISSING;
     }
 
     /** Whether it has a dead letter, and has since neither had its effect nor been dismissed. */
@@ -70,21 +70,30 @@ public record Assessment(Event event, Optional<byte[]> correction, RecordEvidenc
                                 + (facts.shows(Finding.IN_DOUBT)
                                         ? "; see 'unknown list'"
                                         : ", as its dead letter says");
-                    case UNDO -> "it may undo a later event of its key: " + effect.why(facts);
+                    case UNDO -> undoing(facts.later().orElseThrow());
                     case OVERTAKE -> "earlier records of its key may undo it: " + effect.why(facts);
                     case UNCOMMITTED -> "the sink has yet to read it; wait until it has passed it";
                     case REPEAT ->
                         "it may have had its effect: " + facts.target().reason();
                     case UNEXPLAINED -> "it may have had its effect: " + effect.why(facts);
-                    case RESENT_WITH_KEY -> "it may have had its effect: " + facts.why();
+                    case RESENT_WITH_KEY -> "it may have had its effect: " + why();
                     default -> null;
                 });
+    }
+
+    private static String undoing(RecordEvidence.Later later) {
+        return "it may undo a later event of its key: " + later + ". Compare both with preview. An event that adds"
+                + " something, such as a payment, is lost unless you force it";
     }
 
     /** Why removing its claim and writing it again, on purpose, needs {@code --force}. */
     public Optional<String> riskOfRepeating() {
         return facts.decisionsReadError()
-                .or(() -> facts.later().map(later -> "it may undo a later event of its key: " + later))
+                .or(() -> facts.later().map(Assessment::undoing))
+                .or(() -> facts.rejection()
+                        .filter(letter -> facts.decisions().isEmpty())
+                        .map(letter ->
+                                "it has a dead letter, so its claim may be that of a repaired record with its id"))
                 .or(() -> facts.choice()
                         .filter(choice -> choice.lacksDetails() && choice.kind().writes())
                         .map(choice -> "it was " + choice + ", perhaps with a corrected value, which was not kept"));
@@ -105,32 +114,46 @@ public record Assessment(Event event, Optional<byte[]> correction, RecordEvidenc
                 && !state().isDone();
     }
 
-    /** What to do before the {@link #remedy}, if that could repeat an effect. */
+    /** How to find out whether the {@link #remedy} is right, wherever the evidence doesn't show that. */
     public Optional<String> precaution(String connector) {
-        return isMissing()
-                        && state() == State.CANNOT_KNOW
-                        && !isOpen()
-                        && invalid().isEmpty()
-                ? Optional.of(
-                        "look at the target. If the effect is there, run only this: effectively-once dead-letters dismiss "
-                                + connector + " --record " + place())
-                : Optional.empty();
+        String record = connector + " --record " + place();
+        if (state() == State.FAILED) {
+            return Optional.of("repair the cause and restart the task, if you can. A skipped record has no effect");
+        }
+        if (isMissing() && facts.consumer().isEmpty() && facts.decisions().isEmpty() && state() == State.NOT_APPLIED) {
+            return Optional.of(
+                    "go on only if nobody has deleted the document on purpose. An index refuses a deleted one for the time of its index.gc_deletes: wait that long, or lower it meanwhile");
+        }
+        if (isMissing() && invalid().isPresent()) {
+            return Optional.of(
+                    "look at the target, and at the record with --values. Go on only if the effect is there or is not wanted");
+        }
+        return riskOfRedriving()
+                .filter(risk -> (isOpen() || isMissing()) && !facts.shows(Finding.IN_DOUBT))
+                .map(risk ->
+                        "look at the target. Only if the effect is absent and still wanted, add --force to the next command. Otherwise run only this: effectively-once dead-letters dismiss "
+                                + record);
     }
 
-    /** The command that gives it an outcome, or shows more. Empty if nothing is left to do, or nothing can be done. */
+    /** The command that gives it an outcome, or shows more. It never has {@code --force}, so it refuses whatever isn't known to be safe. */
     public Optional<String> remedy(String connector) {
         String record = " " + connector + " --record " + place();
-        String force = riskOfRedriving().isPresent() ? " --force" : "";
         String command = null;
         if (facts.shows(Finding.IN_DOUBT)) {
             command = "unknown list " + connector;
         } else if (state() == State.FAILED) {
             command = "skip " + connector;
+        } else if (state() == State.CONFLICTING) {
+            command = "preview" + record;
         } else if (isOpen()) {
-            command = "dead-letters redrive" + record + force;
+            command = "dead-letters redrive" + record;
         } else if (isMissing()) {
-            command = invalid().isPresent() ? "dead-letters dismiss" + record : "reapply" + record + force;
+            command = (invalid().isPresent() ? "dead-letters dismiss" : "reapply") + record;
         }
         return Optional.ofNullable(command).map(line -> "effectively-once " + line);
+    }
+
+    Assessment with(RecordEvidence.Context context) {
+        return new Assessment(event, correction, facts.with(facts.later(), context), overwrites);
     }
 }

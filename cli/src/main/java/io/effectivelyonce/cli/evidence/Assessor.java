@@ -4,6 +4,7 @@ import io.effectivelyonce.cli.deadletters.DeadLetter;
 import io.effectivelyonce.cli.deadletters.Rejection;
 import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.decisions.Decisions;
+import io.effectivelyonce.cli.evidence.RecordEvidence.Context;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.Place;
 import io.effectivelyonce.cli.sink.Event;
@@ -14,10 +15,8 @@ import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.Finding;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,8 +32,8 @@ public final class Assessor {
     /** How many offsets are read between two searches for later records, and how many records may wait for one. */
     private static final int SLICE = 50_000;
 
-    /** A duplicate that follows its event by more records than this counts as applied. */
-    private static final int RECENT_IDS = 100_000;
+    private static final Set<Finding> UNWRITTEN =
+            Set.of(Finding.NOT_APPLIED, Finding.ABSENT, Finding.ABSENT_OR_DELETED);
 
     private final Records records;
     private final Snapshot snapshot;
@@ -66,9 +65,10 @@ public final class Assessor {
 
     /** An assessment for each record, in their order. */
     public List<Assessment> assess(List<ConsumerRecord<byte[], byte[]>> raw) {
-        Set<String> ids = new HashSet<>();
-        List<Assessment> all =
-                gather(raw).stream().map(each -> counted(each, ids)).toList();
+        SharedIds ids = new SharedIds();
+        List<Assessment> all = gather(raw);
+        all.replaceAll(each -> SharedIds.comesLast(each) ? each : ids.compare(each));
+        all.replaceAll(each -> SharedIds.comesLast(each) ? ids.compare(each) : each);
         return withLater(all, Assessor::stateNeedsLater, Set.of());
     }
 
@@ -148,12 +148,11 @@ public final class Assessor {
                 Position.EXPIRED,
                 Optional.empty(),
                 Optional.empty(),
-                false);
+                Context.NONE);
     }
 
     private static boolean stateNeedsLater(Assessment assessment) {
-        return assessment.facts().shows(Finding.ABSENT_OR_DELETED)
-                && assessment.facts().rule() == Rule.LACKING;
+        return assessment.facts().shows(Finding.ABSENT_OR_DELETED) && assessment.state() == State.NOT_APPLIED;
     }
 
     /** Tasks write in order, so only a later record that they pass as a duplicate is undone. */
@@ -167,29 +166,30 @@ public final class Assessor {
     }
 
     private void read(List<OffsetRange> ranges, Predicate<Assessment> needsLater, Consumer<Assessment> action) {
-        Set<String> ids = Collections.newSetFromMap(new LinkedHashMap<>() {
-            @Override
-            protected boolean removeEldestEntry(Map.Entry<String, Boolean> eldest) {
-                return size() > RECENT_IDS;
-            }
-        });
+        SharedIds ids = new SharedIds();
+        List<Assessment> last = new ArrayList<>();
         long total = ranges.stream().mapToLong(OffsetRange::size).sum();
         long done = 0;
         for (OffsetRange range : ranges) {
             Waiting waiting = new Waiting(action);
             for (long from = range.from(); from < range.until(); from += SLICE) {
                 OffsetRange slice = range.notBefore(from).before(from + SLICE);
-                records.read(
-                        List.of(slice),
-                        batch -> gather(batch).stream()
-                                .map(each -> counted(each, ids))
-                                .forEach(each -> waiting.offer(each, needsLater.test(each))));
+                records.read(List.of(slice), batch -> {
+                    for (Assessment each : gather(batch)) {
+                        if (SharedIds.comesLast(each)) {
+                            last.add(each);
+                        } else {
+                            waiting.offer(ids.compare(each), needsLater.test(each));
+                        }
+                    }
+                });
                 waiting.releaseFrom(SLICE / 2);
                 done += slice.size();
                 records.progress(done, total);
             }
             waiting.releaseFrom(1);
         }
+        last.stream().map(ids::compare).forEach(action);
     }
 
     /** The records of a stream that wait for the search for later ones. */
@@ -204,12 +204,7 @@ public final class Assessor {
 
         void offer(Assessment each, boolean needsLater) {
             if (needsLater && search.add(each)) {
-                Event event = each.event();
-                Event small = new Event(
-                        each.place().record(event.raw().timestamp(), event.raw().key(), null, List.of()),
-                        event.id(),
-                        event.evidence(),
-                        event.unreadable());
+                Event small = each.event().withoutValue();
                 // a decision about it needs its checksum
                 held.add(
                         each.isOutdatedByReplay() ? each : new Assessment(small, Optional.empty(), each.facts(), true));
@@ -245,14 +240,8 @@ public final class Assessor {
 
     private static Assessment overwriting(Assessment each, Map<Place, RecordEvidence.Later> later) {
         RecordEvidence facts = each.facts()
-                .with(Optional.ofNullable(later.get(each.place())), each.facts().repeatsId());
+                .with(Optional.ofNullable(later.get(each.place())), each.facts().context());
         return new Assessment(each.event(), each.correction(), facts, true);
-    }
-
-    private static Assessment counted(Assessment each, Set<String> appliedIds) {
-        return each.isClaimed() && !appliedIds.add(each.id().orElse(each.place().toString()))
-                ? new Assessment(each.event(), each.correction(), each.facts().with(Optional.empty(), true), false)
-                : each;
     }
 
     private List<Assessment> gather(List<ConsumerRecord<byte[], byte[]>> raw) {
@@ -316,8 +305,13 @@ public final class Assessor {
                 Optional.ofNullable(snapshot.failures().get(event.place()))
                         .or(() -> event.unreadable().filter(why -> snapshot.failedBeforeTheSink())),
                 Optional.empty(),
-                false);
+                UNWRITTEN.contains(event.evidence().finding()) && records.wasFiltered(event.raw())
+                        ? Context.FILTERED_EARLIER
+                        : Context.NONE);
         return new Assessment(
-                new Event(event.raw(), id, event.evidence(), event.unreadable()), correction, facts, false);
+                new Event(event.raw(), id, event.evidence(), event.unreadable(), corrected.content()),
+                correction,
+                facts,
+                false);
     }
 }

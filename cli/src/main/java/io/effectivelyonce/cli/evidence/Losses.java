@@ -3,6 +3,7 @@ package io.effectivelyonce.cli.evidence;
 import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.decisions.Decisions;
 import io.effectivelyonce.cli.kafka.OffsetRange;
+import io.effectivelyonce.cli.kafka.Place;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -58,6 +59,10 @@ public final class Losses {
             }
         }
         return parts;
+    }
+
+    boolean isAcknowledged(Place record) {
+        return acknowledged.stream().anyMatch(range -> range.contains(record));
     }
 
     /** Sorted, and joined where one follows another. */

@@ -32,7 +32,7 @@ public final class Plan {
 
     public void print(Report report) {
         report.field("verdict", verdict());
-        printStates(states, report);
+        report.table("found", stateRows());
         report.table(
                 "records",
                 effects.keySet().stream()
@@ -45,18 +45,16 @@ public final class Plan {
                         .toList());
     }
 
-    /** Prints how many of the records are in each state. */
-    public static void printStates(List<Assessment> records, Report report) {
-        Map<State, Long> states = new EnumMap<>(State.class);
-        records.forEach(each -> states.merge(each.state(), 1L, Long::sum));
-        printStates(states, report);
+    /** A row for each state that the records are in, with their number. */
+    public static List<Row> states(List<Assessment> records) {
+        Plan plan = new Plan();
+        records.forEach(each -> plan.states.merge(each.state(), 1L, Long::sum));
+        return plan.stateRows();
     }
 
-    private static void printStates(Map<State, Long> states, Report report) {
-        report.table(
-                "found",
-                states.entrySet().stream()
-                        .map(each -> new Row().cell("records", each.getValue()).cell("outcome", each.getKey()))
-                        .toList());
+    private List<Row> stateRows() {
+        return states.entrySet().stream()
+                .map(each -> new Row().cell("records", each.getValue()).cell("outcome", each.getKey()))
+                .toList();
     }
 }

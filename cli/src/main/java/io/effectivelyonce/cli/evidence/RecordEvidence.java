@@ -24,7 +24,6 @@ import java.util.stream.Stream;
  * @param decisionsReadError why there may be further decisions
  * @param failure why a task has stopped at it
  * @param later a later record that it would undo
- * @param repeatsId whether an earlier record that was looked at has its id
  */
 public record RecordEvidence(
         Evidence target,
@@ -37,7 +36,16 @@ public record RecordEvidence(
         Position position,
         Optional<String> failure,
         Optional<Later> later,
-        boolean repeatsId) {
+        Context context) {
+
+    /** What other records with its id, or the connector's earlier configurations, say about the record. */
+    enum Context {
+        NONE,
+        REPEATS_OTHER,
+        DIFFERS_FROM_OTHER,
+        REPAIRED_BY_OTHER,
+        FILTERED_EARLIER
+    }
 
     /** How far the database's clock may be from the operator's before a claim is certainly no dismissal's. */
     static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
@@ -58,21 +66,17 @@ public record RecordEvidence(
         }
     }
 
-    RecordEvidence with(Optional<Later> found, boolean seen) {
+    RecordEvidence with(Optional<Later> found, Context seen) {
         return new RecordEvidence(
                 target, asRead, id, consumer, decisions, decisionsReadError, rejection, position, failure, found, seen);
     }
 
-    public Rule rule() {
-        return Rule.of(this);
+    public Judgement judgement() {
+        return Judgement.of(this);
     }
 
     public State state() {
-        return rule().state();
-    }
-
-    public String why() {
-        return rule().why(this);
+        return judgement().state();
     }
 
     /** When the target recorded it, or else when it was dismissed or written. */
@@ -90,7 +94,7 @@ public record RecordEvidence(
     /** Whether the target would not show the effect if there had been one. */
     boolean targetIsSilent() {
         return switch (target.finding()) {
-            case APPLIED, SUPERSEDED, IN_DOUBT, NOT_APPLIED, ABSENT, ABSENT_OR_DELETED, DELETED -> false;
+            case APPLIED, OTHER_CONTENT, SUPERSEDED, IN_DOUBT, NOT_APPLIED, ABSENT, ABSENT_OR_DELETED, DELETED -> false;
             case INVALID, FILTERED -> consumer.isEmpty();
             case UNCOVERED, REPEATABLE, OVERWRITES, UNPROTECTED, TOO_OLD, STOPS_TASK -> true;
         };
@@ -106,7 +110,7 @@ public record RecordEvidence(
                                         .equals(consumer)));
     }
 
-    boolean isPassed() {
+    public boolean isPassed() {
         return position == Position.PASSED || position == Position.EXPIRED;
     }
 
@@ -119,12 +123,7 @@ public record RecordEvidence(
     }
 
     Optional<Decision> last(Predicate<Decision> kind) {
-        for (int i = decisions.size() - 1; i >= 0; i--) {
-            if (kind.test(decisions.get(i))) {
-                return Optional.of(decisions.get(i));
-            }
-        }
-        return Optional.empty();
+        return decisions.stream().filter(kind).reduce((earlier, later) -> later);
     }
 
     /** The last finished decision to give it its effect or not. */
@@ -137,24 +136,19 @@ public record RecordEvidence(
         return choice().filter(decision -> decision.kind() == Kind.DISMISSED);
     }
 
-    /** The write that a command began last, if it is unknown how that ended. */
-    Optional<Decision> interruptedWrite() {
+    /** The interrupted write whose result the target can't tell, because it records nothing or the command has removed the claim. */
+    Optional<Decision> unresolvedWrite() {
         return last(decision -> decision.kind().writes() || (decision.finished() && decision.kind() == Kind.DISMISSED))
-                .filter(decision -> !decision.finished());
+                .filter(write -> !write.finished())
+                .filter(write -> !targetCovers(write)
+                        || (write.kind() == Kind.REAPPLIED
+                                && (write.claim().flatMap(Decision.Claim::at).isPresent() || write.lacksDetails())));
     }
 
     /** The dismissal that was interrupted, if nothing was decided or replayed since. A skip leaves its claim as it is. */
     public Optional<Decision> interruptedDismissal() {
         return last(decision -> decision.kind() != Kind.SKIPPED)
                 .filter(decision -> decision.kind() == Kind.DISMISSED && !decision.finished());
-    }
-
-    /** Whether a command has removed its claim, and may not have written a new one. */
-    boolean claimWasRemoved() {
-        return interruptedWrite()
-                .filter(write -> write.kind() == Kind.REAPPLIED
-                        && (write.claim().flatMap(Decision.Claim::at).isPresent() || write.lacksDetails()))
-                .isPresent();
     }
 
     /** Whether it was rejected after all that was decided or replayed. */
@@ -193,15 +187,15 @@ public record RecordEvidence(
         return rejection.filter(Rejection::inDoubt).isPresent() && !shows(Finding.ABSENT);
     }
 
-    /** Whether the table that would record it was in use when it was skipped, or it can't be written at all. */
-    boolean skipIsItsLastReading() {
+    /** The skip that certainly left it without an effect: the table that would record one was in use, or the sink can't read the record. */
+    Optional<Decision> skipWithoutEffect() {
         return last(decision -> decision.kind() == Kind.SKIPPED)
                 .filter(skip -> shows(Finding.INVALID)
                         || shows(Finding.ABSENT)
                         || ((shows(Finding.NOT_APPLIED) || shows(Finding.UNCOVERED))
                                 && skip.eventId().equals(id)
                                 && skip.claim().map(Decision.Claim::consumer).equals(consumer)))
-                .isPresent();
+                .filter(skip -> choice().isEmpty());
     }
 
     /** The dismissal that wrote the claim which the target shows. */

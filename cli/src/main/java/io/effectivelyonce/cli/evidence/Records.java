@@ -20,6 +20,11 @@ interface Records {
 
     Optional<WriteSet> writeSet(ConsumerRecord<byte[], byte[]> record);
 
+    /** Whether a configuration that the connector had at the record's time, and no longer has, excludes the record. */
+    default boolean wasFiltered(ConsumerRecord<byte[], byte[]> record) {
+        return false;
+    }
+
     /** All that a topic has now. */
     List<OffsetRange> ranges(String topic);
 

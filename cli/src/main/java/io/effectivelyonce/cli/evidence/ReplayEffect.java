@@ -45,7 +45,7 @@ public enum ReplayEffect {
     /** If the connector's tasks read the record, and all that follows it, from the topic. */
     static ReplayEffect ofReading(RecordEvidence facts, boolean toleratesErrors) {
         return switch (facts.asRead().finding()) {
-            case APPLIED, SUPERSEDED, DELETED -> DUPLICATE;
+            case APPLIED, OTHER_CONTENT, SUPERSEDED, DELETED -> DUPLICATE;
             case FILTERED -> PASSED;
             case TOO_OLD -> TOO_OLD;
             case STOPS_TASK -> facts.isUnread() ? INVALID : STOP;
@@ -150,7 +150,7 @@ public enum ReplayEffect {
 
     /** That the sink sends keys today doesn't show that an earlier request had one, unless the command itself has sent it. */
     private static ReplayEffect ofKeyed(RecordEvidence facts) {
-        if (facts.state() == State.REJECTED || facts.rule() == Rule.INTERRUPTED) {
+        if (facts.state() == State.REJECTED || facts.unresolvedWrite().isPresent()) {
             return TRIED_AGAIN;
         }
         return facts.state().hadNoEffect() ? FIRST : RESENT_WITH_KEY;
@@ -168,8 +168,8 @@ public enum ReplayEffect {
             case UNEXPLAINED ->
                 facts.state() == State.REJECTED
                         ? "the sink's table or ids are newer than its dead letter"
-                        : facts.why();
-            case IN_DOUBT -> facts.why();
+                        : facts.judgement().why();
+            case IN_DOUBT -> facts.judgement().why();
             case OVERTAKE -> "its offset is not committed; wait until the sink has passed it";
             default -> facts.asRead().reason();
         };

@@ -2,10 +2,12 @@ package io.effectivelyonce.cli.evidence;
 
 import io.effectivelyonce.cli.deadletters.DeadLetter;
 import io.effectivelyonce.cli.deadletters.DeadLetterQueue;
+import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.decisions.DecisionTopic;
 import io.effectivelyonce.cli.decisions.Decisions;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.sink.EarlierConfigurations;
 import io.effectivelyonce.cli.sink.Event;
 import io.effectivelyonce.cli.sink.Positions;
 import io.effectivelyonce.cli.sink.Sink;
@@ -16,6 +18,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -28,6 +31,7 @@ public final class SinkEvidence {
     private final Positions positions;
     private final Decisions decisions;
     private final DeadLetterQueue queue;
+    private EarlierConfigurations earlier;
 
     /** For any records of the sink. */
     public SinkEvidence(Sink sink) {
@@ -53,13 +57,14 @@ public final class SinkEvidence {
 
     /** As if the sink were at other positions. */
     public Assessor assessor(Positions assumed) {
+        earlier = Objects.requireNonNullElseGet(earlier, () -> new EarlierConfigurations(sink));
         Map<Place, String> failures = new HashMap<>();
         sink.connector()
                 .failures()
                 .forEach(failure ->
                         Place.namedIn(failure).ifPresent(place -> failures.put(place, Place.removedFrom(failure))));
         return new Assessor(
-                new Live(sink),
+                new Live(sink, earlier),
                 new Snapshot(
                         assumed,
                         decisions,
@@ -79,12 +84,39 @@ public final class SinkEvidence {
         return originals.isEmpty() ? List.of() : assessor().assess(originals);
     }
 
+    /** The records that were skipped, and have since neither had their effect nor been given up. Kafka may have removed some of them. */
+    public List<Place> openSkips() {
+        Losses losses = new Losses(decisions);
+        return decisions.all().stream()
+                .filter(skip -> skip.kind() == Decision.Kind.SKIPPED && decisions.isLast(skip))
+                .filter(skip -> !losses.isAcknowledged(skip.place().orElseThrow()))
+                .filter(skip -> !isSettled(skip))
+                .map(skip -> skip.place().orElseThrow())
+                .toList();
+    }
+
+    private boolean isSettled(Decision skip) {
+        Assessor assessor = assessor();
+        State state = sink.reader()
+                .find(skip.place().orElseThrow())
+                .map(record -> assessor.assess(List.of(record)).get(0).facts())
+                .or(() -> assessor.expired(skip.record(), skip.eventId()))
+                .orElseThrow()
+                .state();
+        return state != State.NOT_APPLIED && state != State.CANNOT_KNOW;
+    }
+
     /** The error that kept some decisions from being read. Without them it is unknown which dead letters are open. */
     public Optional<String> decisionsReadError() {
         return decisions.readError();
     }
 
-    private record Live(Sink sink) implements Records {
+    private record Live(Sink sink, EarlierConfigurations earlier) implements Records {
+        @Override
+        public boolean wasFiltered(ConsumerRecord<byte[], byte[]> record) {
+            return earlier.filter(record);
+        }
+
         @Override
         public List<Event> lookUp(List<ConsumerRecord<byte[], byte[]>> records) {
             return sink.events().lookUp(records);
@@ -112,7 +144,7 @@ public final class SinkEvidence {
 
         @Override
         public void progress(long done, long total) {
-            sink.progress("Checking", done, total);
+            sink.cluster().report().progress("Checking", done, total);
         }
     }
 }

@@ -4,6 +4,8 @@ package io.effectivelyonce.cli.evidence;
 public enum State {
     APPLIED,
     DUPLICATE,
+    /** The target has its id or version from something with other contents, so it was dropped. */
+    CONFLICTING,
     SUPERSEDED,
     NOT_READ_YET,
     FAILED,
@@ -14,9 +16,9 @@ public enum State {
     NOT_APPLIED,
     CANNOT_KNOW;
 
-    /** Whether the event has had its effect, or a newer one has replaced it. */
+    /** Whether the target has the event's id or version, or a newer one, so that writing it would do nothing. */
     public boolean isDone() {
-        return this == APPLIED || this == DUPLICATE || this == SUPERSEDED;
+        return this == APPLIED || this == DUPLICATE || this == CONFLICTING || this == SUPERSEDED;
     }
 
     /** Whether the record has had no effect, and the sink is not about to give it one. */

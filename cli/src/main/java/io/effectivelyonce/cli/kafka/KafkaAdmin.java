@@ -16,7 +16,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -49,9 +48,7 @@ public final class KafkaAdmin implements AutoCloseable {
 
     /** The client wraps the reason. Other exceptions, such as those about sasl.jaas.config, may quote a password. */
     private static String reason(KafkaException e) {
-        return e.getCause() instanceof KafkaException cause
-                ? reason(cause)
-                : Texts.withoutInvalidValue(String.valueOf(e.getMessage()));
+        return e.getCause() instanceof KafkaException cause ? reason(cause) : Texts.messageOf(e);
     }
 
     public Set<String> topics() {
@@ -111,17 +108,20 @@ public final class KafkaAdmin implements AutoCloseable {
     }
 
     private void requireListener() {
-        if (ADDRESS.matcher(address.toString()).results().noneMatch(KafkaAdmin::listens)) {
+        if (ADDRESS.matcher(address.toString())
+                .results()
+                .noneMatch(broker -> listens(broker.group(1), Integer.parseInt(broker.group(2)), PATIENCE_MS))) {
             throw new CommandException(
                     "Kafka at " + address + " can't be reached; check the address, and that a broker runs");
         }
     }
 
-    private static boolean listens(MatchResult broker) {
+    /** Whether an address takes a connection from this machine in time. */
+    public static boolean listens(String host, int port, int millis) {
         try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(broker.group(1), Integer.parseInt(broker.group(2))), PATIENCE_MS);
+            socket.connect(new InetSocketAddress(host, port), millis);
             return true;
-        } catch (IOException e) {
+        } catch (IOException | IllegalArgumentException e) {
             return false;
         }
     }

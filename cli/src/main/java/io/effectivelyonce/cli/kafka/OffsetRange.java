@@ -8,6 +8,10 @@ public record OffsetRange(TopicPartition partition, long from, long until) {
         return Math.max(0, until - from);
     }
 
+    public boolean contains(Place place) {
+        return place.partition().equals(partition) && place.offset() >= from && place.offset() < until;
+    }
+
     public Place first() {
         return new Place(partition, from);
     }

@@ -39,6 +39,11 @@ public record Place(TopicPartition partition, long offset) {
                 new TopicPartition(parts.group(1), Integer.parseInt(parts.group(2))), Long.parseLong(parts.group(3)));
     }
 
+    /** The range that has only this offset. */
+    public OffsetRange range() {
+        return new OffsetRange(partition, offset, offset + 1);
+    }
+
     /** A record at this place. */
     public ConsumerRecord<byte[], byte[]> record(long timestamp, byte[] key, byte[] value, List<Header> headers) {
         return new ConsumerRecord<>(

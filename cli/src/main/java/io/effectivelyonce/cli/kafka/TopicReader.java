@@ -73,14 +73,15 @@ public final class TopicReader implements AutoCloseable {
     }
 
     public ConsumerRecord<byte[], byte[]> at(Place place) {
-        List<OffsetRange> range = ranges(List.of(place.partition().topic())).stream()
-                .filter(each -> each.partition().equals(place.partition()))
-                .map(each -> each.notBefore(place.offset()).before(place.offset() + 1))
-                .toList();
-        return firstOfEach(range).stream()
-                .findFirst()
+        return find(place)
                 .orElseThrow(() -> new CommandException(
                         "there is no record at " + place + "; check the topic, partition and offset"));
+    }
+
+    /** Empty if Kafka has no record at this place. */
+    public Optional<ConsumerRecord<byte[], byte[]>> find(Place place) {
+        boolean exists = ranges(List.of(place.partition().topic())).stream().anyMatch(all -> all.contains(place));
+        return exists ? firstOfEach(List.of(place.range())).stream().findFirst() : Optional.empty();
     }
 
     /** A range with nothing but the markers of transactions has none. */
@@ -101,7 +102,8 @@ public final class TopicReader implements AutoCloseable {
         });
     }
 
-    private synchronized void readWhile(
+    /** The same, but a partition is left as soon as the predicate answers false. */
+    public synchronized void readWhile(
             List<OffsetRange> ranges, Predicate<List<ConsumerRecord<byte[], byte[]>>> wantsMore) {
         List<OffsetRange> open = new ArrayList<>(ranges);
         open.removeIf(range -> range.size() == 0);

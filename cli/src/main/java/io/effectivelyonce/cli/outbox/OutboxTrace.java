@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.kafka.Place;
 import io.effectivelyonce.cli.kafka.TopicReader;
+import io.effectivelyonce.cli.outbox.OutboxTopics.RowOutcome;
 import io.effectivelyonce.cli.output.CommandException;
-import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.output.Row;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.sink.Cluster;
@@ -19,14 +19,12 @@ import io.effectivelyonce.source.config.RouterOptions;
 import io.effectivelyonce.source.table.RowState;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -37,31 +35,18 @@ import org.apache.kafka.connect.data.Struct;
 final class OutboxTrace {
     private static final int MOST = 1_000;
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final String FAULT_ID = "outbox.fault.event.id";
-
-    enum State {
-        WAITING,
-        NOT_DUE,
-        PUBLISHED,
-        QUARANTINED,
-        MARKED,
-        NOT_PENDING,
-        CANNOT_KNOW
-    }
 
     private final Connector connector;
     private final Cluster cluster;
     private final EventSearch search;
-    private final Report report;
     private final List<Row> rows = new ArrayList<>();
     private boolean found;
 
     /** Asks the database and Kafka. What can't be asked becomes a row that says so. */
-    OutboxTrace(Connector connector, Cluster cluster, EventSearch search, Report report) {
+    OutboxTrace(Connector connector, Cluster cluster, EventSearch search) {
         this.connector = connector;
         this.cluster = cluster;
         this.search = search;
-        this.report = report;
         try (OutboxInspector outbox = OutboxInspector.open(cluster.worker().resolve(connector.config()))) {
             trace(outbox);
         } catch (SQLException e) {
@@ -71,7 +56,7 @@ final class OutboxTrace {
                             e)
                     .getMessage());
         } catch (CommandException | KafkaException e) {
-            unanswered(Texts.withoutInvalidValue(String.valueOf(e.getMessage())));
+            unanswered(Texts.messageOf(e));
         }
     }
 
@@ -87,20 +72,19 @@ final class OutboxTrace {
     private void trace(OutboxInspector outbox) throws SQLException {
         // the table first: a row that is marked by now has its record by now
         Map<String, RowState> inTable = inTable(outbox);
-        Map<String, String> options =
-                outbox.router().map(RouterOptions::options).orElse(Map.of());
-        String idHeader = options.getOrDefault("event.id.header", "id");
-        Set<String> topics = topics(options);
+        OutboxTopics outboxTopics = new OutboxTopics(
+                connector, outbox.router().map(RouterOptions::options).orElse(Map.of()), cluster);
+        Set<String> topics = outboxTopics.names();
         Set<String> withoutRecord = new LinkedHashSet<>(inTable.keySet());
-        for (ConsumerRecord<byte[], byte[]> record : records(topics, idHeader, inTable.keySet())) {
-            Optional<String> id = id(record, idHeader);
-            Optional<String> fault = Texts.header(record, "outbox.fault.reason");
+        for (ConsumerRecord<byte[], byte[]> record : records(topics, outboxTopics, inTable.keySet())) {
+            Optional<String> id = outboxTopics.idOf(record);
+            Optional<String> fault = OutboxTopics.faultOf(record);
             boolean pending = id.map(inTable::get)
                     .filter(state -> state == RowState.WAITING)
                     .isPresent();
             add(
                     id,
-                    fault.isPresent() ? State.QUARANTINED : State.PUBLISHED,
+                    fault.isPresent() ? RowOutcome.QUARANTINED : RowOutcome.PUBLISHED,
                     Optional.of(Place.of(record)),
                     fault.orElse(pending ? "its row is not marked yet" : ""));
             id.ifPresent(withoutRecord::remove);
@@ -111,36 +95,32 @@ final class OutboxTrace {
 
     private void addWithoutRecord(String id, RowState state, Set<String> topics) {
         String noRecord = ", and no record of it is in " + String.join(" or ", topics);
-        switch (state) {
-            case WAITING ->
-                add(Optional.of(id), State.WAITING, Optional.empty(), "see: effectively-once status " + connector);
-            case NOT_DUE ->
-                add(Optional.of(id), State.NOT_DUE, Optional.empty(), "the time in due.column has not come");
+        String why = switch (state) {
+            case WAITING -> "see: effectively-once status " + connector;
+            case NOT_DUE -> "the time in due.column has not come";
             case MARKED ->
-                add(
-                        Optional.of(id),
-                        State.MARKED,
-                        Optional.empty(),
-                        "its row is marked" + noRecord + ": a transform has dropped it, another relay has sent it"
-                                + " elsewhere, or the record has expired or is older than --since");
+                "its row is marked" + noRecord + ": a transform has dropped it, another relay has sent it"
+                        + " elsewhere, or the record has expired or is older than --since";
             case EXCLUDED ->
-                add(
-                        Optional.of(id),
-                        State.NOT_PENDING,
-                        Optional.empty(),
-                        "its row doesn't meet pending.condition" + noRecord + "; look at the row's status");
-        }
+                "its row doesn't meet pending.condition, or is pending but has a mark" + noRecord
+                        + "; look at the row's status";
+        };
+        add(
+                Optional.of(id),
+                state == RowState.EXCLUDED ? RowOutcome.NOT_PENDING : RowOutcome.valueOf(state.name()),
+                Optional.empty(),
+                why);
     }
 
     private Map<String, RowState> inTable(OutboxInspector outbox) throws SQLException {
         Map<String, RowState> states = new LinkedHashMap<>();
-        outbox.withIds(search.ids(), entry -> states.put(entry.id(), entry.state()));
+        outbox.withIds(search.ids(), entry -> states.put(EventSearch.canonical(entry.id()), entry.state()));
         String key =
                 outbox.router().map(router -> router.column(RouterOptions.KEY)).orElse("");
         for (String wanted : search.keys()) {
             outbox.withKey(wanted, entry -> {
                 if (hasKey(((Struct) entry.record().value()).getStruct("after"), key, wanted)) {
-                    states.put(entry.id(), entry.state());
+                    states.put(EventSearch.canonical(entry.id()), entry.state());
                     requireFew(states.size(), "rows of the outbox match; choose events with --id");
                 }
             });
@@ -165,38 +145,17 @@ final class OutboxTrace {
         }
     }
 
-    /** Those that Connect has seen it write to, and those that the transform names. */
-    private Set<String> topics(Map<String, String> options) {
-        Set<String> topics = Stream.of("route.topic.replacement", "quarantine.topic")
-                .flatMap(option -> Stream.ofNullable(options.get(option)))
-                .filter(topic -> !topic.isEmpty() && !topic.contains("$"))
-                .collect(Collectors.toCollection(TreeSet::new));
-        if (connector.status().isPresent()) {
-            try {
-                topics.addAll(cluster.connect().topics(connector.name()));
-            } catch (CommandException e) {
-                report.note(
-                        "Connect doesn't tell the topics of " + connector + ", so only " + topics + " are searched.");
-            }
-        }
-        return topics;
-    }
-
-    private List<ConsumerRecord<byte[], byte[]>> records(Set<String> topics, String idHeader, Set<String> idsOfRows) {
+    private List<ConsumerRecord<byte[], byte[]>> records(
+            Set<String> topics, OutboxTopics outboxTopics, Set<String> idsOfRows) {
         List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
-        Map<String, String> config = new HashMap<>(connector.config());
-        config.put("consumer.override.isolation.level", "read_committed");
-        TopicReader reader = cluster.reader(new Connector(config, Optional.empty()));
+        TopicReader reader = cluster.reader(true);
         Set<String> ids = Stream.concat(idsOfRows.stream(), search.ids().stream())
                 .map(EventSearch::canonical)
                 .collect(Collectors.toSet());
         reader.read(reader.ranges(topics, search.since()), batch -> {
             batch.stream()
                     .filter(record -> (record.key() != null && search.keys().contains(Texts.of(record.key())))
-                            || id(record, idHeader)
-                                    .map(EventSearch::canonical)
-                                    .filter(ids::contains)
-                                    .isPresent())
+                            || outboxTopics.idOf(record).filter(ids::contains).isPresent())
                     .forEach(records::add);
             requireFew(records.size(), "records match; narrow the search with --since");
         });
@@ -209,15 +168,11 @@ final class OutboxTrace {
         }
     }
 
-    private static Optional<String> id(ConsumerRecord<byte[], byte[]> record, String idHeader) {
-        return Texts.header(record, FAULT_ID).or(() -> Texts.header(record, idHeader));
-    }
-
     private void unanswered(String why) {
-        add(Optional.empty(), State.CANNOT_KNOW, Optional.empty(), why);
+        add(Optional.empty(), RowOutcome.CANNOT_KNOW, Optional.empty(), why);
     }
 
-    private void add(Optional<String> id, State state, Optional<Place> place, String why) {
+    private void add(Optional<String> id, RowOutcome state, Optional<Place> place, String why) {
         rows.add(new Row()
                 .cell("source", connector)
                 .cell("record", place)

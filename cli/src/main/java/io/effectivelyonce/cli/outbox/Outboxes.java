@@ -29,7 +29,7 @@ public final class Outboxes {
         boolean searchable = !search.ids().isEmpty() || !search.keys().isEmpty();
         this.traces = chosen.stream()
                 .filter(connector -> searchable && isPolled(connector))
-                .map(connector -> new OutboxTrace(connector, cluster, search, report))
+                .map(connector -> new OutboxTrace(connector, cluster, search))
                 .toList();
         if (!traces.isEmpty()) {
             report.table(

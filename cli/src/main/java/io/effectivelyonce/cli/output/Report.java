@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -28,9 +29,15 @@ public final class Report implements AutoCloseable {
     private final Map<String, Object> members = new LinkedHashMap<>();
     private final List<String> notes = new ArrayList<>();
     private final Map<String, Long> lastProgress = new ConcurrentHashMap<>();
+    private final LongSupplier nanoTime;
     private boolean printed;
 
     public Report(PrintWriter out, PrintWriter err, boolean json) {
+        this(out, err, json, System::nanoTime);
+    }
+
+    Report(PrintWriter out, PrintWriter err, boolean json, LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
         this.out = out;
         this.err = err;
         this.json = json;
@@ -39,6 +46,11 @@ public final class Report implements AutoCloseable {
     public void field(String name, Object value) {
         members.put(name, Texts.plain(value));
         print(name + ": " + Objects.toString(Texts.plain(value), "-"));
+    }
+
+    /** A member that only JSON has. */
+    public void json(String name, Object value) {
+        members.put(name, value);
     }
 
     /** All rows have the same cells. */
@@ -89,15 +101,15 @@ public final class Report implements AutoCloseable {
 
     /** Each activity has its own clock, so that long work shows although it consists of short reads. */
     public void beginProgress(String activity) {
-        lastProgress.put(activity, System.nanoTime());
+        lastProgress.put(activity, nanoTime.getAsLong());
     }
 
-    /** May be called often; work that ends quickly shows nothing. */
+    /** May be called often; work that ends quickly shows nothing. The largest total stands for an unknown one. */
     public void progress(String activity, long done, long total) {
-        long now = System.nanoTime();
+        long now = nanoTime.getAsLong();
         if (done < total && now - lastProgress.computeIfAbsent(activity, first -> now) > PROGRESS_EVERY.toNanos()) {
             beginProgress(activity);
-            err.println(Texts.escaped(activity) + ": " + done + " of " + total);
+            err.println(Texts.escaped(activity) + ": " + done + (total == Long.MAX_VALUE ? "" : " of " + total));
         }
     }
 

@@ -24,7 +24,7 @@ public final class Row {
         return this;
     }
 
-    /** A value that only JSON has. */
+    /** A value that only JSON has. There it replaces a cell of the same name. */
     public Row field(String name, Object value) {
         fields.put(name, Texts.plain(value));
         return this;
@@ -59,7 +59,7 @@ public final class Row {
         return lines;
     }
 
-    Map<String, Object> json() {
+    public Map<String, Object> json() {
         Map<String, Object> all = new LinkedHashMap<>(cells);
         all.putAll(below);
         all.putAll(fields);

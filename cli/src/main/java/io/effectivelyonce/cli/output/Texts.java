@@ -28,6 +28,10 @@ public final class Texts {
         return INVALID_VALUE.matcher(message).replaceAll("Invalid value for configuration ");
     }
 
+    public static String messageOf(Exception failure) {
+        return withoutInvalidValue(String.valueOf(failure.getMessage()));
+    }
+
     /** Escapes, as JSON does, the characters that could move the cursor or reorder the line. */
     public static String escaped(String text) {
         return INVISIBLE

@@ -119,13 +119,8 @@ public final class Repairs {
 
     /** What the service has said about a request in doubt. */
     public Decision answered(String eventId, boolean sent) {
-        return Decision.intended(
-                        sent ? Kind.SENT : Kind.NOT_DONE,
-                        Optional.empty(),
-                        Optional.of(eventId),
-                        steps.now(),
-                        author,
-                        queueEnds)
+        Kind kind = sent ? Kind.SENT : Kind.NOT_DONE;
+        return Decision.intended(kind, Optional.empty(), Optional.of(eventId), steps.now(), author, queueEnds)
                 .done();
     }
 

@@ -37,14 +37,19 @@ public final class SinkSteps implements Steps, AutoCloseable {
 
     /** Fails now if decisions can't be stored. Otherwise the command only says so, and later answers are more cautious. */
     public void requireDecisions() {
-        topic.prepare();
         mustStore = true;
+        onTopic(topic::prepare);
     }
 
     /** To be called before any change, if records are to be written. */
     public void startTask(boolean appliesTooOld) {
         sink.requireWorkersVersion();
         sink.requireWorkersPlugins();
+        if (sink.isRehearsal()) {
+            stores = false;
+            report.note("The file names another database than the running " + sink.name()
+                    + ". This counts as a rehearsal, so no decision is kept.");
+        }
         task = sink.inspector().startTask(appliesTooOld);
     }
 

@@ -45,7 +45,7 @@ public final class Cluster implements AutoCloseable {
         return new WorkersPlugins(worker.plugins(), options.connect.map(address -> connect()));
     }
 
-    Report report() {
+    public Report report() {
         return report;
     }
 
@@ -63,6 +63,15 @@ public final class Cluster implements AutoCloseable {
         return chosen.isEmpty()
                 ? connect().connectors()
                 : chosen.stream().map(this::connector).toList();
+    }
+
+    /** The connectors that Connect has; none if it can't be asked, as when files stand for the connectors. */
+    public List<Connector> deployed() {
+        try {
+            return connect().connectors();
+        } catch (CommandException e) {
+            return List.of();
+        }
     }
 
     /** The sinks with these names or files; all of ours if none is given. */
@@ -102,13 +111,19 @@ public final class Cluster implements AutoCloseable {
     }
 
     private Connector connector(String nameOrFile) {
-        return nameOrFile.endsWith(".json") || nameOrFile.endsWith(".properties")
+        return nameOrFile.matches("(?is).*\\.(json|properties)")
                 ? new Connector(ConfigFiles.connector(Path.of(nameOrFile)), Optional.empty())
                 : connect().connector(nameOrFile);
     }
 
     public KafkaAdmin admin(Connector connector) {
         return admins.computeIfAbsent(worker.client("consumer", connector.config()), KafkaAdmin::new);
+    }
+
+    /** Reads the topics of a source, with the credentials of the worker's consumers, because a source has none. */
+    public TopicReader reader(boolean committedOnly) {
+        String level = committedOnly ? "read_committed" : "read_uncommitted";
+        return reader(new Connector(Map.of("consumer.override.isolation.level", level), Optional.empty()));
     }
 
     public TopicReader reader(Connector connector) {

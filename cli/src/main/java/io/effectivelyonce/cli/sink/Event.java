@@ -4,6 +4,7 @@ import io.effectivelyonce.cli.kafka.Place;
 import io.effectivelyonce.cli.output.Row;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.sink.inspect.Evidence;
+import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
@@ -11,12 +12,23 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
  * A record of a topic, with its id and what one sink's target shows of it.
  *
  * @param unreadable why a converter or a transform fails, whatever the target shows
+ * @param content a hash of the value that the sink gets
  */
 public record Event(
-        ConsumerRecord<byte[], byte[]> raw, Optional<String> id, Evidence evidence, Optional<String> unreadable) {
+        ConsumerRecord<byte[], byte[]> raw,
+        Optional<String> id,
+        Evidence evidence,
+        Optional<String> unreadable,
+        int content) {
 
     public Place place() {
         return Place.of(raw);
+    }
+
+    /** A copy that needs little memory. */
+    public Event withoutValue() {
+        return new Event(
+                place().record(raw.timestamp(), raw.key(), null, List.of()), id, evidence, unreadable, content);
     }
 
     /** The beginning of a row about the event. */

@@ -87,6 +87,9 @@ public final class EventSearch {
         if (isEmpty()) {
             throw CommandException.usage("choose events with --key, --id or --record");
         }
+        if ((keys.toString() + ids).contains("\uFFFD")) {
+            throw CommandException.usage("a key or id has characters that the locale lacks; set LC_ALL=C.UTF-8");
+        }
     }
 
     /** The records of a topic that are chosen in the eyes of any of its readers. */

@@ -3,12 +3,14 @@ package io.effectivelyonce.cli.sink;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.event.SharedIdWarning;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.Finding;
 import io.effectivelyonce.sink.inspect.SinkInspector;
 import io.effectivelyonce.sink.inspect.WriteSet;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -181,11 +183,12 @@ public final class Events {
                     raw,
                     id,
                     record.isPresent() ? found.next() : new Evidence(Finding.FILTERED, "a transform drops it"),
-                    Optional.empty());
+                    Optional.empty(),
+                    record.map(SharedIdWarning::contentOf).orElse(0));
         } catch (RecordException e) {
             Optional<String> id = id(raw);
             Evidence evidence = id.flatMap(this::stored).orElseGet(() -> new Evidence(Finding.INVALID, e.getMessage()));
-            return found -> new Event(raw, id, evidence, Optional.of(e.getMessage()));
+            return found -> new Event(raw, id, evidence, Optional.of(e.getMessage()), Arrays.hashCode(raw.value()));
         }
     }
 }

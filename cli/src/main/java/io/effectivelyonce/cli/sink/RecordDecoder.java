@@ -83,7 +83,10 @@ final class RecordDecoder {
     }
 
     String valueConverter() {
-        return values.getClass().getSimpleName();
+        return (config.containsKey("value.converter")
+                        ? config.get("value.converter")
+                        : worker.under("value.converter").get(""))
+                .replaceFirst(".*\\.", "");
     }
 
     SchemaAndValue key(ConsumerRecord<byte[], byte[]> raw) {

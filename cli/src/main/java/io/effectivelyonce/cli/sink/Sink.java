@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
@@ -45,6 +46,10 @@ public final class Sink implements AutoCloseable {
 
     public Connector connector() {
         return connector;
+    }
+
+    public Cluster cluster() {
+        return cluster;
     }
 
     public WorkerConfig worker() {
@@ -94,10 +99,6 @@ public final class Sink implements AutoCloseable {
         return cluster.admin(connector);
     }
 
-    public void progress(String activity, long done, long total) {
-        cluster.report().progress(activity, done, total);
-    }
-
     public TopicReader reader() {
         return cluster.reader(connector);
     }
@@ -117,9 +118,26 @@ public final class Sink implements AutoCloseable {
         return admin().committed(group());
     }
 
+    /** The database and the table in which it records events, as they are configured. */
+    public List<String> claimsAddress() {
+        return Stream.of("connection.url", "delivery.connection.url", "dedupe.table.name", "delivery.table")
+                .map(key -> option(key).replaceFirst("\\?.*", ""))
+                .toList();
+    }
+
+    /** Whether a file has its claims in another database than the running connector of its name, as in a rehearsal on a copy. */
+    public boolean isRehearsal() {
+        try {
+            return connector.status().isEmpty()
+                    && inspector().table().isPresent()
+                    && !cluster.deployedSink(name()).claimsAddress().equals(claimsAddress());
+        } catch (CommandException e) {
+            return false; // nothing shows that the running connector has another database
+        }
+    }
+
     String group() {
-        String group = option("consumer.override.group.id");
-        return group.isEmpty() ? "connect-" + name() : group;
+        return worker().resolve(Map.of("group.id", connector.group())).get("group.id");
     }
 
     /** Where it is now. */

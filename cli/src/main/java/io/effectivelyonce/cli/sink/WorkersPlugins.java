@@ -48,11 +48,15 @@ final class WorkersPlugins {
         } else if (type.startsWith("org.apache.kafka.")) {
             Set<String> given = new TreeSet<>(options.keySet());
             given.removeAll(Set.of("type", PINNED));
-            requireSameOptions(
-                    type,
-                    loaded.version(),
-                    given,
-                    definition.apply(loaded.plugin()).names());
+            Set<String> own = definition.apply(loaded.plugin()).names();
+            // an option that the command's version lacks may be one of the worker's newer version
+            Optional<T> workers = own.containsAll(given) || !type.endsWith("JsonConverter")
+                    ? Optional.empty()
+                    : plugins.ofWorker(kind, loaded.plugin());
+            if (workers.isPresent()) {
+                return Plugins.configured(workers.get(), configure);
+            }
+            requireSameOptions(type, loaded.version(), given, own);
             if (kind == Transformation.class || kind == Predicate.class) {
                 brought.put(type, loaded.version());
             }

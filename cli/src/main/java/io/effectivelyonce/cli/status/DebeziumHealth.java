@@ -91,7 +91,7 @@ final class DebeziumHealth {
         try (Connection connection = connect(DebeziumLogin.mySql(debezium))) {
             return Optional.empty();
         } catch (SQLException e) {
-            // the server has answered; unlike this connection, Debezium takes a replica and has its own trust store
+            // the server has answered, and Debezium's driver may have settings that this connection lacks
             if (SqlStateClassifier.beforeAnyRecord(DatabaseKind.MYSQL, "connecting", e)
                     .is(DatabaseError.LoginProblem.SETTING)) {
                 return Optional.empty();

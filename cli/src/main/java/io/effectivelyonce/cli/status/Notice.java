@@ -18,8 +18,16 @@ public record Notice(Kind kind, String text, boolean urgent) {
         OFFSETS,
         REJECTED,
         UNKNOWN,
+        SKIPPED,
+        SHARED,
         QUEUE,
+        NOT_PENDING,
         ADVICE
+    }
+
+    /** The others are advice, which {@code --verbose} shows. */
+    public boolean isAlwaysShown() {
+        return urgent || kind == Kind.LOST || kind == Kind.NOT_PENDING;
     }
 
     /** As in "3 d", "5 h" or "90 s": the largest unit of which it has two. */

@@ -1,6 +1,8 @@
 package io.effectivelyonce.cli.status;
 
 import io.effectivelyonce.cli.deadletters.DeadLetterQueue;
+import io.effectivelyonce.cli.decisions.Decision;
+import io.effectivelyonce.cli.decisions.DecisionTopic;
 import io.effectivelyonce.cli.evidence.Assessment;
 import io.effectivelyonce.cli.evidence.SinkEvidence;
 import io.effectivelyonce.cli.kafka.OffsetRange;
@@ -14,7 +16,7 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.KafkaException;
 
-/** The events that a sink has passed, and that wait for a person: open dead letters, and requests in doubt. */
+/** The events that a sink has passed, and that wait for a person: open dead letters, skipped records, and requests in doubt. */
 final class OpenEvents {
     /** More would take longer than {@code status} may. */
     private static final int MOST_DEAD_LETTERS = 5_000;
@@ -36,6 +38,13 @@ final class OpenEvents {
                 .mapToLong(OffsetRange::size)
                 .sum();
         this.deadLetters = countDeadLetters();
+        if (DecisionTopic.read(sink).all().stream().anyMatch(decision -> decision.kind() == Decision.Kind.SKIPPED)) {
+            count(
+                    Notice.Kind.SKIPPED,
+                    "skipped records that are not settled",
+                    "verify",
+                    () -> new SinkEvidence(sink).openSkips().size());
+        }
         this.inDoubt =
                 OptionText.text(sink.connector().config(), DELIVERY_TABLE).isEmpty()
                         ? Optional.of(0L)
@@ -89,7 +98,7 @@ final class OpenEvents {
             }
             problem = away.get() + " can't be reached from this machine";
         } catch (CommandException | KafkaException e) {
-            problem = Texts.withoutInvalidValue(String.valueOf(e.getMessage()));
+            problem = Texts.messageOf(e);
         }
         unanswered = true;
         notices.add(new Notice(kind, what + " can't be counted: " + problem, true));

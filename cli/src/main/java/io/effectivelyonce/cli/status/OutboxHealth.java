@@ -25,15 +25,18 @@ record OutboxHealth(Connector connector, WorkerConfig worker) {
     Health running() throws SQLException {
         try (OutboxInspector outbox = inspector()) {
             OutboxStatus status = outbox.status();
-            Optional<Health> stuck = stuck(outbox, status);
-            if (stuck.isPresent()) {
-                return stuck.get().withLag(status.unpublished());
-            }
-            List<Notice> advice = status.advice().stream()
-                    .map(text -> new Notice(Notice.Kind.ADVICE, text, false))
-                    .toList();
-            return flowing(status).withLag(status.unpublished()).with(advice, Map.of());
+            return withRows(stuck(outbox, status).orElseGet(() -> flowing(status)), status);
         }
+    }
+
+    private static Health withRows(Health health, OutboxStatus status) {
+        List<Notice> notices = status.advice().stream()
+                .map(text -> status.leftAlone()
+                        .filter(rows -> rows.text().equals(text))
+                        .map(rows -> new Notice(Notice.Kind.NOT_PENDING, text, rows.heldByMark() > 0))
+                        .orElse(new Notice(Notice.Kind.ADVICE, text, false)))
+                .toList();
+        return health.withLag(status.unpublished()).with(notices, Map.of());
     }
 
     private static Health flowing(OutboxStatus status) {
@@ -52,7 +55,7 @@ record OutboxHealth(Connector connector, WorkerConfig worker) {
         try (OutboxInspector outbox = inspector()) {
             OutboxStatus status = outbox.status();
             if (status.unpublished() == 0) {
-                return reported.withLag(0);
+                return withRows(reported, status);
             }
             String cause = switch (reported.state()) {
                 case PAUSED -> "the connector is paused";
@@ -60,8 +63,7 @@ record OutboxHealth(Connector connector, WorkerConfig worker) {
                 default -> reported.why();
             };
             Health.State state = reported.state() == Health.State.FAILED ? reported.state() : Health.State.STUCK;
-            return since(status, Health.of(state, cause + "; " + status.line(), reported.remedy()))
-                    .withLag(status.unpublished());
+            return withRows(since(status, Health.of(state, cause + "; " + status.line(), reported.remedy())), status);
         } catch (SQLException | CommandException | KafkaException e) {
             return reported;
         }

@@ -19,6 +19,10 @@ import org.apache.kafka.common.TopicPartition;
 /** The records that Kafka has removed before a sink committed them, as its offsets and earlier commands show. */
 public final class RemovedRecords {
 
+    /** A task may have written such a record without committing its offset, so its absence from Kafka doesn't show that it had no effect. */
+    public static final String REMEDY =
+            "look in the target for the effects of these events, and publish those that lack theirs again from their source";
+
     private static final int MOST_NAMED = 5;
 
     private final Sink sink;
@@ -114,8 +118,8 @@ public final class RemovedRecords {
             return Optional.of(new Notice(
                     Notice.Kind.LOST,
                     "Kafka removed " + named(lost())
-                            + " before the sink had finished them; publish them again from their source,"
-                            + " then run: effectively-once acknowledge " + sink.name()
+                            + " before the sink had finished them; " + REMEDY
+                            + ", then run: effectively-once acknowledge " + sink.name()
                             + keep().map(problem -> ". " + problem).orElse(""),
                     true));
         }

@@ -2,11 +2,9 @@ package io.effectivelyonce.cli.status;
 
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.WorkerConfig;
+import io.effectivelyonce.cli.kafka.KafkaAdmin;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.core.config.OptionText;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -48,11 +46,6 @@ final class Servers {
         }
     }
 
-    /** All of them. An HTTP sink has two, and its note doesn't say for which it waits. */
-    String names() {
-        return OPTIONS.stream().filter(config::containsKey).map(this::name).collect(Collectors.joining(" or "));
-    }
-
     /** The one to which the records go. */
     String targetName() {
         return OPTIONS.stream()
@@ -69,7 +62,8 @@ final class Servers {
 
     Optional<String> unreachable(String option) {
         List<Address> addresses = addresses(option);
-        return addresses.isEmpty() || addresses.stream().anyMatch(Servers::listens)
+        return addresses.isEmpty()
+                        || addresses.stream().anyMatch(each -> KafkaAdmin.listens(each.host(), each.port(), CONNECT_MS))
                 ? Optional.empty()
                 : Optional.of(name(option));
     }
@@ -104,14 +98,5 @@ final class Servers {
                 .map(host ->
                         new Address(host.group(1), host.group(2) == null ? usual : Integer.parseInt(host.group(2))))
                 .toList();
-    }
-
-    private static boolean listens(Address address) {
-        try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(address.host(), address.port()), CONNECT_MS);
-            return true;
-        } catch (IOException | IllegalArgumentException e) {
-            return false;
-        }
     }
 }

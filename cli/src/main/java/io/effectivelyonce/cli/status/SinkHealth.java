@@ -58,7 +58,8 @@ final class SinkHealth {
         return switch (cause) {
             case UNAVAILABLE ->
                 stuck(
-                        "the server is down or can't be reached: " + servers.names(),
+                        "the server is down or can't be reached: "
+                                + servers.unreachable().or(this::probe).orElse(servers.targetName()),
                         "bring it back; the task continues on its own");
             case SERVER_ERROR ->
                 stuck(
@@ -66,7 +67,7 @@ final class SinkHealth {
                         "see its log, and the worker's; the task tries again on its own");
             case CREDENTIALS ->
                 stuck(
-                        "the server refuses the credentials: " + servers.names(),
+                        "the server refuses the credentials: " + probe().orElse(servers.targetName()),
                         "correct the secret or the user's rights; the task tries again on its own");
             case LOCK ->
                 stuck(

@@ -36,6 +36,7 @@ public final class SinkStatus {
         Optional<Notice> offsets = offsets(sink, backlog);
         offsets.ifPresent(notices::add);
         notices.addAll(open.notices());
+        SharedNames.of(sink).ifPresent(notices::add);
         QueueRetention.of(sink, !open.deadLetters().equals(Optional.of(0L))).ifPresent(notices::add);
 
         Map<Health.Figure, Number> figures = new EnumMap<>(Health.Figure.class);

@@ -33,11 +33,11 @@ public final class SourceHealth {
             return refused(
                     SqlStateClassifier.beforeAnyRecord(
                             databaseKind(connector, worker), "asking its database from this machine", e),
-                    new Servers(connector, worker).names());
+                    new Servers(connector, worker).targetName());
         } catch (CommandException | KafkaException e) {
             return Health.of(
                     Health.State.CANNOT_KNOW,
-                    "its database could not be checked: " + Texts.withoutInvalidValue(String.valueOf(e.getMessage())),
+                    "its database could not be checked: " + Texts.messageOf(e),
                     "check the database, or ask from a worker's machine");
         }
     }

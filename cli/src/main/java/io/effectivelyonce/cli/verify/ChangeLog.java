@@ -5,8 +5,6 @@ import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.Polling;
 import io.effectivelyonce.cli.connect.WorkerConfig;
 import io.effectivelyonce.cli.kafka.OffsetRange;
-import io.effectivelyonce.cli.kafka.TopicReader;
-import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.database.OnDemandConnection;
 import io.effectivelyonce.database.Sql;
 import java.sql.Connection;
@@ -17,7 +15,6 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -29,6 +26,8 @@ final class ChangeLog {
     /** How long the topics must stand still where nothing makes Debezium confirm its position. */
     private static final Duration QUIET = Duration.ofSeconds(10);
 
+    private static final String POSITION =
+            "SELECT (CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_flush_lsn() END)::text";
     private static final String SLOT = """
             SELECT CASE WHEN NOT active THEN 'IDLE' WHEN confirmed_flush_lsn >= ?::text::pg_lsn THEN 'CONFIRMED'
                 WHEN (SELECT sent_lsn FROM pg_stat_replication WHERE pid = active_pid) >= ?::text::pg_lsn THEN 'SENT'
@@ -70,7 +69,7 @@ final class ChangeLog {
         List<OffsetRange> before = List.of();
         while (needed.getAsBoolean()) {
             Progress now = progress.get();
-            List<OffsetRange> ends = reader(run.cluster, false).ranges(topics);
+            List<OffsetRange> ends = run.cluster.reader(false).ranges(topics);
             if (now != Progress.SENT || !ends.equals(before)) {
                 quietSince = Instant.now();
             }
@@ -88,21 +87,10 @@ final class ChangeLog {
         return true;
     }
 
-    /** Reads with the credentials of the worker's consumers, because a source has none. */
-    static TopicReader reader(Cluster cluster, boolean committedOnly) {
-        return cluster.reader(reading(committedOnly));
-    }
-
-    static Connector reading(boolean committedOnly) {
-        return new Connector(
-                Map.of("consumer.override.isolation.level", committedOnly ? "read_committed" : "read_uncommitted"),
-                Optional.empty());
-    }
-
     /** A slot that is gone will publish nothing more of what it had. A new connector is about to make its first. */
     private Supplier<Progress> inPostgres() {
         String slot = run.cluster.worker().resolve(connector.config()).getOrDefault("slot.name", "debezium");
-        String marker = ask("SELECT pg_current_wal_flush_lsn()::text").orElseThrow();
+        String marker = ask(POSITION).orElseThrow();
         return () -> ask(SLOT, marker, marker, slot)
                 .map(Progress::valueOf)
                 .orElse(run.mayRun(connector) ? Progress.IDLE : Progress.CONFIRMED);

@@ -8,10 +8,14 @@ import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.core.config.OptionText;
 import io.effectivelyonce.database.ConnectionConfig;
+import io.effectivelyonce.database.OnDemandConnection;
 import io.effectivelyonce.database.TableName;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -30,8 +34,53 @@ record FollowedTable(
     private static final List<String> CHANGES_COPY =
             List.of("statements", "when.in", "delete.when.in", "routing.from", "pipeline", "http.api.url");
 
+    /** The sink's topics. Its pattern also covers the captured tables of which no record has arrived, so that they have no topic. */
+    static Set<String> topics(Sink sink, List<Connector> connectors) {
+        Set<String> topics = new TreeSet<>(sink.topics());
+        Pattern pattern = Pattern.compile(sink.option("topics.regex"));
+        for (Connector source :
+                connectors.stream().filter(FollowedTable::followsTables).toList()) {
+            String prefix = prefix(source, sink.cluster());
+            Matcher beginning = pattern.matcher(prefix);
+            if (beginning.matches() || beginning.hitEnd()) {
+                ConnectionConfig login = DebeziumLogin.of(
+                                source.className(), sink.worker().resolve(source.config()))
+                        .orElseThrow(() -> refusal(source + " reads neither PostgreSQL, MySQL nor MariaDB"));
+                try (OnDemandConnection database = new OnDemandConnection(login)) {
+                    SqlTable.names(database, login.database()).stream()
+                            .filter(table -> passes(source.config(), "table", table)
+                                    && Stream.of("schema", "database")
+                                            .allMatch(kind -> passes(
+                                                    source.config(),
+                                                    kind,
+                                                    table.parts().get(0))))
+                            .map(table -> prefix + table)
+                            .filter(pattern.asMatchPredicate())
+                            .forEach(topics::add);
+                }
+            }
+        }
+        return topics;
+    }
+
+    private static boolean followsTables(Connector connector) {
+        return connector.className().startsWith("io.debezium.") && !OutboxCheck.isFor(connector);
+    }
+
+    /** The table behind a topic, if the sink copies it to a database that has no claims to show what became of the records. */
+    static Optional<FollowedTable> withoutClaims(Sink sink, String topic, List<Connector> connectors) {
+        try {
+            boolean unclaimed = sink.inspector().table().isEmpty()
+                    && sink.inspector().cluster().isEmpty();
+            return unclaimed ? Optional.of(of(sink, topic, connectors)) : Optional.empty();
+        } catch (CommandException e) {
+            return Optional.empty(); // its records count as not checked
+        }
+    }
+
     /** Refuses, with the reason, what makes the copy something else than the table's rows. */
-    static FollowedTable of(Sink sink, String topic, List<Connector> connectors, Cluster cluster) {
+    static FollowedTable of(Sink sink, String topic, List<Connector> connectors) {
+        Cluster cluster = sink.cluster();
         for (String option : CHANGES_COPY) {
             if (!OptionText.text(sink.connector().config(), option).isEmpty()) {
                 throw refusal(sink.name() + " has the option " + option);
@@ -41,14 +90,15 @@ record FollowedTable(
             throw refusal(sink.name() + " has delete.mode=soft");
         }
         List<Connector> writers = connectors.stream()
-                .filter(each -> each.className().startsWith("io.debezium.") && !OutboxCheck.isFor(each))
+                .filter(FollowedTable::followsTables)
                 .filter(each -> topic.startsWith(prefix(each, cluster)))
                 .toList();
         if (writers.size() > 1) {
             // they share a topic.prefix
             writers = writers.stream()
-                    .filter(each -> matches(
-                            OptionText.list(each.config(), "table.include.list"),
+                    .filter(each -> passes(
+                            each.config(),
+                            "table",
                             topic.substring(prefix(each, cluster).length())))
                     .toList();
         }
@@ -61,6 +111,9 @@ record FollowedTable(
             if (CHANGES_ROWS.matcher(option).matches()) {
                 throw refusal(debezium + " has the option " + option);
             }
+        }
+        if (OptionText.text(debezium.config(), "skipped.operations").matches(".*\\b[cud]\\b.*")) {
+            throw refusal(debezium + " leaves out changes by skipped.operations");
         }
         if (!Stream.of(debezium, sink.connector())
                 .anyMatch(each -> transforms(each).contains(UNWRAP))) {
@@ -119,22 +172,32 @@ record FollowedTable(
         return CommandException.refused("the copy can't be compared with a source: " + reason);
     }
 
-    /** As Debezium matches its lists of names. */
-    static boolean matches(List<String> patterns, String name) {
-        return patterns.stream()
-                .anyMatch(pattern -> Pattern.compile(pattern, Pattern.CASE_INSENSITIVE)
-                        .matcher(name)
-                        .matches());
+    /** Whether a name passes Debezium's lists for its kind, such as {@code table.include.list} and {@code table.exclude.list}. */
+    static boolean passes(Map<String, String> options, String kind, Object name) {
+        Predicate<String> matches = pattern -> Pattern.compile(pattern, Pattern.CASE_INSENSITIVE)
+                .matcher(name.toString())
+                .matches();
+        List<String> included = OptionText.list(options, kind + ".include.list");
+        return (included.isEmpty() || included.stream().anyMatch(matches))
+                && OptionText.list(options, kind + ".exclude.list").stream().noneMatch(matches);
     }
 
     /** Whether the connectors pass on this column. */
     boolean carries(SqlTable.Column column) {
-        String name = source + "." + column.name();
-        List<String> included = OptionText.list(debezium.config(), "column.include.list");
         List<String> fields = OptionText.list(sink.connector().config(), "fields.whitelist");
-        return (included.isEmpty() || matches(included, name))
-                && !matches(OptionText.list(debezium.config(), "column.exclude.list"), name)
+        return passes(debezium.config(), "column", source + "." + column.name())
                 && (fields.isEmpty() || fields.contains(column.name()));
+    }
+
+    /** How to make Debezium send the table's rows again. Without its offsets it reads only the tables that its options let it. */
+    String snapshotAdvice() {
+        if (!OptionText.text(debezium.config(), "snapshot.mode").matches("(?i)|initial|always|when_needed")
+                || debezium.config().containsKey("snapshot.include.collection.list")) {
+            return "let " + debezium + " take an incremental snapshot of " + source
+                    + ". Deleting its offsets may send nothing, because of its options snapshot.*";
+        }
+        return "take a new snapshot: PUT %1$s/stop, DELETE %1$s/offsets, PUT %1$s/resume"
+                .formatted("/connectors/" + debezium);
     }
 
     /** Whether Debezium sends its values in their usual form. */

@@ -18,7 +18,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -45,9 +44,8 @@ final class IndexCopy implements Copy {
         if (!sink.option("document.id.from").matches("|key") || Boolean.parseBoolean(sink.option("key.ignore"))) {
             throw FollowedTable.refusal("the ids of its documents aren't the records' keys");
         }
-        Set<ValueKind> findable = Set.of(ValueKind.NUMBER, ValueKind.TEXT, ValueKind.UUID);
         for (SqlTable.Column column : key) {
-            if (column.type().matches("(?i)bool.*|bpchar") || !findable.contains(column.kind())) {
+            if (column.type().matches("(?i)bool.*") || !column.kind().isSentAsItsText()) {
                 throw FollowedTable.refusal("a key of the type " + column.type() + " can't be found as an id");
             }
         }
@@ -74,10 +72,7 @@ final class IndexCopy implements Copy {
     public Optional<ValueKind> comparison(SqlTable.Column column) {
         boolean numeric =
                 column.kind().isTemporal() && sink.option("date.format").equalsIgnoreCase("numeric");
-        // the padding of char(n) is in the document, and not in the column's text
-        return Optional.of(column.kind())
-                .filter(kind ->
-                        kind != ValueKind.OTHER && !numeric && !column.type().equals("bpchar"));
+        return Optional.of(column.kind()).filter(kind -> kind != ValueKind.OTHER && !numeric);
     }
 
     @Override

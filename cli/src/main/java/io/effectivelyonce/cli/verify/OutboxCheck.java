@@ -3,17 +3,24 @@ package io.effectivelyonce.cli.verify;
 import io.effectivelyonce.cli.connect.ConfigFiles;
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.DebeziumLogin;
+import io.effectivelyonce.cli.kafka.KafkaAdmin;
 import io.effectivelyonce.cli.kafka.Retention;
+import io.effectivelyonce.cli.kafka.TopicReader;
+import io.effectivelyonce.cli.outbox.OutboxTopics;
+import io.effectivelyonce.cli.outbox.OutboxTopics.RowOutcome;
 import io.effectivelyonce.cli.outbox.Outboxes;
 import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.cli.sink.EventSearch;
+import io.effectivelyonce.cli.verify.OutboxRows.OutboxEvent;
+import io.effectivelyonce.cli.verify.Tally.Outcome;
+import io.effectivelyonce.cli.verify.Tally.Standing;
 import io.effectivelyonce.core.config.OptionText;
 import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.Database;
-import io.effectivelyonce.database.IdentifierSyntax;
 import io.effectivelyonce.database.OnDemandConnection;
-import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.source.OutboxInspector;
+import io.effectivelyonce.source.OutboxStatus;
 import io.effectivelyonce.source.config.SourceConfig;
 import io.effectivelyonce.source.table.RowState;
 import java.sql.SQLException;
@@ -26,43 +33,36 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
-/** Accounts for the rows that an outbox still has: each is in its topic, in the quarantine, or waits. */
+/** Checks that each row of a period in an outbox is in its topic, is in the quarantine, or waits. */
 final class OutboxCheck {
     /** The rows that are held in memory for one search of the topics. */
     private static final int CHUNK = 200_000;
 
-    private static final String POSTGRES_TABLES = """
-            SELECT nspname::text, relname::text FROM pg_class JOIN pg_namespace n ON n.oid = relnamespace
-            WHERE relkind IN ('r', 'p') AND NOT relispartition""";
-    private static final String MYSQL_TABLES =
-            "SELECT table_schema, table_name FROM information_schema.tables WHERE table_type = 'BASE TABLE'";
-
     private final Verification run;
     private final Connector connector;
     private final Map<String, String> config;
-    private final OnDemandConnection database;
-    private final Account account;
-    private final Map<String, OutboxEvents.OutboxEvent> chunk = new LinkedHashMap<>();
-    /** A mark doesn't say who set it, so the source is known to have run only since the oldest row that is in Kafka. */
+    private final OutboxTopics topics;
+    private final Tally tally;
+    private final boolean polled;
+    private final Map<String, OutboxEvent> chunk = new LinkedHashMap<>();
+    /** Another relay may have sent the rows before, so the source is known to have run only since the oldest row that is in Kafka. */
     private Instant oldestFound = Instant.MAX;
 
-    private long read;
     private boolean sourceLags;
-    private boolean sourceRuns;
 
-    private OutboxCheck(
-            Verification run,
-            Connector connector,
-            Map<String, String> config,
-            OnDemandConnection database,
-            Account account) {
+    private OutboxCheck(Verification run, Connector connector, Tally tally) {
         this.run = run;
         this.connector = connector;
-        this.config = config;
-        this.database = database;
-        this.account = account;
+        this.config = run.cluster.worker().resolve(connector.config());
+        this.tally = tally;
+        this.polled = Outboxes.isPolled(connector);
+        String router = router(config)
+                .filter(name -> OptionText.list(config, "transforms").size() == 1)
+                .orElseThrow(() -> new CommandException(
+                        "rows can be followed into topics only if an outbox router is the only transform"));
+        this.topics = new OutboxTopics(connector, ConfigFiles.under("transforms." + router + ".", config), run.cluster);
     }
 
     static boolean isFor(Connector connector) {
@@ -76,111 +76,128 @@ final class OutboxCheck {
                 .findFirst();
     }
 
-    static void run(Verification run, Connector connector, Instant since, Account account) {
-        Map<String, String> config = run.cluster.worker().resolve(connector.config());
-        if (router(config).isEmpty() || OptionText.list(config, "transforms").size() > 1) {
-            throw new CommandException(
-                    "rows can be followed into topics only if an outbox router is the only transform");
-        }
-        Map<String, String> router =
-                ConfigFiles.under("transforms." + router(config).get() + ".", config);
-        ConnectionConfig login = Outboxes.isPolled(connector)
-                ? SourceConfig.of(config).connection()
-                : DebeziumLogin.of(connector.className(), config)
+    /** Returns whether the outbox has any row. */
+    static boolean run(Verification run, Connector connector, Instant since, Tally tally) {
+        OutboxCheck check = new OutboxCheck(run, connector, tally);
+        ConnectionConfig login = check.polled
+                ? SourceConfig.of(check.config).connection()
+                : DebeziumLogin.of(connector.className(), check.config)
                         .orElseThrow(() -> new CommandException("only PostgreSQL, MySQL and MariaDB can be read"));
         try (OnDemandConnection database = new OnDemandConnection(login)) {
-            OutboxCheck check = new OutboxCheck(run, connector, config, database, account);
-            for (TableName name : check.tables(router, login.database())) {
-                check.check(new SqlTable(database, name), router, since);
-            }
-            if (check.read == 0) {
-                account.note("The outbox keeps no rows, so nothing can be compared with its topics");
-            }
+            return check.check(database, check.outboxes(database, login.database()), since);
         }
     }
 
-    private List<TableName> tables(Map<String, String> router, Database kind) {
-        if (Outboxes.isPolled(connector)) {
-            return List.of(kind.tableName(OptionText.text(config, "table.name")));
-        }
-        List<List<String>> lists = Stream.of(config, router)
-                .map(options -> OptionText.list(options, "table.include.list"))
-                .filter(list -> !list.isEmpty())
-                .toList();
-        String sql = kind.identifiers() == IdentifierSyntax.POSTGRES ? POSTGRES_TABLES : MYSQL_TABLES;
-        List<TableName> tables = database
-                .run(
-                        "listing the tables",
-                        connection -> Sql.query(
-                                connection,
-                                sql,
-                                row -> new TableName(List.of(row.getString(1), row.getString(2)), kind.identifiers())))
-                .stream()
-                .filter(table -> !lists.isEmpty()
-                        && lists.stream().allMatch(list -> FollowedTable.matches(list, table.toString())))
-                .toList();
-        if (tables.isEmpty()) {
+    private List<OutboxRows> outboxes(OnDemandConnection database, Database kind) {
+        List<TableName> names = polled
+                ? List.of(kind.tableName(OptionText.text(config, "table.name")))
+                : SqlTable.names(database, kind).stream()
+                        .filter(table -> config.containsKey("table.include.list")
+                                || topics.router().containsKey("table.include.list"))
+                        .filter(table -> FollowedTable.passes(config, "table", table)
+                                && FollowedTable.passes(topics.router(), "table", table))
+                        .toList();
+        if (names.isEmpty()) {
             throw new CommandException("table.include.list names no outbox");
         }
-        return tables;
-    }
-
-    private void check(SqlTable table, Map<String, String> router, Instant since) {
-        OutboxEvents events = new OutboxEvents(router, table, laterTimes());
-        List<SqlTable.Column> primaryKey = table.primaryKey();
-        long size = table.size();
-        table.pages(primaryKey.isEmpty() ? events.columns().subList(0, 1) : primaryKey, events.columns(), page -> {
-            run.rate.take(page.size());
-            page.stream()
-                    .map(events::of)
-                    .filter(event -> !event.isBefore(since))
-                    .forEach(event -> seek(table, event));
-            read += page.size();
-            run.report.progress("Reading " + table, read, Math.max(size, read + 1));
-            if (chunk.size() >= CHUNK) {
-                settle(table, events);
-            }
-        });
-        settle(table, events);
-    }
-
-    private void seek(SqlTable table, OutboxEvents.OutboxEvent event) {
-        if (event.id().isEmpty()) {
-            cannotKnow(table, event, "it has no event id to look for", "let --since begin after ids were added");
-        } else {
-            chunk.put(event.id(), event);
-        }
-    }
-
-    /** A polled row can be published long after it was written. */
-    private List<String> laterTimes() {
-        if (!Outboxes.isPolled(connector)) {
-            return List.of();
-        }
-        SourceConfig source = SourceConfig.of(config);
-        return Stream.concat(source.publishedColumn().stream(), source.dueColumn().stream())
+        // where a status says that a row is published, another writer may set it without the time
+        Optional<String> mark = polled && !config.containsKey("published.assignments")
+                ? SourceConfig.of(config).publishedColumn()
+                : Optional.empty();
+        List<OutboxRows> outboxes = names.stream()
+                .map(name -> new OutboxRows(topics.router(), new SqlTable(database, name), mark))
                 .toList();
+        if (polled
+                && outboxes.get(0)
+                        .chooser
+                        .filter(column -> !column.name().equalsIgnoreCase(mark.orElse("")))
+                        .isPresent()) {
+            tally.leaveOut("single rows that were written before the period and marked in it");
+        }
+        return outboxes;
+    }
+
+    /** The first records of the period show whether the source has worked off older rows in it, and whether the outbox keeps its rows. */
+    private boolean check(OnDemandConnection database, List<OutboxRows> outboxes, Instant since) {
+        TopicReader reader = run.cluster.reader(true);
+        Set<String> firstIds = reader.firstOfEach(reader.ranges(topics.names(), since)).stream()
+                .flatMap(record -> topics.idOf(record).stream())
+                .collect(Collectors.toCollection(HashSet::new));
+        if (firstIds.isEmpty() && !run.mayRun(connector)) {
+            tally.fail("the rows from before the period", "It doesn't run, and has published nothing in the period");
+        }
+        boolean hasOlderRows = false;
+        for (OutboxRows rows : outboxes) {
+            List<OutboxEvent> first = rows.canFindQuickly() ? rows.find(firstIds) : List.of();
+            first.forEach(event -> firstIds.remove(event.id()));
+            if (rows.chooser.isPresent()
+                    && !polled
+                    && first.stream().anyMatch(event -> event.time().isEmpty())) {
+                tally.fail(
+                        "the rows without a time",
+                        "New rows of " + rows.table + " have no "
+                                + rows.chooser.get().name());
+            }
+            Instant start = first.stream()
+                    .flatMap(event -> event.time().stream())
+                    .reduce(since, (one, other) -> one.isBefore(other) ? one : other);
+            rows.read(start, page -> seek(database, rows, page));
+            hasOlderRows |= rows.hasRowBefore(start);
+            settle(database, rows);
+        }
+        if (polled) {
+            countUnpublished(since);
+        }
+        if (!firstIds.isEmpty() && (!hasOlderRows || tally.total() == 0)) {
+            tally.fail(
+                    "the rows that were deleted",
+                    "Its topics have events of the period whose rows are gone, so a lost event would leave no trace."
+                            + " Keep rows for longer than the period, or name only the other connectors");
+        } else if (!hasOlderRows && tally.total() == 0) {
+            tally.leaveOut("rows that were deleted, as the outbox has none of the period or before it");
+        }
+        return hasOlderRows || tally.total() > 0;
+    }
+
+    private void seek(OnDemandConnection database, OutboxRows rows, List<OutboxEvent> page) {
+        run.rate.take(page.size());
+        for (OutboxEvent event : page) {
+            if (event.id().isEmpty()) {
+                cannotKnow(rows, event, "it has no event id to look for", "let --since begin after ids were added");
+            } else {
+                chunk.put(event.id(), event);
+            }
+        }
+        run.report.progress("Reading " + rows.table, tally.total() + chunk.size(), Long.MAX_VALUE);
+        if (chunk.size() >= CHUNK) {
+            settle(database, rows);
+        }
     }
 
     /** Whether the source is done with a row is asked before the last search, so that what it publishes meanwhile isn't missed. */
-    private void settle(SqlTable table, OutboxEvents events) {
+    private void settle(OnDemandConnection database, OutboxRows rows) {
         if (chunk.isEmpty()) {
             return;
         }
-        TopicSearch search = new TopicSearch(run, chunk, events.quarantine(), account);
-        if (!chunk.isEmpty() && Outboxes.isPolled(connector)) {
+        TopicSearch search = new TopicSearch(run, topics, chunk, rows.tolerance(), tally);
+        if (search.searchNew() && polled) {
             keepMarked();
         } else if (!chunk.isEmpty() && !sourceLags) {
-            sourceLags = !new ChangeLog(run, connector, database).awaitPassing(search.topics, search::searchAgain);
-            sourceRuns = run.mayRun(connector);
+            sourceLags = !new ChangeLog(run, connector, database).awaitPassing(search.topics, search::searchNew);
         }
-        search.searchLast();
+        search.searchLast(!sourceLags);
         oldestFound = Collections.min(List.of(oldestFound, search.oldestFound));
-        Map<String, Optional<Retention>> forgetful = new HashMap<>();
-        chunk.values().forEach(event -> absent(table, event, forgetful));
+        if (sourceLags && !run.mayRun(connector)) {
+            tally.add(TopicSearch.WAITING, chunk.size());
+        } else {
+            Map<String, Optional<Retention>> forgetful = new HashMap<>();
+            chunk.values()
+                    .forEach(event -> absent(rows, event, forgetful.computeIfAbsent(event.topic(), this::removing)));
+        }
         chunk.clear();
     }
 
+    /** The rows without a mark are counted by {@link #countUnpublished}, whatever their age. */
     private void keepMarked() {
         List<String> ids = List.copyOf(chunk.keySet());
         Set<String> marked = new HashSet<>();
@@ -188,67 +205,101 @@ final class OutboxCheck {
             for (int from = 0; from < ids.size(); from += SqlTable.PAGE) {
                 outbox.withIds(ids.subList(from, Math.min(ids.size(), from + SqlTable.PAGE)), row -> {
                     if (row.state() == RowState.MARKED) {
-                        marked.add(row.id());
-                    } else if (row.state() == RowState.EXCLUDED && chunk.remove(row.id()) != null) {
-                        account.add(Outcome.FILTERED, 1);
+                        marked.add(EventSearch.canonical(row.id()));
                     }
                 });
             }
         } catch (SQLException e) {
             throw new CommandException("the marks of its rows can't be read (SQLSTATE " + e.getSQLState() + ")");
         }
-        // a row that is gone was published and removed meanwhile
-        account.add(Outcome.WAITING, chunk.size() - marked.size());
         chunk.keySet().retainAll(marked);
     }
 
-    private void absent(SqlTable table, OutboxEvents.OutboxEvent event, Map<String, Optional<Retention>> forgetful) {
-        String absent = "it is not in " + event.topic();
-        if (sourceLags && !sourceRuns) {
-            account.add(Outcome.WAITING, 1);
-        } else if (sourceLags) {
-            cannotKnow(
-                    table, event, absent + ", and the source hasn't caught up", "effectively-once status " + connector);
-        } else if (forgetful
-                .computeIfAbsent(event.topic(), this::removing)
-                .filter(retention ->
-                        retention.compacts() || !retention.reaches(event.time().orElse(Instant.EPOCH)))
-                .isPresent()) {
-            String remedy = event.time().isPresent()
-                    ? "begin later with --since"
-                    : "give the outbox a column created_at, or delete rows before Kafka removes their records";
-            cannotKnow(table, event, absent + ", which may have removed it", remedy);
-        } else if (!Outboxes.isPolled(connector)) {
-            String remedy = "delete the row and insert it again, with the same id";
-            add(Outcome.MISSING, table, event, absent + ", though the source has passed it", remedy);
-        } else if (event.latest().orElse(Instant.MIN).isBefore(oldestFound)) {
-            String remedy = "let --since begin after the switch; if there was no such relay, clear the row's mark";
-            cannotKnow(table, event, absent + ", nor is an older row, so an earlier relay may have marked it", remedy);
-        } else {
-            String remedy = "unless it was given up on purpose, clear the row's mark and reset any status";
-            add(Outcome.MISSING, table, event, absent + ", though it is marked as published", remedy);
+    private void countUnpublished(Instant since) {
+        try (OutboxInspector outbox = OutboxInspector.open(config)) {
+            OutboxStatus status = outbox.status();
+            tally.add(TopicSearch.WAITING, status.unpublished());
+            status.leftAlone().ifPresent(rows -> {
+                tally.add(
+                        new Outcome(Standing.PENDING, RowOutcome.NOT_PENDING, "filtered"),
+                        rows.rows().orElse(0));
+                tally.leaveOut("rows that neither wait nor are published, which status explains");
+                if (rows.heldByMark() > 0) {
+                    tally.fail("pending rows that have a mark", rows.text());
+                }
+            });
+            if (status.oldest()
+                    .filter(age -> Instant.now().minus(age).isBefore(since))
+                    .isPresent()) {
+                tally.fail(
+                        "rows that have waited for longer than the period",
+                        status.line() + "; see: effectively-once status " + connector);
+            }
+        } catch (SQLException e) {
+            throw new CommandException("its waiting rows can't be counted (SQLSTATE " + e.getSQLState() + ")");
         }
     }
 
-    private void cannotKnow(SqlTable table, OutboxEvents.OutboxEvent event, String why, String remedy) {
-        add(Outcome.CANNOT_KNOW, table, event, why, remedy);
+    /** That Kafka lacks a row doesn't show that its event had no effect, so sending it again is never advised without a look at the target. */
+    private void absent(OutboxRows rows, OutboxEvent event, Optional<Retention> removing) {
+        String absent = "it is not in " + event.topic();
+        if (sourceLags) {
+            cannotKnow(
+                    rows, event, absent + ", and the source hasn't caught up", "effectively-once status " + connector);
+        } else if (removing.filter(Retention::compacts).isPresent()) {
+            tally.add(new Outcome(Standing.UNCHECKABLE, RowOutcome.CANNOT_KNOW, "cannot-know"), 1);
+            tally.leaveOut("rows whose records compaction may have removed");
+        } else if (removing.filter(retention -> !retention.reaches(event.time().orElse(Instant.EPOCH)))
+                .isPresent()) {
+            cannotKnow(
+                    rows,
+                    event,
+                    absent + ", which may have removed it",
+                    event.time().isPresent() ? "begin later with --since" : "give the outbox a column created_at");
+        } else if (event.time().orElse(Instant.MIN).isBefore(oldestFound)) {
+            cannotKnow(
+                    rows,
+                    event,
+                    absent + ", nor is an older row, so an earlier relay may have sent it",
+                    "look for its effect in the target. If you have replaced a relay, let --since begin after the switch");
+        } else {
+            tally.add(
+                    new Outcome(Standing.WRONG, polled ? RowOutcome.MARKED : RowOutcome.MISSING, "missing"),
+                    1,
+                    () -> new Tally.Example(
+                            rows.table.toString(),
+                            Optional.of(event.id()),
+                            absent
+                                    + (polled
+                                            ? ", though it is marked as published"
+                                            : ", though the source has passed it"),
+                            Optional.of(
+                                    "look for its effect in the target, because another relay may have sent it. If it is there, change nothing"),
+                            "only if the effect is absent and still wanted, "
+                                    + (polled
+                                            ? "clear the row's mark and reset any status"
+                                            : "delete the row and insert it again, with the same id"),
+                            Map.of()));
+        }
     }
 
-    private void add(Outcome outcome, SqlTable table, OutboxEvents.OutboxEvent event, String why, String remedy) {
+    private void cannotKnow(OutboxRows rows, OutboxEvent event, String why, String remedy) {
         Optional<String> id = Optional.of(event.id()).filter(text -> !text.isEmpty());
-        account.add(outcome, 1, () -> new Account.Example(table.toString(), id, why, remedy, Map.of()));
+        tally.add(
+                new Outcome(Standing.DOUBTFUL, RowOutcome.CANNOT_KNOW, "cannot-know"),
+                1,
+                () -> new Tally.Example(rows.table.toString(), id, why, Optional.empty(), remedy, Map.of()));
     }
 
-    /** The retention of a topic that may have removed records. One that can't be read counts as the worst. */
+    /** The retention of a topic that may have removed records. One that can't be read counts as reaching nowhere. */
     private Optional<Retention> removing(String topic) {
-        Connector reading = ChangeLog.reading(true);
-        if (!run.cluster.admin(reading).topics().contains(topic)) {
+        KafkaAdmin admin = run.cluster.admin(connector);
+        if (!admin.topics().contains(topic)) {
             return Optional.empty();
         }
         boolean trimmed =
-                run.cluster.reader(reading).ranges(List.of(topic)).stream().anyMatch(range -> range.from() > 0);
-        return Optional.of(Retention.of(topic, run.cluster.admin(reading))
-                        .orElse(new Retention(Optional.empty(), true, true)))
+                run.cluster.reader(true).ranges(List.of(topic)).stream().anyMatch(range -> range.from() > 0);
+        return Optional.of(Retention.of(topic, admin).orElse(new Retention(Optional.empty(), true, false)))
                 .filter(retention -> trimmed || retention.compacts());
     }
 }

@@ -1,131 +1,214 @@
 package io.effectivelyonce.cli.verify;
 
+import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.evidence.Assessment;
 import io.effectivelyonce.cli.evidence.Assessor;
+import io.effectivelyonce.cli.evidence.Judgement;
+import io.effectivelyonce.cli.evidence.SinkEvidence;
 import io.effectivelyonce.cli.evidence.State;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.Place;
 import io.effectivelyonce.cli.kafka.Retention;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.sink.Sink;
+import io.effectivelyonce.cli.status.Health;
 import io.effectivelyonce.cli.status.RemovedRecords;
+import io.effectivelyonce.cli.status.SharedNames;
+import io.effectivelyonce.cli.verify.Tally.Outcome;
+import io.effectivelyonce.cli.verify.Tally.Standing;
+import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import org.apache.kafka.common.TopicPartition;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/** Accounts for the records of a sink's topics. What became of each is the {@link Assessor}'s answer. */
+/** Checks the records that a sink got or handled in a period, and all older ones that are still open. The {@link Assessor} judges each. */
 final class SinkCheck {
+    /** If a followed table has more changed keys than this, all its rows are compared. */
+    private static final int MOST_KEYS = 100_000;
+
+    private static final Duration CLOCK_SKEW = Duration.ofMinutes(10);
+
     private final Verification run;
     private final Sink sink;
-    private final Account account;
-    private long firstMissing = Long.MAX_VALUE;
-    private long missing;
+    private final Tally tally;
+    private final Instant since;
+    private final Map<String, FollowedTable> followed = new HashMap<>();
+    private final Map<String, Set<String>> changedKeys = new TreeMap<>();
 
-    SinkCheck(Verification run, Sink sink, Account account) {
+    SinkCheck(Verification run, Sink sink, Tally tally, Instant since) {
         this.run = run;
         this.sink = sink;
-        this.account = account;
+        this.tally = tally;
+        this.since = since;
     }
 
-    void run(Instant since) {
+    /** Returns whether the sink's topics have ever had a record. */
+    boolean run(List<Connector> pipeline) {
+        SharedNames.of(sink).ifPresent(shared -> tally.fail("the records that another connector takes", shared.text()));
         List<OffsetRange> all = sink.reader().ranges(sink.topics());
-        List<OffsetRange> chosen = sink.reader().ranges(sink.topics(), since);
-        for (OffsetRange gap : new RemovedRecords(sink, all, sink.commits()).lost()) {
-            account.add(Outcome.MISSING, gap.size(), () -> removed(gap));
+        if (sink.topics().isEmpty()) {
+            tally.fail("all of it", "No topic matches its topics.regex");
         }
-        reachesBack(all, chosen, since);
-        if (chosen.stream().anyMatch(range -> range.size() > 0)) {
-            Assessor.of(sink).read(chosen, this::count);
+        for (String topic : sink.topics()) {
+            OptionalLong end = all.stream()
+                    .filter(range -> range.partition().topic().equals(topic))
+                    .mapToLong(OffsetRange::until)
+                    .max();
+            if (end.isEmpty()) {
+                tally.fail("the topic " + topic, "The topic " + topic + " doesn't exist");
+            } else if (end.getAsLong() == 0) {
+                tally.leaveOut("the topic " + topic + ", which has never had a record");
+            }
+            FollowedTable.withoutClaims(sink, topic, pipeline).ifPresent(table -> followed.put(topic, table));
         }
-        if (missing > Account.EXAMPLES) {
-            account.note("For all that are missing, see: effectively-once replay " + sink.name() + " --from "
-                    + Instant.ofEpochMilli(firstMissing).truncatedTo(ChronoUnit.SECONDS));
+        new RemovedRecords(sink, all, sink.commits())
+                .lost()
+                .forEach(gap -> lost(gap, "before the sink had finished it"));
+        SinkEvidence evidence = new SinkEvidence(sink, original -> original.timestamp() < since.toEpochMilli());
+        evidence.queue().requireWhole();
+        Assessor assessor = evidence.assessor();
+        List<OffsetRange> ranges = sink.reader().ranges(sink.topics(), since).stream()
+                .flatMap(period -> all.stream()
+                        .filter(whole -> whole.partition().equals(period.partition()))
+                        .map(whole -> widened(period, whole, assessor)))
+                .toList();
+        assessor.read(ranges, this::count);
+        Predicate<Place> older = place -> ranges.stream().noneMatch(range -> range.contains(place));
+        evidence.deadLetters().stream()
+                .filter(each -> each.isOpen() && older.test(each.place()))
+                .forEach(this::count);
+        evidence.openSkips().stream()
+                .filter(older)
+                .forEach(skipped -> sink.reader()
+                        .find(skipped)
+                        .ifPresentOrElse(
+                                record -> assessor.assess(List.of(record)).forEach(this::count),
+                                () -> lost(skipped.range(), "after it was skipped")));
+        if (sink.inspector().requestsInDoubt().stream()
+                .flatMap(requests -> requests.list().stream())
+                .anyMatch(request -> request.since().isBefore(since))) {
+            tally.fail(
+                    "older requests in doubt",
+                    "Requests are in doubt; see: effectively-once unknown list " + sink.name());
         }
-        if (missing > 0 && sink.inspector().cluster().isPresent()) {
-            account.note(
-                    "An index refuses a deleted document for the time of its index.gc_deletes: wait that long, or lower it meanwhile");
-        }
-        if (account.count(Outcome.CANNOT_KNOW) > 0
-                && sink.option("version.from").equals("offset")) {
-            account.note(
-                    "To compare a followed table with its source: effectively-once verify " + sink.name() + " --rows");
-        }
+        changedKeys.forEach((topic, keys) -> {
+            tally.leaveOut("the records of " + topic + ", whose rows were compared instead");
+            run.compare(followed.get(topic), Optional.of(keys).filter(few -> few.size() < MOST_KEYS));
+        });
+        return all.stream().anyMatch(range -> range.until() > 0);
     }
 
-    private Account.Example removed(OffsetRange gap) {
-        return new Account.Example(
-                new Place(gap.partition(), gap.from()) + " to " + (gap.until() - 1),
-                Optional.empty(),
-                "Kafka removed these offsets before the sink had finished them",
-                "no command can repair this; publish the events again, then run: effectively-once acknowledge "
-                        + sink.name(),
-                Map.of());
-    }
-
-    /** A topic that has lost its beginning covers the range only if its retention does. */
-    private void reachesBack(List<OffsetRange> all, List<OffsetRange> chosen, Instant since) {
-        if (since.equals(Instant.EPOCH)) {
-            return;
-        }
-        Map<TopicPartition, Long> starts =
-                chosen.stream().collect(Collectors.toMap(OffsetRange::partition, OffsetRange::from));
-        all.stream()
-                .filter(range -> range.from() > 0 && starts.getOrDefault(range.partition(), 0L) <= range.from())
-                .map(range -> range.partition().topic())
-                .distinct()
-                .filter(topic -> Retention.of(topic, sink.admin())
+    /** Lets a partition's range also cover the older records that the sink has yet to read, or has handled only in the period. */
+    private OffsetRange widened(OffsetRange period, OffsetRange whole, Assessor assessor) {
+        String topic = whole.partition().topic();
+        if (since.isAfter(Instant.EPOCH)
+                && whole.from() > 0
+                && period.from() <= whole.from()
+                && Retention.of(topic, sink.admin())
                         .filter(retention -> retention.reaches(since))
-                        .isEmpty())
-                .forEach(topic -> account.leaveOut(
-                        "Kafka may have removed records of this range from " + topic + "; begin later with --since"));
+                        .isEmpty()) {
+            tally.fail(
+                    "the beginning of the period in " + topic,
+                    "Kafka may have removed records of this period from " + topic + "; begin later with --since");
+        }
+        long from = Math.min(period.from(), assessor.positions().start(whole));
+        for (long step = 1; from > whole.from(); step *= 2) {
+            OffsetRange before = whole.notBefore(from - step).before(from);
+            for (Assessment probe : assessor.assess(sink.reader().firstOfEach(List.of(before)))) {
+                if (!probe.isMissing()
+                        && probe.facts().at().filter(since::isBefore).isEmpty()) {
+                    return whole.notBefore(probe.place().offset() + 1);
+                }
+            }
+            from = before.from();
+        }
+        return whole;
+    }
+
+    private void lost(OffsetRange gap, String when) {
+        tally.add(
+                new Outcome(Standing.WRONG, Health.State.LOST, "missing"),
+                gap.size(),
+                () -> new Tally.Example(
+                        gap.text(),
+                        Optional.empty(),
+                        "Kafka removed this " + when + ", and no command can repair this",
+                        Optional.of(RemovedRecords.REMEDY),
+                        "effectively-once acknowledge " + sink.name(),
+                        Map.of()));
     }
 
     private void count(Assessment record) {
         run.rate.take(1);
-        Outcome outcome = outcome(record);
-        if (outcome == Outcome.MISSING) {
-            missing++;
-            firstMissing = Math.min(firstMissing, record.event().raw().timestamp());
+        ConsumerRecord<byte[], byte[]> raw = record.event().raw();
+        Judgement judgement = record.facts().judgement();
+        if (judgement.gap() == Judgement.Gap.UNRECORDED && followed.containsKey(raw.topic())) {
+            Set<String> keys = changedKeys.computeIfAbsent(raw.topic(), absent -> new HashSet<>());
+            if (keys.size() < MOST_KEYS) {
+                keys.add(sink.events().key(raw).orElse(""));
+            }
+            return;
         }
-        if (outcome.isAccountedFor() && outcome != Outcome.REJECTED && record.state() != State.FAILED) {
-            account.add(outcome, 1);
+        Outcome outcome = outcome(record, judgement);
+        if (outcome.standing() == Standing.WRONG
+                || outcome.standing() == Standing.DOUBTFUL
+                || outcome.word() == State.REJECTED) {
+            Map<String, String> values = new TreeMap<>();
+            values.put("key", Texts.of(raw.key()));
+            values.put("value", Texts.of(raw.value()));
+            tally.add(
+                    outcome,
+                    1,
+                    () -> new Tally.Example(
+                            record.place().toString(),
+                            record.id(),
+                            judgement.why(),
+                            record.precaution(sink.name()),
+                            record.remedy(sink.name()).orElse(""),
+                            values));
         } else {
-            account.add(outcome, 1, () -> example(record));
+            tally.add(outcome, 1);
         }
     }
 
-    private static Outcome outcome(Assessment record) {
-        if (record.isMissing()) {
-            return Outcome.MISSING;
+    private Outcome outcome(Assessment record, Judgement judgement) {
+        State state = judgement.state();
+        boolean overdue = record.event().raw().timestamp() < since.toEpochMilli();
+        if (state == State.APPLIED
+                && record.isClaimed()
+                && !overdue
+                && record.facts().at().filter(since.minus(CLOCK_SKEW)::isAfter).isPresent()) {
+            // its claim is that of a record from before the period, with whose value it was not compared
+            return new Outcome(Standing.PENDING, State.DUPLICATE, "duplicate");
         }
-        return switch (record.state()) {
-            case APPLIED -> Outcome.APPLIED;
-            case DUPLICATE -> Outcome.DUPLICATE;
-            case SUPERSEDED -> Outcome.SUPERSEDED;
-            case FILTERED -> Outcome.FILTERED;
-            case REJECTED -> Outcome.REJECTED;
-            case DISMISSED -> Outcome.DISMISSED;
-            case NOT_READ_YET, FAILED -> Outcome.WAITING;
-            case NOT_APPLIED -> Outcome.MISSING;
-            case UNKNOWN, CANNOT_KNOW -> Outcome.CANNOT_KNOW;
+        return switch (state) {
+            case APPLIED, DUPLICATE, SUPERSEDED, FILTERED, DISMISSED ->
+                new Outcome(Standing.CORRECT, state, Texts.word(state));
+            case REJECTED -> new Outcome(overdue ? Standing.WRONG : Standing.CORRECT, state, "rejected");
+            case NOT_READ_YET -> new Outcome(overdue ? Standing.WRONG : Standing.PENDING, state, "waiting");
+            case FAILED -> new Outcome(Standing.WRONG, state, "waiting");
+            case CONFLICTING -> new Outcome(Standing.WRONG, state, "duplicate");
+            case NOT_APPLIED, UNKNOWN, CANNOT_KNOW ->
+                switch (judgement.gap()) {
+                    case MISSING -> new Outcome(Standing.WRONG, state, "missing");
+                    case UNRECORDED ->
+                        new Outcome(
+                                sink.connector().hasNoLiveTask()
+                                                && !record.facts().isPassed()
+                                        ? Standing.DOUBTFUL
+                                        : Standing.UNCHECKABLE,
+                                state,
+                                "cannot-know");
+                    case NONE -> new Outcome(Standing.DOUBTFUL, state, "cannot-know");
+                };
         };
-    }
-
-    private Account.Example example(Assessment record) {
-        Map<String, String> values = new LinkedHashMap<>();
-        values.put("key", Texts.of(record.event().raw().key()));
-        values.put("value", Texts.of(record.event().raw().value()));
-        return new Account.Example(
-                record.place().toString(),
-                record.id(),
-                record.why(),
-                record.precaution(sink.name()),
-                record.remedy(sink.name()).orElse(""),
-                values);
     }
 }

@@ -1,5 +1,7 @@
 package io.effectivelyonce.cli.verify;
 
+import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.database.Database;
 import io.effectivelyonce.database.IdentifierSyntax;
 import io.effectivelyonce.database.OnDemandConnection;
 import io.effectivelyonce.database.Sql;
@@ -14,6 +16,7 @@ import java.sql.Types;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,6 +42,19 @@ final class SqlTable {
             WHERE indrelid = to_regclass(?) AND indisprimary AND attrelid = indrelid AND attnum = number
                 AND place <= indnkeyatts ORDER BY place""";
 
+    private static final String POSTGRES_INDEXED = """
+            SELECT attname FROM pg_index JOIN pg_attribute ON attrelid = indrelid AND attnum = indkey[0]
+            WHERE indrelid = to_regclass(?) AND indisvalid AND coalesce(pg_get_expr(indpred, indrelid) ~ '^\\(\\S+ IS NOT NULL\\)$', true)""";
+    private static final String POSTGRES_TABLES = """
+            SELECT nspname::text, relname::text FROM pg_class JOIN pg_namespace n ON n.oid = relnamespace
+            WHERE relkind IN ('r', 'p') AND NOT relispartition AND nspname !~ '^(pg_|information_schema$)'""";
+    private static final String MYSQL_TABLES = """
+            SELECT table_schema, table_name FROM information_schema.tables
+            WHERE table_type = 'BASE TABLE' AND table_schema NOT IN ('mysql', 'performance_schema', 'sys')""";
+    private static final String POSTGRES_SIZE = """
+            SELECT sum(greatest(reltuples, pg_relation_size(oid) / 1000))::bigint FROM pg_class
+            WHERE oid = to_regclass(?) OR oid IN (SELECT relid FROM pg_partition_tree(to_regclass(?)))""";
+
     private final OnDemandConnection database;
     private final TableName name;
     private final boolean postgres;
@@ -49,6 +65,12 @@ final class SqlTable {
         this.name = name;
         this.postgres = name.syntax() == IdentifierSyntax.POSTGRES;
         this.columns = run(connection -> {
+            if (postgres
+                    && Sql.text(connection, "SELECT 1 WHERE row_security_active(?::text)", name.sql())
+                            .isPresent()) {
+                throw new CommandException(
+                        "row-level security may hide rows of " + name + " from this login; give the role BYPASSRLS");
+            }
             try (Statement query = connection.createStatement()) {
                 ResultSetMetaData all = query.executeQuery("SELECT * FROM " + name.sql() + " WHERE 1 = 0")
                         .getMetaData();
@@ -60,6 +82,17 @@ final class SqlTable {
                 return found;
             }
         });
+    }
+
+    /** All tables of the database. */
+    static List<TableName> names(OnDemandConnection database, Database kind) {
+        String sql = kind.identifiers() == IdentifierSyntax.POSTGRES ? POSTGRES_TABLES : MYSQL_TABLES;
+        return database.run(
+                "listing the tables",
+                connection -> Sql.query(
+                        connection,
+                        sql,
+                        row -> new TableName(List.of(row.getString(1), row.getString(2)), kind.identifiers())));
     }
 
     List<Column> columns() {
@@ -76,38 +109,59 @@ final class SqlTable {
 
     /** Empty if it has none. */
     List<Column> primaryKey() {
+        return keyColumns(POSTGRES_KEY, "Key_name = 'PRIMARY'");
+    }
+
+    /** The columns with which an index begins. */
+    List<Column> indexed() {
+        return keyColumns(POSTGRES_INDEXED, "Seq_in_index = 1 AND Column_name IS NOT NULL");
+    }
+
+    private List<Column> keyColumns(String inPostgres, String inMySql) {
         List<String> names = run(connection -> postgres
-                ? Sql.texts(connection, POSTGRES_KEY, name.sql())
+                ? Sql.texts(connection, inPostgres, name.sql())
                 : Sql.query(
                         connection,
-                        "SHOW KEYS FROM " + name.sql() + " WHERE Key_name = 'PRIMARY'",
+                        "SHOW KEYS FROM " + name.sql() + " WHERE " + inMySql,
                         row -> row.getString("Column_name")));
         return names.stream().map(each -> column(each).orElseThrow()).toList();
     }
 
-    /** The server's estimate of its rows, for showing progress. */
+    /** The server's estimate of its rows. */
     long size() {
-        String sql = postgres
-                ? "SELECT reltuples::bigint FROM pg_class WHERE oid = to_regclass(?)"
-                : "SELECT max(table_rows) FROM information_schema.tables WHERE table_name = ?";
-        String argument = postgres ? name.sql() : name.parts().get(name.parts().size() - 1);
-        return run(connection -> Sql.query(connection, sql, row -> row.getLong(1), argument)).stream()
-                .findFirst()
+        String inMySql = "SELECT max(table_rows) FROM information_schema.tables WHERE table_name = ?";
+        return run(connection -> postgres
+                        ? Sql.text(connection, POSTGRES_SIZE, name.sql(), name.sql())
+                        : Sql.text(
+                                connection,
+                                inMySql,
+                                name.parts().get(name.parts().size() - 1)))
+                .map(Long::parseLong)
                 .orElse(0L);
     }
 
-    /** Passes on all rows, in the server's order of this unique key. */
-    void pages(List<Column> key, List<Column> wanted, Consumer<List<TableRow>> action) {
-        String order = " ORDER BY " + joined(key, this::sql) + " LIMIT " + PAGE;
-        List<Column> all =
-                Stream.concat(key.stream(), wanted.stream()).distinct().toList();
-        List<TableRow> page = select(key, all, order, List.of());
+    /** Whether the column of some row compares so with the value. */
+    boolean has(Column column, String operator, String value) {
+        String where = " WHERE " + sql(column) + " " + operator + " ? LIMIT 1";
+        return !select(List.of(column), List.of(), where, List.of(argument(column, value)))
+                .isEmpty();
+    }
+
+    /** Passes on the rows in the server's order of this unique key, beginning at a value of its first column if one is given. */
+    void pages(
+            List<Column> key, List<Column> wanted, Optional<String> from, int size, Consumer<List<TableRow>> action) {
+        String order = " ORDER BY " + joined(key, this::sql) + " LIMIT " + size;
+        String first = from.isPresent() ? " WHERE " + sql(key.get(0)) + " >= ?" : "";
+        List<TableRow> page = select(
+                key,
+                wanted,
+                first + order,
+                from.map(text -> argument(key.get(0), text)).stream().toList());
         while (!page.isEmpty()) {
             action.accept(page);
-            Map<String, String> last = page.get(page.size() - 1).values();
             List<Object> arguments = new ArrayList<>();
-            String after = after(key, last, arguments);
-            page = page.size() < PAGE ? List.of() : select(key, all, " WHERE " + after + order, arguments);
+            String after = after(key, page.get(page.size() - 1).values(), arguments);
+            page = page.size() < size ? List.of() : select(key, wanted, " WHERE " + after + order, arguments);
         }
     }
 
@@ -140,13 +194,22 @@ final class SqlTable {
         String one = "(" + joined(key, column -> "?") + ")";
         String where = " WHERE (" + joined(key, this::sql) + ") IN ("
                 + String.join(", ", Collections.nCopies(possible.size(), one)) + ")";
-        List<Column> all =
-                Stream.concat(key.stream(), wanted.stream()).distinct().toList();
-        return select(key, all, where, arguments).stream()
-                .collect(Collectors.toMap(TableRow::key, row -> row, (first, second) -> first));
+        Map<List<String>, TableRow> stored = new HashMap<>();
+        select(key, wanted, where, arguments).forEach(row -> stored.put(unpadded(key, row.key()), row));
+        return possible.stream()
+                .filter(each -> stored.containsKey(unpadded(key, each)))
+                .collect(Collectors.toMap(
+                        each -> each, each -> stored.get(unpadded(key, each)), (first, second) -> first));
     }
 
-    private static boolean fits(List<Column> key, List<String> parts) {
+    /** The key without the spaces that its columns ignore. */
+    static List<String> unpadded(List<Column> key, List<String> parts) {
+        return IntStream.range(0, parts.size())
+                .mapToObj(i -> key.get(i).kind().unpadded(parts.get(i)))
+                .toList();
+    }
+
+    static boolean fits(List<Column> key, List<String> parts) {
         return parts.size() == key.size()
                 && IntStream.range(0, key.size())
                         .allMatch(i -> key.get(i).kind().canonical(parts.get(i)).equals(Optional.of(parts.get(i))));
@@ -162,18 +225,23 @@ final class SqlTable {
         return switch (column.kind()) {
             case NUMBER -> new BigDecimal(text);
             case TIMESTAMP -> text.replace('T', ' ').replace("Z", "");
-            default -> text;
+            default -> column.kind().unpadded(text);
         };
     }
 
-    private List<TableRow> select(List<Column> key, List<Column> all, String rest, List<Object> arguments) {
+    private List<TableRow> select(List<Column> key, List<Column> wanted, String rest, List<Object> arguments) {
+        List<Column> all =
+                Stream.concat(key.stream(), wanted.stream()).distinct().toList();
         String sql = "SELECT " + joined(all, this::asText) + " FROM " + name.sql() + " t" + rest;
         return run(connection -> {
-            try (PreparedStatement query = Sql.prepare(connection, sql, arguments.toArray())) {
+            if (!postgres) {
+                return Sql.query(connection, sql, row -> read(row, key, all), arguments.toArray());
+            }
+            try (PreparedStatement query = connection.prepareStatement(sql)) {
                 for (int i = 0; i < arguments.size(); i++) {
-                    if (postgres && arguments.get(i) instanceof String text) {
-                        query.setObject(i + 1, text, Types.OTHER); // takes the type of its column
-                    }
+                    // a text takes the type of its column
+                    query.setObject(
+                            i + 1, arguments.get(i), arguments.get(i) instanceof String ? Types.OTHER : Types.BINARY);
                 }
                 List<TableRow> rows = new ArrayList<>();
                 for (ResultSet row = query.executeQuery(); row.next(); ) {
@@ -197,15 +265,22 @@ final class SqlTable {
         return new TableRow(parts, values);
     }
 
+    /** A cast would lose the padding of PostgreSQL's {@code char}, and all but six digits of MySQL's {@code float}. */
     private String asText(Column column) {
-        if (column.kind() == ValueKind.BYTES || (!postgres && column.kind() == ValueKind.OTHER)) {
-            return postgres ? "encode(" + sql(column) + ", 'hex')" : "HEX(" + sql(column) + ")";
-        }
-        return postgres ? sql(column) + "::text" : "CAST(" + sql(column) + " AS CHAR)";
+        String value = sql(column);
+        return switch (column.kind()) {
+            case BYTES -> postgres ? "encode(" + value + ", 'hex')" : "HEX(" + value + ")";
+            case OTHER -> postgres ? value + "::text" : "HEX(" + value + ")";
+            case PADDED -> postgres ? "bpcharout(" + value + ")::text" : value;
+            case FLOAT -> postgres ? value + "::text" : "CAST(" + value + " + 0e0 AS CHAR)";
+            default -> postgres ? value + "::text" : "CAST(" + value + " AS CHAR)";
+        };
     }
 
+    /** Debezium sends a time with a zone in UTC, which PostgreSQL takes for another value. */
     private String sql(Column column) {
-        return "t." + name.syntax().quoted(column.name());
+        String quoted = "t." + name.syntax().quoted(column.name());
+        return column.type().equals("timetz") ? "(" + quoted + " AT TIME ZONE 'UTC')::time" : quoted;
     }
 
     private static String joined(List<Column> columns, Function<Column, String> text) {

@@ -45,6 +45,16 @@ final class TableCopy implements Copy {
                 .map(column -> table.column(column.name())
                         .orElseThrow(() -> new CommandException(table + " lacks the key's column " + column.name())))
                 .toList();
+        for (int i = 0; i < key.size(); i++) {
+            SqlTable.Column own = key.get(i);
+            SqlTable.Column theirs = sourceKey.get(i);
+            boolean asText = own.kind().isSentAsItsText() && theirs.kind().isSentAsItsText();
+            if (!asText
+                    && (own.kind() != theirs.kind() || comparison(theirs).isEmpty() || own.kind() == ValueKind.FLOAT)) {
+                throw FollowedTable.refusal(
+                        "a key of the type " + theirs.type() + " can't be looked up as " + own.type());
+            }
+        }
         this.version = table.column(sink.option("version.column"));
     }
 
@@ -69,7 +79,12 @@ final class TableCopy implements Copy {
                 || (column.kind() == ValueKind.BYTES) != (kind == ValueKind.BYTES)) {
             return Optional.empty();
         }
-        return Optional.of(kind == ValueKind.JSON || kind == ValueKind.FLOAT ? kind : column.kind());
+        return Optional.of(
+                kind == ValueKind.JSON
+                                || kind == ValueKind.FLOAT
+                                || (kind == ValueKind.PADDED && column.kind() == ValueKind.TEXT)
+                        ? kind
+                        : column.kind());
     }
 
     @Override
@@ -96,7 +111,11 @@ final class TableCopy implements Copy {
         table.pages(
                 key,
                 List.of(),
-                page -> action.accept(page.stream().map(SqlTable.TableRow::key).toList()));
+                Optional.empty(),
+                SqlTable.PAGE,
+                page -> action.accept(page.stream()
+                        .map(row -> SqlTable.unpadded(key, row.key()))
+                        .toList()));
     }
 
     @Override

@@ -3,6 +3,11 @@ package io.effectivelyonce.cli.verify;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.Place;
 import io.effectivelyonce.cli.kafka.TopicReader;
+import io.effectivelyonce.cli.outbox.OutboxTopics;
+import io.effectivelyonce.cli.outbox.OutboxTopics.RowOutcome;
+import io.effectivelyonce.cli.verify.OutboxRows.OutboxEvent;
+import io.effectivelyonce.cli.verify.Tally.Outcome;
+import io.effectivelyonce.cli.verify.Tally.Standing;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -11,116 +16,102 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
-/** Looks for outbox rows in their topics, and counts those that it finds. Each further search reads only what is new. */
+/** Looks for outbox rows in their topics, counts those that it finds, and removes them from the sought ones. No record is read twice. */
 final class TopicSearch {
-    private static final int SLICE = 20_000;
+    static final Outcome WAITING = new Outcome(Standing.PENDING, RowOutcome.WAITING, "waiting");
 
-    /** A row is published after it was written, by another clock. */
-    private static final Duration EARLIER = Duration.ofMinutes(10);
+    private static final Outcome PUBLISHED = new Outcome(Standing.CORRECT, RowOutcome.PUBLISHED, "applied");
+    private static final Outcome QUARANTINED = new Outcome(Standing.CORRECT, RowOutcome.QUARANTINED, "rejected");
+
+    /** A record has the time of another clock than its row. */
+    private static final Duration CLOCK_SKEW = Duration.ofMinutes(10);
 
     final Set<String> topics;
     /** The time of the oldest row that was found. */
     Instant oldestFound = Instant.MAX;
 
-    private final Map<String, OutboxEvents.OutboxEvent> sought;
-
+    private final Map<String, OutboxEvent> sought;
     private final Verification run;
-    private final Optional<String> quarantine;
-    private final Account account;
-    private final Map<TopicPartition, Long> readUntil = new HashMap<>();
+    private final OutboxTopics outbox;
+    private final Tally tally;
+    private final Map<TopicPartition, Long> starts = new HashMap<>();
+    private final Map<TopicPartition, Long> ends = new HashMap<>();
 
-    /** Searches from the time of the first row on, and then before it. */
+    /** The search begins at the time of the oldest row. */
     TopicSearch(
-            Verification run,
-            Map<String, OutboxEvents.OutboxEvent> sought,
-            Optional<String> quarantine,
-            Account account) {
+            Verification run, OutboxTopics outbox, Map<String, OutboxEvent> sought, Duration tolerance, Tally tally) {
         this.run = run;
+        this.outbox = outbox;
         this.sought = sought;
-        this.quarantine = quarantine;
-        this.account = account;
-        this.topics = Stream.concat(sought.values().stream().map(OutboxEvents.OutboxEvent::topic), quarantine.stream())
+        this.tally = tally;
+        this.topics = Stream.concat(
+                        sought.values().stream().map(OutboxEvent::topic),
+                        Stream.ofNullable(outbox.router().get("quarantine.topic")))
                 .filter(topic -> topic.matches("[\\w.-]{1,249}"))
                 .collect(Collectors.toSet());
         Instant first = sought.values().stream()
-                .map(event -> event.time().map(time -> time.minus(EARLIER)).orElse(Instant.EPOCH))
+                .map(event -> event.time().orElse(Instant.EPOCH))
                 .min(Comparator.naturalOrder())
-                .orElse(Instant.EPOCH);
-        List<OffsetRange> likely = reader().ranges(topics, first);
-        search(reader(), likely, Outcome.APPLIED);
-        Map<TopicPartition, Long> starts = new HashMap<>();
-        likely.forEach(range -> starts.put(range.partition(), range.from()));
-        List<OffsetRange> earlier = reader().ranges(topics).stream()
-                .map(range -> range.before(starts.getOrDefault(range.partition(), 0L)))
-                .toList();
-        search(reader(), earlier, Outcome.APPLIED);
-        likely.forEach(range -> readUntil.put(range.partition(), range.until()));
+                .orElseThrow();
+        run.cluster
+                .reader(true)
+                .ranges(topics, first.minus(tolerance).minus(CLOCK_SKEW))
+                .forEach(range -> starts.put(range.partition(), range.from()));
+        ends.putAll(starts);
     }
 
-    /** Returns whether rows are still sought. */
-    boolean searchAgain() {
-        List<OffsetRange> added = unread(reader());
-        search(reader(), added, Outcome.APPLIED);
-        added.forEach(range -> readUntil.put(range.partition(), range.until()));
+    /** Reads what is new in the topics, and returns whether rows are still sought. */
+    boolean searchNew() {
+        search(true, range -> range.notBefore(ends.getOrDefault(range.partition(), 0L)))
+                .forEach(range -> ends.put(range.partition(), range.until()));
         return !sought.isEmpty();
     }
 
-    /** The same, after which rows that lie behind an open transaction count as waiting. */
-    void searchLast() {
-        if (searchAgain()) {
-            TopicReader all = ChangeLog.reader(run.cluster, false);
-            search(all, unread(all), Outcome.WAITING);
+    /** Rows that lie behind an open transaction are waiting. Older records are read only for the rows that would otherwise be reported. */
+    void searchLast(boolean alsoOlder) {
+        searchNew();
+        search(false, range -> range.notBefore(ends.getOrDefault(range.partition(), 0L)));
+        if (alsoOlder) {
+            search(true, range -> range.before(starts.getOrDefault(range.partition(), 0L)));
         }
     }
 
-    private List<OffsetRange> unread(TopicReader reader) {
-        return reader.ranges(topics).stream()
-                .map(range -> range.notBefore(readUntil.getOrDefault(range.partition(), 0L)))
-                .toList();
-    }
-
-    private void search(TopicReader reader, List<OffsetRange> ranges, Outcome outcome) {
-        long longest = ranges.stream().mapToLong(OffsetRange::size).max().orElse(0);
-        for (long done = 0; done < longest && !sought.isEmpty(); done += SLICE) {
-            long skipped = done;
-            reader.read(
-                    ranges.stream()
-                            .map(range ->
-                                    range.notBefore(range.from() + skipped).before(range.from() + skipped + SLICE))
-                            .toList(),
-                    batch -> {
-                        run.rate.take(batch.size());
-                        batch.forEach(record -> count(record, outcome));
-                    });
-            run.report.progress("Searching the topics of " + account.name, done, longest);
+    private List<OffsetRange> search(boolean committed, UnaryOperator<OffsetRange> part) {
+        if (sought.isEmpty()) {
+            return List.of();
         }
-    }
-
-    private void count(ConsumerRecord<byte[], byte[]> record, Outcome outcome) {
-        OutboxEvents.idOf(record).map(sought::remove).ifPresent(event -> {
-            oldestFound = event.latest().filter(oldestFound::isAfter).orElse(oldestFound);
-            if (outcome == Outcome.APPLIED && quarantine.equals(Optional.of(record.topic()))) {
-                account.add(
-                        Outcome.REJECTED,
-                        1,
-                        () -> new Account.Example(
-                                Place.of(record).toString(),
-                                Optional.of(event.id()),
-                                "it is in the quarantine; the header outbox.fault.reason says why",
-                                "write a corrected row",
-                                Map.of()));
-            } else {
-                account.add(outcome, 1);
-            }
+        TopicReader reader = run.cluster.reader(committed);
+        List<OffsetRange> ranges = reader.ranges(topics).stream().map(part).toList();
+        reader.readWhile(ranges, batch -> {
+            run.rate.take(batch.size());
+            batch.forEach(record ->
+                    outbox.idOf(record).map(sought::remove).ifPresent(event -> count(event, record, committed)));
+            return !sought.isEmpty();
         });
+        return ranges;
     }
 
-    private TopicReader reader() {
-        return ChangeLog.reader(run.cluster, true);
+    private void count(OutboxEvent event, ConsumerRecord<byte[], byte[]> record, boolean committed) {
+        oldestFound = event.time().filter(oldestFound::isAfter).orElse(oldestFound);
+        if (committed && OutboxTopics.faultOf(record).isPresent()) {
+            tally.add(
+                    QUARANTINED,
+                    1,
+                    () -> new Tally.Example(
+                            Place.of(record).toString(),
+                            Optional.of(event.id()),
+                            "it is in the quarantine; the header outbox.fault.reason says why",
+                            Optional.empty(),
+                            "write a corrected row, unless somebody has done so",
+                            Map.of()));
+        } else {
+            tally.add(committed ? PUBLISHED : WAITING, 1);
+        }
     }
 }

@@ -10,11 +10,13 @@ import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -25,6 +27,8 @@ enum ValueKind {
     FLOAT,
     DOUBLE,
     TEXT,
+    /** Text of a fixed length, whose trailing spaces mean nothing. */
+    PADDED,
     UUID,
     BYTES,
     /** A date is its midnight. A timestamp without a zone is in UTC, as Debezium takes it. */
@@ -38,8 +42,8 @@ enum ValueKind {
     private static final Pattern UUID_TEXT = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
     private static final Pattern DECIMAL = Pattern.compile("-?\\d+(\\.\\d+)?([eE][+-]?\\d{1,3})?");
 
-    /** MySQL prints six digits of a float. */
-    private static final double FLOAT_PRECISION = 1e-5;
+    private static final Pattern TIME_TEXT =
+            Pattern.compile("(-?\\d+:\\d\\d:\\d\\d)(?:(\\.\\d*[1-9])0*|\\.0+)?(?:Z|\\+00(?::00)?)?");
 
     static ValueKind of(int jdbcType, String typeName) {
         return switch (typeName.toLowerCase(Locale.ROOT)) {
@@ -47,7 +51,8 @@ enum ValueKind {
             case "uuid" -> UUID;
             case "citext" -> TEXT;
             case "bool", "boolean", "year" -> NUMBER;
-            case "bit", "money", "timetz", "geometry", "point" -> OTHER;
+            case "timetz" -> TIME;
+            case "bit", "money", "geometry", "point" -> OTHER;
             default -> of(jdbcType);
         };
     }
@@ -57,7 +62,8 @@ enum ValueKind {
             case Types.TINYINT, Types.SMALLINT, Types.INTEGER, Types.BIGINT, Types.NUMERIC, Types.DECIMAL -> NUMBER;
             case Types.REAL -> FLOAT;
             case Types.FLOAT, Types.DOUBLE -> DOUBLE;
-            case Types.CHAR, Types.VARCHAR, Types.LONGVARCHAR, Types.CLOB -> TEXT;
+            case Types.CHAR -> PADDED;
+            case Types.VARCHAR, Types.LONGVARCHAR, Types.CLOB -> TEXT;
             case Types.BINARY, Types.VARBINARY, Types.LONGVARBINARY, Types.BLOB -> BYTES;
             case Types.DATE, Types.TIMESTAMP, Types.TIMESTAMP_WITH_TIMEZONE -> TIMESTAMP;
             case Types.TIME -> TIME;
@@ -69,20 +75,32 @@ enum ValueKind {
         return this == TIMESTAMP || this == TIME;
     }
 
-    /** One spelling for each value. Empty for a text that is none, such as {@code infinity} or {@code NaN}. */
+    /** Whether a record's key shows such a value as the database does. */
+    boolean isSentAsItsText() {
+        return this == NUMBER || this == TEXT || this == PADDED || this == UUID;
+    }
+
+    String unpadded(String text) {
+        return this == PADDED ? text.replaceFirst("(?<! ) +$", "") : text;
+    }
+
+    /** One spelling for each value, apart from padding. Empty for a text that is no value of this kind. */
     Optional<String> canonical(String text) {
-        try {
-            return switch (this) {
-                case NUMBER, FLOAT, DOUBLE -> number(text);
-                case UUID -> Optional.of(text.toLowerCase(Locale.ROOT)).filter(UUID_TEXT.asMatchPredicate());
-                case BYTES -> Optional.of(text.toLowerCase(Locale.ROOT));
-                case TIMESTAMP -> instant(text).map(Instant::toString);
-                case TIME -> Optional.of(LocalTime.parse(text).toString());
-                case TEXT, JSON, OTHER -> Optional.of(text);
-            };
-        } catch (DateTimeException e) {
-            return Optional.empty();
-        }
+        return switch (this) {
+            case NUMBER, FLOAT, DOUBLE ->
+                Optional.of(text)
+                        .filter(special -> special.matches("NaN|-?Infinity"))
+                        .or(() -> number(text));
+            case UUID -> Optional.of(text.toLowerCase(Locale.ROOT)).filter(UUID_TEXT.asMatchPredicate());
+            case BYTES ->
+                Optional.of(text.toLowerCase(Locale.ROOT))
+                        .filter(digits ->
+                                digits.length() % 2 == 0 && digits.chars().allMatch(HexFormat::isHexDigit));
+            case TIMESTAMP -> instant(text).map(Instant::toString).or(() -> Optional.of(text));
+            case TIME ->
+                Optional.of(TIME_TEXT.matcher(text)).filter(Matcher::matches).map(time -> time.replaceFirst("$1$2"));
+            case TEXT, PADDED, JSON, OTHER -> Optional.of(text);
+        };
     }
 
     private static Optional<String> number(String text) {
@@ -97,31 +115,40 @@ enum ValueKind {
         };
     }
 
+    /** Empty for infinity, and for a date that the calendar lacks. */
     static Optional<Instant> instant(String text) {
-        return Optional.of(MOMENT.matcher(text))
-                .filter(Matcher::matches)
-                .map(parts -> LocalDate.parse(parts.group(1))
-                        .atTime(parts.group(2) == null ? LocalTime.MIDNIGHT : LocalTime.parse(parts.group(2)))
-                        .toInstant(parts.group(3) == null ? ZoneOffset.UTC : ZoneOffset.of(parts.group(3))));
+        try {
+            return Optional.of(MOMENT.matcher(text))
+                    .filter(Matcher::matches)
+                    .map(parts -> LocalDate.parse(parts.group(1))
+                            .atTime(parts.group(2) == null ? LocalTime.MIDNIGHT : LocalTime.parse(parts.group(2)))
+                            .toInstant(parts.group(3) == null ? ZoneOffset.UTC : ZoneOffset.of(parts.group(3))));
+        } catch (DateTimeException e) {
+            return Optional.empty();
+        }
     }
 
-    /** Null is SQL's null. A source's value without a canonical form has no agreed form in a copy, and equals anything. */
+    /** Whether both are exactly one value of this kind. Null is SQL's null. */
     boolean same(String source, String copy) {
-        if (Objects.equals(source, copy) || (source != null && canonical(source).isEmpty())) {
-            return true;
-        }
         if (this == JSON) {
             return Objects.equals(tree(source), tree(copy)) || (copy != null && copy.equals(tree(source)));
         }
-        if (source == null || copy == null || canonical(copy).isEmpty()) {
-            return false;
+        if (source == null || copy == null || source.equals(copy)) {
+            return Objects.equals(source, copy);
         }
-        if (this == FLOAT || this == DOUBLE) {
-            double one = Double.parseDouble(canonical(source).orElseThrow());
-            double other = Double.parseDouble(canonical(copy).orElseThrow());
-            return Math.abs(one - other) <= (this == FLOAT ? Math.abs(one) * FLOAT_PRECISION : 0);
+        if (this == TIMESTAMP && source.endsWith("infinity")) {
+            // a server without infinities gets the end or the beginning of its calendar
+            return copy.matches(source.startsWith("-") ? "(0000|0001|1000)-01-01.*" : "9999-12-31.*");
         }
-        return canonical(source).equals(canonical(copy));
+        return exact(source).isPresent() && exact(source).equals(exact(copy));
+    }
+
+    private Optional<Object> exact(String text) {
+        return canonical(text).map(value -> switch (this) {
+            case FLOAT -> Float.valueOf(value);
+            case DOUBLE -> Double.valueOf(value);
+            default -> unpadded(value);
+        });
     }
 
     private static Object tree(String json) {

@@ -6,21 +6,34 @@ import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.Sink;
+import io.effectivelyonce.cli.verify.Tally.Standing;
+import java.math.BigInteger;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 
-/** One run of {@code verify}: finds what there is to check for each connector, and prints the accounts. */
+/** One run of {@code verify}. It finds what there is to check for each connector, and draws the conclusion from the tallies. */
 public final class Verification {
+    private static final List<String> OF_RECORDS =
+            List.of("applied duplicate superseded filtered rejected dismissed waiting missing cannot-know".split(" "));
+    private static final List<String> OF_ROWS =
+            List.of("equal changing missing extra different cannot-know".split(" "));
+
     final Cluster cluster;
     final Report report;
     final RateLimit rate;
 
     private final boolean values;
+    private final List<Tally> tables = new ArrayList<>();
 
     public Verification(Cluster cluster, Report report, Optional<Integer> perSecond, boolean values) {
         this.cluster = cluster;
@@ -29,54 +42,71 @@ public final class Verification {
         this.values = values;
     }
 
-    /** Returns whether everything is accounted for. Sources come first, as in the pipeline. */
+    /** Checks the outbox rows and records of a period, and returns whether the run is green. Sources come first, as in the pipeline. */
     public boolean records(List<String> names, Instant since) {
-        List<Account> sources = new ArrayList<>();
-        List<Account> sinks = new ArrayList<>();
-        List<String> others = new ArrayList<>();
-        for (Connector connector : cluster.connectors(names)) {
+        List<Connector> chosen = cluster.connectors(names);
+        List<Connector> others = cluster.deployed().stream()
+                .filter(other -> chosen.stream().noneMatch(each -> each.name().equals(other.name())))
+                .toList();
+        List<Connector> pipeline =
+                Stream.concat(chosen.stream(), others.stream()).toList();
+        List<String> leftOut = new ArrayList<>();
+        others.forEach(other -> leftOut.add(other + " (not named)"));
+        List<Tally> tallies = new ArrayList<>();
+        AtomicBoolean everUsed = new AtomicBoolean();
+        for (Connector connector : chosen.stream()
+                .sorted(Comparator.comparing(each -> !OutboxCheck.isFor(each)))
+                .toList()) {
             Optional<Sink> sink = cluster.asSink(connector);
-            if (sink.isPresent()) {
-                sinks.add(account(connector.name(), account -> new SinkCheck(this, sink.get(), account).run(since)));
-            } else if (OutboxCheck.isFor(connector)) {
-                sources.add(account(connector.name(), account -> OutboxCheck.run(this, connector, since, account)));
+            if (sink.isPresent() || OutboxCheck.isFor(connector)) {
+                tallies.add(tally(connector.name(), tally -> {
+                    if (!connector.failures().isEmpty()) {
+                        tally.fail(
+                                "what waits behind its failure",
+                                "It has failed; see: effectively-once status " + connector);
+                    }
+                    boolean used = sink.isPresent()
+                            ? new SinkCheck(this, sink.get(), tally, since).run(pipeline)
+                            : OutboxCheck.run(this, connector, since, tally);
+                    everUsed.compareAndSet(false, used);
+                }));
             } else if (names.isEmpty()) {
-                others.add(connector.name());
+                leftOut.add(connector + " (neither an outbox nor a sink of Effectively Once)");
             } else {
                 throw CommandException.usage(connector + " is neither a sink of Effectively Once nor the source of an"
                         + " outbox; to check a followed table, name its sink and add --rows");
             }
         }
-        List<Account> all = Stream.concat(sources.stream(), sinks.stream()).toList();
-        print("connectors", "connector", Outcome.OF_RECORDS, all);
-        if (!others.isEmpty()) {
-            report.note("Not checked, as they have no outbox and are no sinks of Effectively Once: "
-                    + String.join(", ", others));
-        }
-        if (all.stream().allMatch(account -> account.total() == 0 && account.isComplete())) {
-            report.note("Nothing was checked: the range is empty. Begin earlier with --since.");
-            return false;
-        }
-        return verdict(all, "Everything is accounted for.", "Not everything is accounted for.");
+        report.table(
+                "connectors",
+                tallies.stream().map(each -> each.row("connector", OF_RECORDS)).toList());
+        // a connector that was asked for by name has to be checked; in a whole pipeline, one that records nothing is
+        // only named
+        boolean blind = !everUsed.get()
+                || (names.isEmpty() ? isBlind(tallies) : tallies.stream().anyMatch(each -> isBlind(List.of(each))));
+        String period = since.equals(Instant.EPOCH) ? "" : " since " + since.truncatedTo(ChronoUnit.SECONDS);
+        return conclude(tallies, leftOut, blind, period, "Everything is accounted for.");
     }
 
-    /** Returns whether the sink's tables or indices equal their sources. Further names are those of sources. */
+    /** Compares a sink's tables or indices with their sources, and returns whether the run is green. Further names are those of sources. */
     public boolean rows(List<String> names) {
         Sink sink = cluster.sink(names.get(0));
         List<Connector> sources = cluster.connectors(names.subList(1, names.size()));
         // all are mapped first, so that a refusal comes at once
-        List<FollowedTable> tables = sink.topics().stream()
-                .map(topic -> FollowedTable.of(sink, topic, sources, cluster))
+        List<FollowedTable> followed = FollowedTable.topics(sink, sources).stream()
+                .map(topic -> FollowedTable.of(sink, topic, sources))
                 .toList();
-        if (tables.isEmpty()) {
+        if (followed.isEmpty()) {
             throw CommandException.refused("no topic matches topics.regex of " + sink.name());
         }
-        List<Account> all = tables.stream()
-                .map(table -> account(table.source().toString(), account -> RowCheck.run(this, table, account)))
-                .toList();
-        print("tables", "table", Outcome.OF_ROWS, all);
-        return verdict(
-                all, "The copy equals its source.", "The copy differs from its source, or that can't be ruled out.");
+        followed.forEach(table -> compare(table, Optional.empty()));
+        boolean blind = sum(tables, Standing.values()) == 0 || tables.stream().anyMatch(each -> isBlind(List.of(each)));
+        return conclude(List.of(), List.of(), blind, "", "The copy equals its source.");
+    }
+
+    /** Compares the rows with these keys, or all rows. */
+    void compare(FollowedTable table, Optional<Set<String>> keys) {
+        tables.add(tally(table.source().toString(), tally -> RowCheck.run(this, table, keys, tally)));
     }
 
     /** False if Connect says that it doesn't run now. Of a file nothing is known. */
@@ -86,32 +116,64 @@ public final class Verification {
     }
 
     /** What can't be asked about one connector must not hide the others. */
-    private static Account account(String name, Consumer<Account> check) {
-        Account account = new Account(name);
+    private static Tally tally(String name, Consumer<Tally> check) {
+        Tally tally = new Tally(name);
         try {
-            check.accept(account);
+            check.accept(tally);
         } catch (CommandException | KafkaException e) {
             if (Thread.currentThread().isInterrupted()) {
                 throw e;
             }
-            account.leaveOut("cannot know: " + Texts.withoutInvalidValue(String.valueOf(e.getMessage())));
+            tally.fail(tally.total() == 0 ? "all of it" : "the rest", "cannot know: " + Texts.messageOf(e));
         }
-        return account;
+        return tally;
     }
 
-    private void print(String name, String heading, List<Outcome> columns, List<Account> accounts) {
-        report.table(
-                name, accounts.stream().map(each -> each.row(heading, columns)).toList());
+    /** Whether there was something to check, and none of it could be. */
+    private static boolean isBlind(List<Tally> tallies) {
+        return sum(tallies, Standing.CORRECT, Standing.WRONG) == 0 && sum(tallies, Standing.UNCHECKABLE) > 0;
+    }
+
+    private static long sum(List<Tally> tallies, Standing... standings) {
+        return tallies.stream().mapToLong(each -> each.count(standings)).sum();
+    }
+
+    private boolean conclude(
+            List<Tally> connectors, List<String> otherStages, boolean blind, String period, String complete) {
+        if (!tables.isEmpty()) {
+            report.table(
+                    "tables",
+                    tables.stream().map(each -> each.row("table", OF_ROWS)).toList());
+        }
+        List<Tally> all = Stream.concat(connectors.stream(), tables.stream()).toList();
+        String heading = connectors.isEmpty() ? "table" : "connector";
         report.table(
                 "examples",
-                accounts.stream()
-                        .flatMap(each -> each.examples(heading, values).stream())
-                        .toList());
-    }
-
-    private boolean verdict(List<Account> accounts, String good, String bad) {
-        boolean complete = accounts.stream().allMatch(Account::isComplete);
-        report.note(complete ? good : bad);
-        return complete;
+                all.stream().flatMap(each -> each.examples(heading, values)).toList());
+        List<String> leftOut = Stream.concat(
+                        all.stream().flatMap(each -> each.omissions().stream()), otherStages.stream())
+                .toList();
+        long correct = sum(all, Standing.CORRECT);
+        long wrong = sum(all, Standing.WRONG);
+        long unchecked = sum(all, Standing.values()) - correct - wrong;
+        boolean alarm = all.stream().anyMatch(Tally::needsAttention);
+        String verdict = leftOut.isEmpty() ? complete : "Nothing wrong was found.";
+        if (alarm || blind) {
+            verdict = alarm || correct > 0 ? "This needs attention." : "Nothing was checked.";
+        }
+        report.json(
+                "summary",
+                Map.of(
+                        "correct",
+                        BigInteger.valueOf(correct),
+                        "wrong",
+                        BigInteger.valueOf(wrong),
+                        "not-checked",
+                        BigInteger.valueOf(unchecked),
+                        "left-out",
+                        leftOut));
+        report.note(correct + " correct, " + wrong + " wrong, " + unchecked + " not checked" + period + ". " + verdict
+                + (leftOut.isEmpty() ? "" : " Left out: " + String.join("; ", leftOut) + "."));
+        return !alarm && !blind;
     }
 }

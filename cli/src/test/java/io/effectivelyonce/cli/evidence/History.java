@@ -179,7 +179,7 @@ final class History {
     }
 
     private void write(String command, Assessment due, Decision.Kind kind) {
-        harmless(command + " " + due.place() + " " + kind + " as " + due.facts().rule(), sink.topic.size(), () -> {
+        harmless(command + " " + due.place() + " " + kind + " as " + due.state(), sink.topic.size(), () -> {
             written += Repairs.succeeded(sink.repairs().write(due, kind, false)) ? 1 : 0;
         });
     }
@@ -199,7 +199,7 @@ final class History {
                             && due.riskOfRepeating().isEmpty()) {
                         // the operator has confirmed the second effect, but not that anything is undone
                         Map<Byte, Long> rows = Map.copyOf(sink.rows);
-                        log.add("repeat " + due.place() + " as " + due.facts().rule());
+                        log.add("repeat " + due.place() + " as " + due.state());
                         sink.repairs().repeat(due, sink.now());
                         requireNothingUndone(rows);
                     }
@@ -310,15 +310,14 @@ final class History {
             boolean hadEffect = sink.kind == SimulatedSink.Kind.INDEX
                     ? sink.indexShows(each.corrected())
                     : sink.effects.containsKey(event(each));
-            String answer =
-                    each.place() + " is " + state + " by " + each.facts().rule() + ": " + each.why();
+            String answer = each.place() + " is " + state + ": " + each.why();
             require(state == streamed.get(each.place()), answer + ", but not in the stream");
             if (state == State.APPLIED || state == State.DUPLICATE) {
                 // a target that records nothing doesn't show that it was emptied
                 require(
                         hadEffect
                                 || (sink.kind == SimulatedSink.Kind.INDEX && sink.effects.containsKey(event(each)))
-                                || (each.facts().rule() == Rule.WRITTEN && sink.erased.contains(event(each))),
+                                || (each.facts().targetIsSilent() && sink.erased.contains(event(each))),
                         answer);
             }
             require(state != State.NOT_APPLIED || !hadEffect || sink.unrecognised.contains(event(each)), answer);

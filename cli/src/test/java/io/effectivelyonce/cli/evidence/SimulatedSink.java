@@ -288,7 +288,8 @@ final class SimulatedSink implements Records, Steps {
                         record,
                         Optional.of(id(record)).filter(id -> kind != Kind.INDEX),
                         stored(id(record)).orElseGet(() -> withoutRow(record)),
-                        Optional.of("no JSON").filter(why -> Value.of(record).content() == Content.UNREADABLE)))
+                        Optional.of("no JSON").filter(why -> Value.of(record).content() == Content.UNREADABLE),
+                        Value.of(record).event()))
                 .toList();
     }
 

@@ -25,7 +25,7 @@ class ServersTest {
     void serversAreNamedByHostAndPortAlone(String url, String names) {
         Connector connector = new Connector(Map.of("connection.url", url), Optional.empty());
 
-        assertThat(new Servers(connector, new WorkerConfig(Optional.empty(), Optional.empty(), List.of())).names())
+        assertThat(new Servers(connector, new WorkerConfig(Optional.empty(), Optional.empty(), List.of())).targetName())
                 .isEqualTo(names);
     }
 }

@@ -177,7 +177,7 @@ abstract class AbstractCommandIT {
         await().atMost(LIMIT)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(300))
-                .untilAsserted(() -> stack.run("status " + name).prints(texts));
+                .untilAsserted(() -> stack.run("status --verbose " + name).prints(texts));
     }
 
     /** Waits until the sink has committed this offset. */

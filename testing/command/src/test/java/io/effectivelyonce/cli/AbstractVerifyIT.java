@@ -27,16 +27,20 @@ abstract class AbstractVerifyIT extends AbstractOffsetsIT {
         return name + "-source";
     }
 
-    /** The first line of the table without its zeros, as in {@code applied=2 missing=1}. */
+    /** The released counts of the last table's first line, without their zeros, as in {@code applied=2 missing=1}. */
     static String counts(Run run) {
         JsonNode all = run.json();
         JsonNode first = (all.has("tables") ? all.get("tables") : all.get("connectors")).get(0);
         return first.properties().stream()
                 .filter(cell -> cell.getValue().isNumber()
                         && cell.getValue().asLong() > 0
-                        && !cell.getKey().equals("total"))
+                        && !cell.getKey().matches("total|correct|wrong|not-checked"))
                 .map(cell -> cell.getKey() + "=" + cell.getValue())
                 .collect(Collectors.joining(" "));
+    }
+
+    static String lastLine(Run run) {
+        return run.out().lines().reduce((earlier, later) -> later).orElseThrow();
     }
 
     /** Runs a command, and checks its exit code and counts. */

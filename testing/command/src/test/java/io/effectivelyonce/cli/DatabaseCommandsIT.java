@@ -146,7 +146,7 @@ class DatabaseCommandsIT extends AbstractOffsetsIT {
 
         run("replay NAME --from beginning --execute").exits(0);
         connect().awaitRunning(name, LIMIT);
-        run("status NAME").exits(0).prints("moving", "offsets were just moved");
+        run("status NAME --verbose").exits(0).prints("moving", "offsets were just moved");
         set("connection.user=nobody");
         run("status " + configFile()).exits(1).prints("stuck");
     }

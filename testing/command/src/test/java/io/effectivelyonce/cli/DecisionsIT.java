@@ -180,13 +180,15 @@ class DecisionsIT extends AbstractCommandIT {
     }
 
     @Test
-    void theScriptPassesKafkaOptsOnAndWrapsSentences() throws Exception {
+    void theScriptPassesKafkaOptsOnTakesAnyKeyWithoutALocaleAndWrapsSentences() throws Exception {
         jdbcSink();
         useQueue();
-        pay(700);
+        send("köln", "{\"amount\":700}");
         deploy();
         awaitOffset(1);
-        ProcessBuilder dismiss = stack.unpacked("dead-letters dismiss " + name + " --all --execute");
+        ProcessBuilder dismiss = stack.unpacked("dead-letters dismiss " + name + " --execute");
+        // the shell writes the key's bytes, because this JVM may have no locale either
+        dismiss.command().addAll(0, List.of("sh", "-c", "exec \"$@\" --key \"$(printf 'k\\303\\266ln')\"", "sh"));
         dismiss.environment().put("KAFKA_OPTS", "-javaagent:missing.jar -Duser.name=ann");
         ProcessBuilder list = stack.unpacked("dead-letters list " + name);
         list.environment().put("COLUMNS", "80");

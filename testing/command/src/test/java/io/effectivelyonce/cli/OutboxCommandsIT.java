@@ -38,7 +38,7 @@ class OutboxCommandsIT extends AbstractCommandIT {
     @Test
     void whateverKeepsRowsWaitingIsStuckWithItsCause() throws Exception {
         deploy();
-        awaitStatus("idle", "warnings about its table: 1");
+        awaitStatus("idle", "advice: Each poll may read all");
         run("status NAME --verbose").prints("CREATE INDEX CONCURRENTLY");
 
         connect().pause(name);

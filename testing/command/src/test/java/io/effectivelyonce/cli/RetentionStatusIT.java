@@ -29,7 +29,7 @@ class RetentionStatusIT extends AbstractOffsetsIT {
         connect().stop(name);
         sendAged(Duration.ofDays(6).plusMinutes(30), 3);
         pay(4, 5);
-        run("status NAME")
+        run("status NAME --verbose")
                 .exits(1)
                 .prints("may remove the unread record " + name + ":0:2 in 23 h", "offsets.retention");
         run("status NAME --prometheus").prints(attention("expires"), "effectively_once_retention_left_seconds{");
@@ -69,7 +69,7 @@ class RetentionStatusIT extends AbstractOffsetsIT {
         deploy();
         await().atMost(LIMIT).until(() -> committed() == 4);
 
-        run("replay NAME --from beginning --execute").exits(0);
+        run("replay NAME --from 30d --execute").exits(0).prints("the replay begins later than --from");
         await().atMost(LIMIT).until(() -> committed() == 4 && !note().contains("lost"));
 
         run("status NAME").exits(1).prints("Kafka removed " + name + ":0:1 to 2 before");
@@ -138,7 +138,8 @@ class RetentionStatusIT extends AbstractOffsetsIT {
         try (KafkaProducer<String, String> producer = transactional()) {
             begin(producer, 1);
             pay(2, 3);
-            run(status)
+            run("trace " + configFile() + " --key k2").prints("An open transaction in " + name);
+            run(status + " --verbose")
                     .prints("3 offsets from " + name + ":0:0 on wait", "producer " + name)
                     .hides("idle");
 
@@ -183,7 +184,9 @@ class RetentionStatusIT extends AbstractOffsetsIT {
         pay(1);
         deploy();
         awaitStatus("idle");
-        run("status NAME").exits(0).prints("loses a letter when its event is 7 d old", "--add-config retention.ms=-1");
+        run("status NAME --verbose")
+                .exits(0)
+                .prints("loses a letter when its event is 7 d old", "--add-config retention.ms=-1");
 
         pay(100);
         await().atMost(LIMIT).until(() -> committed() == 2);

@@ -85,6 +85,9 @@ class SearchCommandsIT extends AbstractCommandIT {
         connect().delete(other);
 
         run(move).exits(0);
+        run(move + " --changes " + stack.file("{\"mappings\":{\"dynamic\":false}}"))
+                .exits(1)
+                .prints("not with these --changes");
         HttpClient.newHttpClient()
                 .send(
                         HttpRequest.newBuilder(

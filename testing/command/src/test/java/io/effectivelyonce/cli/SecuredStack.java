@@ -131,6 +131,7 @@ final class SecuredStack implements AutoCloseable {
                 "plugin.path",
                 ROOT.resolve("testing/local-stack/parts/debezium-postgres/target")
                         .toString());
+        all.put("config.storage.topic", "connect-configs");
         all.put("security.protocol", "SASL_SSL");
         all.put("ssl.truststore.location", certificates.trustStore().toString());
         all.put("ssl.truststore.password", TestCertificates.PASSWORD);

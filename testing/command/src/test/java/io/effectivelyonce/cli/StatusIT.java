@@ -169,15 +169,24 @@ class StatusIT extends AbstractCommandIT {
     @Test
     void showsTheAdviceOnAPolledOutbox() throws Exception {
         polledOutbox();
-        assertThat(run("status " + configFile())
-                        .exits(0)
-                        .prints("idle", "advice: ", "--verbose")
-                        .out()
-                        .lines())
-                .hasSizeLessThan(5)
-                .allMatch(line -> line.length() <= 80);
+        assertThat(run("status " + configFile()).exits(0).prints("idle").out()).hasLineCount(2);
         run("status --json " + configFile()).exits(0).prints("IDENTITY", "CONCURRENTLY");
         runUnpacked("status --verbose " + configFile()).exits(0).prints("IDENTITY", "CONCURRENTLY");
+    }
+
+    @Test
+    void rowsThatNeitherWaitNorArePublishedAreShownAndAMarkOnAPendingOneNeedsAttention() throws Exception {
+        polledOutbox();
+        sql(
+                "alter table NAME add status text; insert into NAME (id, created_at, status) values (gen_random_uuid(), now(), 'processing')");
+        set("pending.condition=status = 'pending'", "published.assignments=status = 'sent'");
+
+        run("status " + configFile()).exits(0).prints("not-pending: ");
+        run("verify " + configFile()).prints("1 not-pending").hides("Everything");
+
+        sql("update NAME set status = 'pending', published_at = now()");
+        run("status " + configFile()).exits(1);
+        run("verify " + configFile()).exits(1).prints("pending rows that have a mark");
     }
 
     @Test

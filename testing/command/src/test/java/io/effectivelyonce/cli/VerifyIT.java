@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.effectivelyonce.localstack.database.Database;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
 
@@ -32,16 +35,22 @@ class VerifyIT extends AbstractVerifyIT {
         removeBefore("dead." + name, 1);
         Run found = verify("NAME", 1, "applied=1 duplicate=1 filtered=1 dismissed=1 waiting=1 missing=2")
                 .hides("amount");
-        run("verify NAME --values").exits(1).prints("{\"amount\":2}", "Not everything is accounted for.");
+        run("verify NAME --values")
+                .exits(1)
+                .prints("{\"amount\":2}", "4 correct, 2 wrong, 1 not checked", "2 cannot-know", "1 not-read-yet")
+                .hides("missing", "waiting");
 
         sql("alter table NAME drop constraint small");
-        follow(found);
+        follow(found, "", 1);
+        assertThat(amounts()).as("before somebody has looked at the target").containsExactly("1");
+        follow(found, " --force", 0);
         verify("NAME", 0, "applied=3 duplicate=1 filtered=1 dismissed=1 waiting=1");
         assertThat(amounts()).containsExactly("1", "2", "100");
 
         sql("delete from NAME_claims where event_id = 'NAME-k2'");
-        verify("NAME", 1, "applied=2 duplicate=1 filtered=1 dismissed=1 waiting=1 missing=1")
+        found = verify("NAME", 1, "applied=2 duplicate=1 filtered=1 dismissed=1 waiting=1 missing=1")
                 .prints("look at the target", "dead-letters dismiss " + name + " --record " + name + ":0:1");
+        follow(found, "", 1);
         run("trace NAME --key k2").prints("first: look at the target");
         run("dead-letters dismiss NAME --record NAME:0:1 --execute").exits(0);
         verify("NAME", 0, "applied=2 duplicate=1 filtered=1 dismissed=2 waiting=1");
@@ -58,7 +67,7 @@ class VerifyIT extends AbstractVerifyIT {
         await().atMost(LIMIT).until(() -> committed() == 3);
         Run found = verify("NAME", 1, "applied=2 missing=1").prints("skipped");
         sql("alter table NAME drop constraint small");
-        follow(found);
+        follow(found, "", 0);
         verify("NAME", 0, "applied=3");
 
         connect().stop(name);
@@ -84,9 +93,14 @@ class VerifyIT extends AbstractVerifyIT {
         Run found = verify("NAME", 1, "applied=1 superseded=1 missing=1").prints("index.gc_deletes", "lower it");
 
         inIndex("PUT", "/_settings", "{\"index.gc_deletes\":\"0s\"}");
-        follow(found);
+        follow(found, "", 0);
         verify("NAME", 0, "applied=2 superseded=1");
         assertThat(get(name + "/_source/b")).isEqualTo("{\"v\":1}");
+
+        inIndex("POST", "/_update/a", "{\"doc\":{\"title\":\"edited\"}}");
+        send("a", "{\"v\":3,\"title\":\"new\"}");
+        awaitOffset(4);
+        verify("NAME", 1, "applied=1 duplicate=1 superseded=2").prints("conflicting", "the document was edited");
     }
 
     @Test
@@ -159,31 +173,180 @@ class VerifyIT extends AbstractVerifyIT {
     @Test
     void aRowThatDebeziumHasPassedByIsMissingAndThePipelineIsOneTable() throws Exception {
         outbox();
+        sql("insert into NAME (aggregateid, created_at) values ('relayed', now() - interval '2 hours')");
+        Map<String, String> source = router(debezium());
+        source.putAll(Map.of("snapshot.mode", "no_data", "transforms.outbox.event.id.header", "event"));
+        connect().put(source(), source);
+        await().atMost(LIMIT)
+                .until(() -> !connect().offsets(source()).path("offsets").isEmpty());
         sql("insert into NAME (aggregateid) values ('first')");
-        connect().put(source(), router(debezium()));
-        await().atMost(LIMIT).untilAsserted(() -> verify(source(), 0, "applied=1"));
+        verify(source(), 1, "applied=1 cannot-know=1")
+                .prints("an earlier relay")
+                .hides("insert it again");
+        sql("delete from NAME where aggregateid = 'relayed'");
         sql("alter publication NAME drop table NAME");
         sql("insert into NAME (aggregateid) values ('unseen')");
         sql("alter publication NAME add table NAME");
 
-        verify(source(), 1, "applied=1 missing=1").prints(idOf("unseen"), "insert it again");
+        verify(source(), 1, "applied=1 missing=1")
+                .prints(idOf("unseen"), "only if the effect is absent", "insert it again");
 
         sql(
                 "with gone as (delete from NAME where aggregateid = 'unseen' returning *) insert into NAME select * from gone");
         useDatabase("connection.");
-        set("connector.class=DedupeJdbcSink", "event.id.from=header.id", "statements=none");
+        set("connector.class=DedupeJdbcSink", "event.id.from=header.event", "statements=none");
         set("statements.none.sql=update NAME set type = 'seen' where false");
         deploy();
         await().atMost(LIMIT).until(() -> committed() == 2);
         assertThat(run("verify").exits(0).out())
                 .containsPattern(source() + " +2 +2 +0(?s:.*)" + name + " +2 +2 +0")
-                .contains("Everything is accounted for.");
+                .endsWith("Everything is accounted for.\n");
+        assertThat(lastLine(run("verify NAME").exits(0)))
+                .contains(source() + " (not named)")
+                .doesNotContain("Everything");
+        assertThat(lastLine(run("verify --since " + Instant.now()).exits(0)))
+                .as("a quiet period")
+                .contains("0 wrong");
+
+        sql("delete from NAME");
+        assertThat(lastLine(run("verify").exits(1))).contains("the rows that were deleted");
     }
 
-    private void follow(Run found) {
+    @Test
+    void onlyThePeriodOfALargeOutboxIsReadAndALocalTimeLosesNoRow() throws Exception {
+        outbox();
+        sql("""
+                alter table NAME drop created_at;
+                insert into NAME (id) select (lpad(to_hex(1700000000000 + n), 12, '0') || '70008000000000000000')::uuid
+                from generate_series(1, 150000) n; analyze NAME""");
+        config.putAll(router(debezium()));
+        String read = "select seq_tup_read + idx_tup_fetch from pg_stat_user_tables where idx_scan > 2 and relname = '"
+                + name + "'";
+
+        verify(configFile(), 0, "");
+
+        assertThat(await().atMost(LIMIT)
+                        .until(() -> stack.database.rows(read), rows -> !rows.isEmpty())
+                        .get(0))
+                .hasSizeLessThan(4);
+
+        sql("truncate NAME; alter table NAME add created_at timestamp default timezone('America/Los_Angeles', now())");
+        sql("insert into NAME (id) values ('" + UUID.nameUUIDFromBytes(new byte[0]) + "')");
+        send("k", UUID.nameUUIDFromBytes(new byte[0]).toString(), "{}");
+        verify(configFile() + " --since 1h", 0, "applied=1");
+    }
+
+    @Test
+    void whatHasFailedWasSkippedOrWasRejectedBeforeThePeriodStaysVisibleUntilItIsSettled() throws Exception {
+        jdbcSink();
+        payOnFriday(100, 101, 102, 1);
+        deploy();
+        awaitFailure();
+        verify("NAME", 1, "waiting=4").prints("\"state\":\"failed\"");
+
+        run("skip NAME --record NAME:0:0 --execute").exits(0);
+        awaitStatus("offset 1");
+        connect().stop(name);
+        // a skip by REST leaves no decision
+        connect().alterOffsets(name, """
+                {"offsets": [{"partition": {"kafka_topic": "%s", "kafka_partition": 0}, "offset": {"kafka_offset": 2}}]}""".formatted(name));
+        useQueue();
+        deploy();
+        connect().resume(name);
+        awaitOffset(4);
+        verify("NAME", 1, "applied=1 rejected=1 missing=2");
+        run("status NAME").exits(1).prints("skipped records that are not settled: 1");
+
+        run("dead-letters dismiss NAME --record NAME:0:1 --record NAME:0:2 --execute")
+                .exits(0);
+        removeBefore(name, 1);
+        run("verify NAME").exits(1).prints("after it was skipped");
+        run("acknowledge NAME --execute").exits(0);
+        run("verify NAME").exits(0);
+        assertThat(run("status NAME").exits(0).out()).hasLineCount(2);
+    }
+
+    @Test
+    void aDuplicateWithAnotherValueIsWrongUnlessItRepairsARejectedRecord() throws Exception {
+        jdbcSink();
+        useQueue();
+        set("event.id.from=key", "event.id.type=text", "dedupe.table.name=NAME_claims");
+        send("repaired", "{\"amount\":700}");
+        deploy();
+        awaitOffset(1);
+        send("repaired", "{\"amount\":7}");
+        send("repaired", "{ \"amount\": 7 }");
+        awaitOffset(3);
+        verify("NAME", 0, "applied=1 duplicate=1 superseded=1");
+        assertThat(trace("--key repaired")).containsExactly("superseded", "applied", "duplicate");
+        run("reapply NAME --key repaired --values").prints("amount = 7").hides("amount = 700");
+        run("reapply NAME --record NAME:0:0").exits(1).prints("a repaired record");
+
+        send("order", "{\"amount\":1}");
+        send("order", "{\"amount\":2}");
+        awaitOffset(5);
+        verify("NAME", 1, "applied=2 duplicate=2 superseded=1").prints("1 conflicting", "has another value");
+    }
+
+    @Test
+    void aWidenedFilterIsNoFaultButASharedConsumerOrGroupIs() throws Exception {
+        jdbcSink();
+        set("when.from=key", "when.in=k1", "dedupe.consumer=NAME");
+        pay(1, 2);
+        deploy();
+        awaitOffset(2);
+        set("when.in=k1,k2");
+        deploy();
+        verify("NAME", 0, "applied=1 filtered=1");
+        assertThat(trace("--key k2")).containsExactly("filtered");
+
+        Map<String, String> second = new HashMap<>(config);
+        second.put("name", source());
+        connect().put(source(), second);
+        await().atMost(LIMIT)
+                .untilAsserted(() -> run("status NAME")
+                        .exits(1)
+                        .prints(source() + " reads the same topic under the same consumer name"));
+        run("verify NAME").exits(1).prints("the same consumer name");
+        second.putAll(Map.of("dedupe.consumer", source(), "consumer.override.group.id", group()));
+        connect().put(source(), second);
+        await().atMost(LIMIT)
+                .untilAsserted(() -> run("status NAME").exits(1).prints(source() + " has the same consumer group"));
+    }
+
+    @Test
+    void aRehearsalOnACopyOfTheDatabaseLeavesTheDeadLetterOpen() throws Exception {
+        jdbcSink();
+        useQueue();
+        pay(700);
+        deploy();
+        awaitOffset(1);
+        sql("alter table NAME drop constraint small");
+        Database copy = stack.servers.postgres().database(name);
+        copy.run("create table " + name + " (amount int)");
+        set("connection.url=" + copy.jdbcUrl());
+
+        run("dead-letters redrive " + configFile() + " --all --execute")
+                .exits(0)
+                .prints("rehearsal");
+        run("dead-letters redrive NAME --all --execute").exits(0).hides("rejected");
+
+        assertThat(amounts()).containsExactly("700");
+    }
+
+    private void payOnFriday(int... amounts) throws Exception {
+        long friday = Instant.now().minus(Duration.ofDays(3)).toEpochMilli();
+        for (int amount : amounts) {
+            stack.producer
+                    .send(new ProducerRecord<>(name, 0, friday, "k", "{\"amount\":" + amount + "}"))
+                    .get();
+        }
+    }
+
+    private void follow(Run found, String options, int exitCode) {
         for (JsonNode example : found.json().get("examples")) {
-            run(example.get("do").asText().replace("effectively-once ", "") + " --execute")
-                    .exits(0);
+            run(example.get("do").asText().replace("effectively-once ", "") + " --execute" + options)
+                    .exits(exitCode);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.effectivelyonce.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,12 +10,18 @@ import io.effectivelyonce.localstack.Prerequisites;
 import io.effectivelyonce.localstack.database.Database;
 import io.effectivelyonce.localstack.elasticsearch.ElasticsearchVersion;
 import io.effectivelyonce.localstack.mysql.MySqlVersion;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,6 +33,37 @@ class VerifyRowsIT extends AbstractVerifyIT {
             "key.converter", "org.apache.kafka.connect.json.JsonConverter",
             "value.converter", "org.apache.kafka.connect.json.JsonConverter",
             "value.converter.replace.null.with.default", "false");
+
+    /** A type, a value in which # is a seeded number, and the smallest change of the column $. */
+    private static final String TYPES = """
+            smallint | # | $ + 1
+            bigint | 9007199254740992 + # | $ + 1
+            numeric(30,12) | #.5 | $ + 0.000000000001
+            numeric | #.10 | $ + 1e-20
+            real | 1230000 + # | $ + 1
+            real | 'Infinity' | 3e38
+            double precision | # / 7.0 | $ * 1.0000000000000003
+            double precision | '-Infinity' | 'Infinity'
+            boolean | # % 2 = 0 | not $
+            text | 'ü #' | $ || ' '
+            varchar(9) | 'a#' | upper($)
+            char(8) | 'a#' | ' ' || $
+            uuid | md5('#')::uuid | md5('')::uuid
+            bytea | int4send(#) | $ || '\\x00'::bytea
+            date | date '2000-01-01' + # | $ + 1
+            date | 'infinity' | '2020-01-01'
+            time | time '00:00' + interval '# ms' | $ + interval '1 us'
+            timetz | timetz '10:00+05:30' + interval '# ms' | $ + interval '1 us'
+            timestamp | timestamp '1969-12-31' + interval '# min' | $ + interval '1 us'
+            timestamp | 'infinity' | '2020-01-01'
+            timestamptz | timestamptz '2026-03-29 02:00+02' + interval '# ms' | $ + interval '1 us'
+            timestamptz | '-infinity' | 'infinity'
+            interval | interval '1 mon 2 days # s' | $ + interval '1 us'
+            json | '{"a": #, "b": [1.0]}' | '{"a": "1", "b": [1.0]}'
+            jsonb | '{"a": #}' | $ || '{"b": null}'
+            inet | '10.0.0.1'::inet + # | $ + 1
+            int[] | array[#, null] | $ || 0
+            text | null | ''""";
 
     @TempDir
     private Path folder;
@@ -60,6 +98,105 @@ class VerifyRowsIT extends AbstractVerifyIT {
 
         set("when.in=a");
         run("verify " + configFile() + " --rows").exits(1).prints("can't be compared", "when.in");
+    }
+
+    @Test
+    void theNightlyScriptIsSilentAboutAHealthyCopyAndAFrozenOneIsFoundThoughItsRowsKeepChanging() throws Exception {
+        sql("delete from NAME where id > 20; alter table NAME add count bigint default 0");
+        useDatabase("connection.");
+        followIntoATable();
+        awaitEqual(20);
+        awaitStatus("idle");
+        assertThat(nightlyScript()).isEqualTo("exit 0");
+        assertThat(lastLine(run("verify NAME --rows").exits(0)))
+                .isEqualTo("20 correct, 0 wrong, 0 not checked. The copy equals its source.");
+
+        whileWriting(
+                () -> verify("NAME --rows", 0, "equal=20"),
+                "update NAME set count = count + 1",
+                "select pg_sleep(0.1)");
+        sql("alter publication NAME drop table NAME");
+        sql("delete from NAME_copy where id > 10");
+        whileWriting(
+                () -> verify("NAME --rows", 1, "missing=10 different=10"),
+                "update NAME set count = count + 1",
+                "select pg_sleep(0.01)");
+        assertThat(nightlyScript()).contains("20 wrong").endsWith("exit 1");
+    }
+
+    /** Debezium and the sink make the copy, so this also shows that the values of each type arrive as they are compared. */
+    @Test
+    void seededValuesOfEveryTypeAreEqualAndTheirNearestNeighboursAreNot() throws Exception {
+        Random random = new Random(Long.getLong("seed", 22));
+        List<String[]> types =
+                TYPES.lines().map(line -> line.split(" +\\| ", -1)).toList();
+        connect().stop(source());
+        sql("create table NAME_types (code char(8), at timetz, row int, "
+                + IntStream.range(0, types.size())
+                        .mapToObj(i -> "c" + i + " " + types.get(i)[0])
+                        .collect(Collectors.joining(", "))
+                + ", primary key (code, at))");
+        for (int row = 0; row < types.size(); row++) {
+            String number = Integer.toString(1 + random.nextInt(9_999));
+            sql("insert into NAME_types values ('k" + row + "', '10:00+02', " + row + ", "
+                    + types.stream().map(type -> type[1].replace("#", number)).collect(Collectors.joining(", ")) + ")");
+        }
+        Map<String, String> source = debezium();
+        source.putAll(WITH_SCHEMAS);
+        source.putAll(Map.of("table.include.list", "public." + name + "_types", "interval.handling.mode", "string"));
+        List.of("topic.prefix", "slot.name", "publication.name").forEach(option -> source.put(option, name + "_types"));
+        connect().delete(source());
+        connect().put(source(), source);
+        sql(
+                "create table NAME_copy (like NAME_types including indexes, kafka_offset bigint); alter table NAME_copy alter code type text");
+        useDatabase("connection.");
+        config.remove("topics");
+        set("topics.regex=NAME_types[.]public[.].*", "consumer.override.metadata.max.age.ms=500");
+        // JsonConverter would read an infinite float as 0
+        set("value.converter=io.effectivelyonce.sink.json.ExactJsonConverter", "value.converter.schemas.enable=true");
+        followIntoATable();
+        awaitEqual(types.size());
+
+        for (int i = 0; i < types.size(); i++) {
+            sql("update NAME_copy set c" + i + " = " + types.get(i)[2].replace("$", "c" + i) + " where row = " + i);
+        }
+        verify("NAME --rows", 1, "different=" + types.size()).hides("the column");
+
+        sql("create table NAME_unseen (id int primary key); insert into NAME_unseen values (1)");
+        connect().stop(source());
+        source.put("table.include.list", "public." + name + "_(types|unseen)");
+        connect().put(source(), source);
+        run("verify NAME --rows").exits(1).prints("public." + name + "_unseen");
+    }
+
+    /** Runs the manual's script where two versions of the command are unpacked, and returns its output and exit code. */
+    private String nightlyScript() throws Exception {
+        Path opt = Files.createTempDirectory(folder, "opt");
+        Files.createDirectories(opt.resolve("effectivelyonce-cli-0.9.0/bin/effectively-once"));
+        Files.createSymbolicLink(
+                opt.resolve("effectivelyonce-cli-0.10.0"), SecuredStack.ROOT.resolve("cli/target/unpacked/unpacked"));
+        String page = Files.readString(SecuredStack.ROOT.resolve("docs/operating/verify.md"));
+        int begin = page.indexOf("#!/bin/sh");
+        String script = page.substring(begin, page.indexOf("```", begin))
+                .replace("http://localhost:8083", stack.connectUrl())
+                .replace("/opt/kafka/config/connect-distributed.properties", stack.workerConfig(stack.secret("token")))
+                .replace("/opt/effectivelyonce", opt + "/effectivelyonce");
+        ProcessBuilder cron = new ProcessBuilder("sh", stack.file(script)).redirectErrorStream(true);
+        cron.environment().keySet().retainAll(Set.of("PATH", "JAVA_HOME"));
+        cron.environment()
+                .putAll(Map.of(
+                        "EFFECTIVELY_ONCE_USER",
+                        SecuredStack.USER,
+                        "EFFECTIVELY_ONCE_PASSWORD",
+                        SecuredStack.PASSWORD,
+                        "TZ",
+                        "Asia/Tokyo",
+                        "JAVA_OPTS",
+                        "-XX:TieredStopAtLevel=1"));
+        Process process = cron.start();
+        String output = new String(process.getInputStream().readAllBytes(), UTF_8) + "exit " + process.waitFor();
+        Files.delete(opt.resolve("effectivelyonce-cli-0.10.0"));
+        return output;
     }
 
     /** The build has MariaDB in {@link VerifyTablesIT}. */
@@ -123,9 +260,8 @@ class VerifyRowsIT extends AbstractVerifyIT {
 
         sql("truncate NAME; insert into NAME (tenant, id) values ('b', 1)");
         await().atMost(LIMIT).until(() -> copy.rows("select id from " + table).size() == 1201);
-        found = verify("NAME --rows", 1, "equal=1 extra=1200").prints("delete all of the copy's rows");
-        copy.run("delete from " + table);
-        takeTheSnapshotAdvisedBy(found);
+        verify("NAME --rows", 1, "equal=1 extra=1200").prints("only if the source has deleted it, delete it");
+        copy.run("delete from " + table + " where tenant <> 'b'");
         awaitEqual(1);
     }
 
@@ -134,7 +270,8 @@ class VerifyRowsIT extends AbstractVerifyIT {
         set("connection.url=" + url, "behavior.on.null.values=delete");
         deploy();
         awaitEqual(1200);
-        whileWriting(() -> run("verify NAME --rows").exits(0).prints("Not compared: tags"));
+        whileWriting(() ->
+                run("verify NAME --rows").exits(0).prints("the column tags").hides("equals"));
         awaitEqual(1200);
 
         connect().stop(source());
@@ -154,30 +291,35 @@ class VerifyRowsIT extends AbstractVerifyIT {
         await().atMost(LIMIT).untilAsserted(() -> verify("NAME --rows", 0, "equal=" + rows));
     }
 
+    /** The statements leave as many rows as they have found. */
     private void whileWriting(Runnable check) throws Exception {
+        whileWriting(
+                check,
+                "update NAME set paid = not paid where id < 4",
+                "delete from NAME where id = 9",
+                "select pg_sleep(0.01)",
+                "insert into NAME (tenant, id) values ('a|0', 9)");
+    }
+
+    private void whileWriting(Runnable check, String... statements) throws Exception {
         AtomicBoolean writing = new AtomicBoolean(true);
-        FutureTask<Integer> application = new FutureTask<>(() -> write(writing));
+        FutureTask<Void> application = new FutureTask<>(() -> {
+            try (Connection connection = stack.database.connection()) {
+                do {
+                    for (String statement : statements) {
+                        Sql.run(connection, statement.replace("NAME", name));
+                    }
+                } while (writing.get());
+            }
+            return null;
+        });
         new Thread(application).start();
         try {
             check.run();
         } finally {
             writing.set(false);
         }
-        assertThat(application.get()).isPositive();
-    }
-
-    /** Leaves as many rows as it has found. */
-    private int write(AtomicBoolean writing) throws SQLException {
-        int rounds = 0;
-        try (Connection connection = stack.database.connection()) {
-            for (; writing.get(); rounds++) {
-                Sql.run(connection, "update " + name + " set paid = not paid where id < 4");
-                Sql.run(connection, "delete from " + name + " where id = 9");
-                Sql.run(connection, "select pg_sleep(0.01)");
-                Sql.run(connection, "insert into " + name + " (tenant, id) values ('a|0', 9)");
-            }
-        }
-        return rounds;
+        application.get();
     }
 
     private void takeTheSnapshotAdvisedBy(Run found) {

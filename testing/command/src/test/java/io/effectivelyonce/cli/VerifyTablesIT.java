@@ -10,10 +10,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,15 +35,15 @@ class VerifyTablesIT {
     void keysAndValuesAreTheSameWhateverTheServersOrderAndSpelling() throws Exception {
         postgres.run("""
                 create table orders (tenant text collate "C", id numeric(20), total numeric, paid boolean, ratio real,
-                  placed timestamptz, doc jsonb, raw bytea, note text, primary key (tenant, id));
-                insert into orders select (array['a', 'B', 'ü'])[n % 3 + 1], 18446744073000000000 + n, 10.5, true, 0.1,
-                  '2026-03-04 12:00:00.5+02', '{"a": 1, "b": 2}', '\\x00ff', null from generate_series(1, ROWS) n""".replace("ROWS", Integer.toString(ROWS)));
+                  placed timestamptz, doc jsonb, raw bytea, note char(8), primary key (tenant, id));
+                insert into orders select (array['a', 'B', 'ü'])[n % 3 + 1], 18446744073000000000 + n, 10.5, true, 1234567,
+                  '2026-03-04 12:00:00.5+02', '{"a": 1, "b": 2}', '\\x00ff', 'padded' from generate_series(1, ROWS) n""".replace("ROWS", Integer.toString(ROWS)));
         mariadb.run("""
                 create table orders (tenant varchar(9), id bigint unsigned, total decimal(9,2), paid boolean, ratio float,
-                  placed datetime(6), doc json, raw blob, note text, primary key (tenant, id))""");
+                  placed datetime(6), doc json, raw blob, note char(8), primary key (tenant, id))""");
         mariadb.run("""
-                insert into orders select elt(seq % 3 + 1, 'a', 'B', 'ü'), 18446744073000000000 + seq, 10.5, true, 0.1,
-                  '2026-03-04 10:00:00.5', '{"b":2,"a":1}', x'00ff', null from seq_1_to_""" + ROWS);
+                insert into orders select elt(seq % 3 + 1, 'a', 'B', 'ü'), 18446744073000000000 + seq, 10.5, true, 1234567,
+                  '2026-03-04 10:00:00.5', '{"b":2,"a":1}', x'00ff', 'padded' from seq_1_to_""" + ROWS);
         String inPostgres = login(postgres.server().user(), postgres.server().password());
         String inMariaDb = login(mariadb.server().user(), mariadb.server().password());
 
@@ -54,27 +51,54 @@ class VerifyTablesIT {
         awaitEqual(start());
         configure(
                 "mysql.MySqlConnector", mariadb.url(), inMariaDb, database(mariadb.url()), postgres.url(), inPostgres);
-        awaitEqual(start());
+        mariadb.run("set global read_only = on"); // Debezium may read a replica
+        try {
+            awaitEqual(start());
+        } finally {
+            mariadb.run("set global read_only = off");
+        }
     }
 
     @Test
-    void aLimitedRateShowsProgressAndHoldsNoTransaction() throws Exception {
+    void noTransactionIsHeldWhileTheRateMakesTheCommandWait() throws Exception {
         postgres.run(
                 "create table orders (id int primary key); insert into orders select generate_series(1, " + ROWS + ")");
         String login = login(postgres.server().user(), postgres.server().password());
         configure("postgresql.PostgresConnector", postgres.url(), login, "public", postgres.url(), login);
 
-        Process process = start("--rate", Integer.toString(ROWS / 6));
-        Set<String> states = new HashSet<>();
+        // at this rate it waits for a quarter of an hour after its first page
+        Process process = start("--rate", "1");
         try {
-            await().atMost(Duration.ofMinutes(1)).until(() -> {
-                states.addAll(postgres.rows("select state from pg_stat_activity where query like 'SELECT t.%'"));
-                return Files.readString(folder.resolve("output")).contains("Comparing public.orders: ");
-            });
+            await().atMost(AbstractCommandIT.LIMIT)
+                    .until(
+                            () -> postgres.rows(
+                                    "select state from pg_stat_activity where query like 'SELECT t.%' and state <> 'active' and datname = current_database()"),
+                            List.of("idle")::equals);
         } finally {
             process.destroyForcibly().waitFor();
         }
-        assertThat(states).contains("idle").isSubsetOf("idle", "active");
+    }
+
+    @Test
+    void aSourceThatIsSeenOnlyInPartIsNotGreen() throws Exception {
+        postgres.run("""
+                create table orders (id int primary key); insert into orders values (1);
+                alter table orders enable row level security;
+                create role reader login password 'reader'; grant select on orders to reader""");
+        String login = login(postgres.server().user(), postgres.server().password());
+        configure(
+                "postgresql.PostgresConnector",
+                postgres.url(),
+                login("reader", "reader"),
+                "public",
+                postgres.url(),
+                login);
+
+        assertThat(start().waitFor()).isEqualTo(1);
+
+        assertThat(Files.readString(folder.resolve("output")))
+                .contains("row-level security", "public.orders (all of it)")
+                .doesNotContain("delete", "equals");
     }
 
     private void configure(
@@ -131,7 +155,7 @@ class VerifyTablesIT {
         assertThat(exitCode).as(output).isZero();
         assertThat(output)
                 .containsPattern("orders +" + ROWS + " +" + ROWS + " +0")
-                .doesNotContain("Not compared");
+                .endsWith("The copy equals its source.\n");
     }
 
     private static String login(String user, String password) {

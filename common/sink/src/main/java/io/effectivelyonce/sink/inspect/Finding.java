@@ -4,6 +4,8 @@ package io.effectivelyonce.sink.inspect;
 public enum Finding {
     /** The target has its claim, its delivery or its version, so it would be a duplicate. */
     APPLIED,
+    /** The target has its version with other contents, so it would be dropped. */
+    OTHER_CONTENT,
     /** The target has a newer version. */
     SUPERSEDED,
     /** The sink's table has no row for its id, although it records the events of that time. */
@@ -35,6 +37,6 @@ public enum Finding {
 
     /** Whether nothing is left to do for the event. */
     public boolean isDone() {
-        return this == APPLIED || this == SUPERSEDED;
+        return this == APPLIED || this == OTHER_CONTENT || this == SUPERSEDED;
     }
 }

@@ -98,6 +98,15 @@ public abstract class SinkInspector<E> implements AutoCloseable {
         }
     }
 
+    /** Whether the configuration excludes a record. This needs no server. */
+    public final boolean filters(SinkRecord record) {
+        try {
+            return read(record).isEmpty();
+        } catch (RecordException e) {
+            return false;
+        }
+    }
+
     /** The stored form of an id that someone has typed. */
     public final String storedId(String typed) {
         try {

@@ -1,0 +1,66 @@
+package io.effectivelyonce.cli.sink;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.effectivelyonce.cli.connect.ConfigFiles;
+import io.effectivelyonce.cli.connect.Connector;
+import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.cli.output.Texts;
+import io.effectivelyonce.sink.RecordException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.KafkaException;
+
+/**
+ * The configurations that a sink had before its present one, as far as the workers' config topic still has them. They are the only evidence
+ * that a record without a claim was filtered. Without them it stays unexplained, so a topic that can't be read is no failure.
+ */
+public final class EarlierConfigurations {
+    /** By the time at which each was replaced. */
+    private final NavigableMap<Long, Sink> replaced = new TreeMap<>();
+
+    public EarlierConfigurations(Sink sink) {
+        List<ConsumerRecord<byte[], byte[]>> stored = new ArrayList<>();
+        try {
+            sink.reader()
+                    .read(
+                            sink.reader()
+                                    .ranges(sink.worker().configTopic().stream().toList()),
+                            batch -> batch.stream()
+                                    .filter(record -> ("connector-" + sink.name()).equals(Texts.of(record.key()))
+                                            && record.value() != null)
+                                    .forEach(stored::add));
+            for (int i = 1; i < stored.size(); i++) {
+                long end = stored.get(i).timestamp();
+                JsonNode options =
+                        new ObjectMapper().readTree(stored.get(i - 1).value()).path("properties");
+                sink.cluster()
+                        .asSink(new Connector(ConfigFiles.options(options), Optional.empty()))
+                        .ifPresent(earlier -> replaced.put(end, earlier));
+            }
+        } catch (IOException | CommandException | KafkaException e) {
+            replaced.clear();
+        }
+    }
+
+    /** Whether the configuration that was in force at the record's time excludes it. */
+    public boolean filter(ConsumerRecord<byte[], byte[]> raw) {
+        Map.Entry<Long, Sink> then = replaced.higherEntry(raw.timestamp());
+        try {
+            return then != null
+                    && then.getValue()
+                            .events()
+                            .decode(raw)
+                            .map(then.getValue().inspector()::filters)
+                            .orElse(true);
+        } catch (CommandException | RecordException e) {
+            return false;
+        }
+    }
+}
