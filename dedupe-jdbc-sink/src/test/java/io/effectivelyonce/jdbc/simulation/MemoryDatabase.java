@@ -66,6 +66,9 @@ final class MemoryDatabase {
 
     long standbyBehindUntil;
 
+    /** How many requests the server has kept waiting. */
+    int delays;
+
     MemoryDatabase(SimulatedScheduler scheduler, History history, Observer observer) {
         this.scheduler = scheduler;
         this.history = history;
@@ -294,6 +297,7 @@ final class MemoryDatabase {
 
         /** Keeps the server busy. */
         void work(long nanos) throws SQLException {
+            delays++;
             activeUntil = scheduler.now() + nanos;
             scheduler.await(() -> closed, nanos);
             requireOpen();
@@ -396,6 +400,7 @@ final class MemoryDatabase {
 
         /** The server finishes it even if the client has gone, and at once if it is cancelled. */
         private void commitSlowly(long nanos) {
+            delays++;
             committing = true;
             scheduler.start(server, () -> {
                 scheduler.await(() -> cancelled || !committing, nanos);

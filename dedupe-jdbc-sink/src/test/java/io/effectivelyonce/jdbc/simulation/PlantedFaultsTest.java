@@ -9,6 +9,7 @@ import io.effectivelyonce.sink.simulation.WithoutLog;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,24 +24,34 @@ class PlantedFaultsTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '#', textBlock = """
-            an offset before its outcome    # CommittableOffsets # tracker.lowestPending(assignment.partition()).orElse(Long.MAX_VALUE) # Long.MAX_VALUE
-            a claim outside the transaction # NewEventFilter     # if (starts.isPresent()) {                        # session.commit(); if (starts.isPresent()) {
-            a skipped cutoff                # EventClaimer       # days.stream().anyMatch(this::isBeforeCutoff)     # false
-            a batch that goes last          # BatchWriter        # parts.push(records);                             # parts.add(records);
-            a lost commit that is ignored   # JdbcOffsetStore    # lostCommits.atBegin(partition.assignment(), partition.begin(), before) # OptionalLong.empty()
-            a commit by an outdated plan    # TransactionWriter  # session.commitIfCurrent();                       # session.commit();
-            an outage that blames a record  # FailurePolicy      # ENVIRONMENT -> new Unavailable(error)            # ENVIRONMENT -> sentRecords && error.reason() == FailureCause.DEADLOCK ? new RecordFailed(asInvalid(error)) : new Unavailable(error)
-            going on after a fatal record   # BatchWriter        # queue.pauseWhileActive(record.assignment());     # ;
-            a writer without a marker       # BatchWriter        # store.markersFor(records, index)                 # store.checksFor(records)
-            a delete that is forgotten      # TableWriter        # !plan.deleted().isEmpty()                        # false
-            overtaking a waiting record     # WaitingRecords     # blocked.add(record.assignment());                # ;
-            a result beyond the loop's end  # LoopWriter         # each <= commits                                  # each <= Math.min(commits + 1, message.events().size())
-            a loop's events taken for done  # LoopProgress       # value >= of(record).after()                      # true
-            a dead letter that is trusted   # DeadLetterReporter # tolerance.hasQueue() && future.isDone()          # false
+            an offset before its outcome         # .                                      # CommittableOffsets # tracker.lowestPending(assignment.partition()).orElse(Long.MAX_VALUE) # Long.MAX_VALUE
+            a claim outside the transaction      # .                                      # NewEventFilter     # if (starts.isPresent()) { # session.commit(); if (starts.isPresent()) {
+            a skipped cutoff                     # retention=true.*CLEANUP                # EventClaimer       # days.stream().anyMatch(this::isBeforeCutoff) # false
+            a batch that goes last               # .                                      # BatchWriter        # parts.push(records); # parts.add(records);
+            a lost commit that is ignored        # FAILOVER                               # JdbcOffsetStore    # lostCommits.atBegin(partition.assignment(), partition.begin(), before) # OptionalLong.empty()
+            a commit by an outdated plan         # STATEMENTS.*MIGRATION                  # TransactionWriter  # session.commitIfCurrent(); # session.commit();
+            an outage that blames a record       # DEADLOCK                               # FailurePolicy      # ENVIRONMENT -> new Unavailable(error) # ENVIRONMENT -> sentRecords && error.reason() == FailureCause.DEADLOCK ? new RecordFailed(asInvalid(error)) : new Unavailable(error)
+            going on after a fatal record        # tolerant=false                         # BatchWriter        # queue.pauseWhileActive(record.assignment()); # ;
+            a writer without a marker            # writers=[23].*FAILOVER                 # BatchWriter        # store.markersFor(records, index) # store.checksFor(records)
+            a delete that is forgotten           # DELETION                               # TableWriter        # !plan.deleted().isEmpty() # false
+            overtaking a waiting record          # parent=100                             # WaitingRecords     # blocked.add(record.assignment()); # ;
+            a result beyond the loop's end       # TRIGGER                                # LoopWriter         # each <= commits # each <= Math.min(commits + 1, message.events().size())
+            a loop's events taken for done       # TRIGGER                                # LoopProgress       # value >= of(record).after() # true
+            a dead letter that is trusted        # REFUSED_DEAD                           # DeadLetterReporter # tolerance.hasQueue() && future.isDone() # false
+            a COMMIT for some revoked partitions # batch=16, linger=20.*SLOW_SERVER       # CommitFence        # !records.stream().allMatch(record -> record.assignment().isActive()) # !records.isEmpty() && records.stream().noneMatch(record -> record.assignment().isActive())
+            a rewind past a dead letter          # retention=true.*REFUSED_DEAD.*FAILOVER # CommittableOffsets # Math.min(stored, tracker.lowestPending(partition).orElse(stored)) # stored
+            a cancelled COMMIT that counts       # OVERWRITES.*SLOW_STANDBY               # TransactionWriter  # if (!reliable) { # if (false) {
+            a RetriableException from put        # first=100.*REBALANCE                   # AbstractSinkTask   # refreshIfRefused(() -> options # if (records.stream().anyMatch(record -> record.kafkaOffset() == 100) && opened.add(new TopicPartition("once", 0))) throw new org.apache.kafka.connect.errors.RetriableException("later"); refreshIfRefused(() -> options
+            an offset that is one too high       # .                                      # StartedSinkTask    # new OffsetAndMetadata(most) # new OffsetAndMetadata(most + 1)
+            a failed dead letter that counts     # REFUSED_DEAD                           # DeadLetterReporter # requireSuccess(report); # ;
+            one claim for two records            # .                                      # EventClaimer       # && ids.size() == events # && true
+            claims that begin too early          # begin=2.*REPLAY                        # NewEventFilter     # !beforeClaims(records).equals(beforeClaims) # false
+            stored offsets that go unchecked     # FAILOVER                               # NewEventFilter     # !offsets.get().verify() # !offsets.get().verify() && false
+            a failed claim that means duplicates # .                                      # EventClaimer       # if (allNew.isPresent()) { # if (allNew.isEmpty()) return new TransactionStart.ClaimedIds(Optional.of(new HashSet<>()), Optional.empty()); if (allNew.isPresent()) {
             """)
-    void theRunsFind(String fault, String type, String right, String wrong) throws Exception {
+    void theRunsFind(String fault, String likely, String type, String right, String wrong) throws Exception {
         // With a cause, it would be an exception that has ended the run, and not a check.
-        assertThat(new PlantedFault(type, right, wrong).foundBy(Runs.class, changed))
+        assertThat(new PlantedFault(type, right, wrong).foundBy(Runs.class, changed, likely))
                 .as(fault)
                 .isNotNull()
                 .hasNoCause();
@@ -48,16 +59,28 @@ class PlantedFaultsTest {
 
     /** Gives the first guarantee that a run breaks; null if none. */
     public static final class Runs implements Supplier<AssertionError> {
+        private final Pattern likely;
+
+        /** To save time, the scenarios whose text has this pattern are run before the others. */
+        public Runs(String likely) {
+            this.likely = Pattern.compile(likely, Pattern.DOTALL);
+        }
+
         @Override
         public AssertionError get() {
             Simulation simulation = new Simulation(SimulatedScheduler.POOL);
             long first = SimulationTest.USUAL_SEED * SimulationTest.SEEDS_APART;
-            return LongStream.range(first, first + SimulationTest.RUNS)
-                    .mapToObj(seed -> simulation.run(Scenario.random(seed)))
+            return LongStream.range(0, 2L * SimulationTest.RUNS)
+                    .filter(turn -> isLikely(first + turn % SimulationTest.RUNS) == (turn < SimulationTest.RUNS))
+                    .mapToObj(turn -> simulation.run(Scenario.random(first + turn % SimulationTest.RUNS)))
                     .filter(Optional::isPresent)
                     .map(Optional::get)
                     .findFirst()
                     .orElse(null);
+        }
+
+        private boolean isLikely(long seed) {
+            return likely.matcher(Scenario.random(seed).toString()).find();
         }
     }
 }

@@ -165,4 +165,14 @@ class RareRunsTest {
                 Event[n=1, partition=0, key=1, kind=VALID, parent=0, age=0]
                 Fault[after=100, kind=OUTAGE, choice=11]""");
     }
+
+    @Test
+    void theNextOwnerReliesOnNoDeleteThatTheStandbyLacks() {
+        holds(20, """
+                Schedule[seed=1]
+                Setup[mode=VERSIONS, tasks=2, writers=1, batch=1, linger=0, offsets=false, retention=false, tolerant=true, slow=false, begin=0, first=0, renames=false, standby=true]
+                Event[n=1, partition=0, key=1, kind=DELETION, parent=0, age=0]
+                Fault[after=0, kind=SLOW_STANDBY, choice=11]
+                Fault[after=0, kind=REBALANCE, choice=0]""");
+    }
 }

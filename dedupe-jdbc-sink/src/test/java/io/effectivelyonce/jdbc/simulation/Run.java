@@ -170,7 +170,10 @@ final class Run {
                 checks.allowFailure();
                 connect.inject(ConnectFault.REFUSED_DEAD_LETTERS, choice);
             }
-            case SLOW_STANDBY -> database.standbyBehindUntil = until + length;
+            case SLOW_STANDBY -> {
+                database.standbyBehindUntil = until + 2 * length;
+                awaitDelay(length);
+            }
             case OUTAGE -> {
                 database.goDown(choice == 11 ? LONG_OUTAGE : length);
                 database.loseUnflushed().ifPresent(checks::lost);
@@ -181,7 +184,10 @@ final class Run {
                 checks.lost(database.failOver(losesCommits ? 1 + choice / 2 : 0, choice % 2 == 0));
             }
             case LOCKED_ROW -> inBackground(client -> hold(client, new MemoryTable.Row(choice % 2), length));
-            case SLOW_SERVER -> table.slowUntil = Math.max(table.slowUntil, until);
+            case SLOW_SERVER -> {
+                table.slowUntil = Math.max(table.slowUntil, until);
+                awaitDelay(length);
+            }
             case MIGRATION, TRIGGER ->
                 inBackground(client -> {
                     hold(client, MemoryTable.LOCK, length / 8);
@@ -202,6 +208,12 @@ final class Run {
                 database.arm(fault);
             default -> connect.inject(ConnectFault.valueOf(fault.name()), choice);
         }
+    }
+
+    /** Waits until the database keeps a request waiting, so that the next fault can come during that request. */
+    private void awaitDelay(long atMost) {
+        int before = database.delays;
+        scheduler.await(() -> database.delays > before, atMost);
     }
 
     private interface Work {

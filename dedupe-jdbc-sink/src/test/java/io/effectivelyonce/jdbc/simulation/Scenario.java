@@ -24,20 +24,27 @@ record Scenario(long schedule, Setup setup, List<Event> events, List<Fault> faul
 
     static Scenario random(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
-        Setup setup = Setup.random(random);
-        List<Event> events = events(random, setup);
+        boolean handover = random.nextInt(8) == 0;
+        Setup setup = handover ? Setup.forHandover(random) : Setup.random(random);
+        List<Event> events = events(random, setup, handover ? 3 : random.nextInt(1, 4));
+        List<Fault> faults = new ArrayList<>(opening(random, setup, handover, events.size()));
+        faults.addAll(faults(random, setup, events.size()));
         long schedule = random.nextLong();
-        List<Fault> faults = faults(random, setup, events.size());
         if (setup.offsets() && random.nextInt(4) == 0) {
             // mostly first, so that the other faults meet the loop that commits each event
-            faults.add(Math.min(faults.size(), random.nextInt(4) / 3), new Fault(0, Fault.Kind.TRIGGER, 0));
+            int at = Math.min(faults.size(), random.nextInt(4) / 3);
+            faults.add(at, new Fault(0, Fault.Kind.TRIGGER, 0));
+            if (random.nextInt(3) == 0) {
+                // The server crashes while a slow loop has commits that are not flushed yet.
+                faults.add(at + 1, new Fault(random.nextInt(20), Fault.Kind.SLOW_SERVER, 10));
+                faults.add(at + 2, new Fault(random.nextInt(12), Fault.Kind.OUTAGE, random.nextInt(8)));
+            }
         }
         return new Scenario(schedule, setup, events, faults);
     }
 
-    private static List<Event> events(SplittableRandom random, Setup setup) {
-        int partitions = random.nextInt(1, 4);
-        int keys = random.nextInt(1, 9);
+    private static List<Event> events(SplittableRandom random, Setup setup, int partitions) {
+        int keys = random.nextInt(partitions, 9);
         List<Event.Kind> odd = someOf(random, 3, Event.Kind.values());
         odd.removeIf(kind -> !occurs(kind, setup));
         boolean parents = random.nextInt(4) == 0;
@@ -56,7 +63,9 @@ record Scenario(long schedule, Setup setup, List<Event> events, List<Fault> faul
                 boolean isOdd = !odd.isEmpty() && random.nextInt(4) == 0;
                 Event.Kind kind = isOdd ? odd.get(random.nextInt(odd.size())) : Event.Kind.VALID;
                 int parent = parents && !isOdd && random.nextInt(3) == 0 ? PARENT : 0;
-                int age = setup.retention() ? random.nextInt(Setup.RETENTION_DAYS + 2) : 0;
+                int age = setup.retention()
+                        ? Math.min(Setup.RETENTION_DAYS + 1, random.nextInt(Setup.RETENTION_DAYS + 4))
+                        : 0;
                 events.add(new Event(n, key % partitions, key, kind, parent, age));
             }
         }
@@ -87,7 +96,7 @@ record Scenario(long schedule, Setup setup, List<Event> events, List<Fault> faul
             kinds.removeAll(List.of(Fault.Kind.FROZEN_WORKER, Fault.Kind.STUCK_TASK, Fault.Kind.LOST_PARTITIONS));
         }
         kinds.remove(Fault.Kind.SLOW_STANDBY);
-        List<Fault> faults = new ArrayList<>(opening(random, setup, events));
+        List<Fault> faults = new ArrayList<>();
         for (int left = random.nextInt(7); left > 0; left--) {
             Fault.Kind kind = kinds.get(random.nextInt(kinds.size()));
             faults.add(new Fault(random.nextInt(random.nextBoolean() ? 8 : 8 + 3 * events), kind, random.nextInt(12)));
@@ -99,24 +108,27 @@ record Scenario(long schedule, Setup setup, List<Event> events, List<Fault> faul
         return faults;
     }
 
-    /** Some runs begin with a long fault and another one during it, because chance alone would seldom put these together. */
-    private static List<Fault> opening(SplittableRandom random, Setup setup, int events) {
-        if (setup.standby()) {
-            return during(random, Fault.Kind.SLOW_STANDBY, Fault.Kind.REBALANCE, 12);
+    /** Some runs begin with faults that matter only together and in few setups, because chance alone would seldom combine them. */
+    private static List<Fault> opening(SplittableRandom random, Setup setup, boolean handover, int events) {
+        if (handover || setup.standby()) {
+            Fault.Kind lasting = setup.standby() ? Fault.Kind.SLOW_STANDBY : Fault.Kind.SLOW_SERVER;
+            // The choices 0 and 2 take one of its two partitions from the first task, in a cooperative rebalance.
+            int rebalance = handover ? 2 * random.nextInt(2) : random.nextInt(12);
+            return List.of(
+                    new Fault(random.nextInt(8), lasting, random.nextInt(10, 12)),
+                    new Fault(0, Fault.Kind.REBALANCE, rebalance));
         }
-        if (random.nextInt(3) > 0) {
-            return List.of();
+        if (setup.begin() > 0 && random.nextBoolean()) {
+            // The choice 0 replays the first partition from its beginning.
+            return List.of(new Fault(random.nextInt(8 + 3 * events), Fault.Kind.REPLAY, 0));
         }
-        if (setup.retention() || setup.begin() > 0) {
-            return during(random, Fault.Kind.REFUSED_DEAD_LETTERS, Fault.Kind.FAILOVER, 8 + 3 * events);
+        if (setup.retention() && random.nextBoolean()) {
+            // Dead letters stay pending for two seconds, and the failover loses only the last commit.
+            return List.of(
+                    new Fault(0, Fault.Kind.REFUSED_DEAD_LETTERS, 10),
+                    new Fault(random.nextInt(12, 20 + 4 * events), Fault.Kind.FAILOVER, random.nextInt(2)));
         }
-        return during(random, Fault.Kind.LOCKED_ROW, Fault.Kind.REBALANCE, 12);
-    }
-
-    private static List<Fault> during(SplittableRandom random, Fault.Kind lasting, Fault.Kind second, int steps) {
-        return List.of(
-                new Fault(random.nextInt(8), lasting, random.nextInt(10, 12)),
-                new Fault(random.nextInt(2, steps), second, random.nextInt(12)));
+        return List.of();
     }
 
     private static <T> List<T> someOf(SplittableRandom random, int oneIn, T[] all) {

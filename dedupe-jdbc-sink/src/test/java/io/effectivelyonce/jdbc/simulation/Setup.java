@@ -57,9 +57,18 @@ record Setup(
         return new Setup(mode, 1, 1, 5_000, 0, true, false, true, false, 0, 0, false, false);
     }
 
+    /** Two tasks without claims, whose transactions mostly have rows of several partitions. Only there a rebalance can split one. */
+    static Setup forHandover(SplittableRandom random) {
+        Mode mode = random.nextInt(4) == 0 ? Mode.VERSIONS : Mode.OVERWRITES;
+        boolean standby = random.nextBoolean();
+        // With an offsets table, the first COMMIT that waits for the standby would have no rows.
+        boolean offsets = !standby && random.nextBoolean();
+        return new Setup(mode, 2, 1, 16, 20, offsets, false, true, false, 0, 0, false, standby);
+    }
+
     static Setup random(SplittableRandom random) {
         Mode mode = Mode.values()[Math.max(0, random.nextInt(-1, Mode.values().length))];
-        boolean standby = random.nextInt(mode == Mode.OVERWRITES ? 2 : 10) == 0;
+        boolean standby = random.nextInt(10) == 0;
         boolean offsets = random.nextInt(standby ? 2 : 8) > 0;
         boolean tolerant = random.nextInt(6) > 0;
         return new Setup(

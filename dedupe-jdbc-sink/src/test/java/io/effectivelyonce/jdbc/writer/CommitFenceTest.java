@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -55,6 +56,19 @@ class CommitFenceTest {
         fence.exit();
         records.revoke(SinkRecords.PARTITION);
         assertThat(fence.tryEnter(List.of(record))).isFalse();
+    }
+
+    @Test
+    void oneRevokedPartitionAmongSeveralPreventsTheCommit() {
+        TopicPartition other = new TopicPartition("orders", 1);
+        records.assign(other);
+        PendingRecord<JdbcEvent> ofOther = records.deliver(SinkRecords.at(other, record.record()));
+
+        records.revoke(other);
+
+        assertThat(fence.tryEnter(List.of(record, ofOther))).isFalse();
+        assertThat(fence.tryEnter(List.of(ofOther, record))).isFalse();
+        assertThat(fence.tryEnter(List.of(record))).isTrue();
     }
 
     /** Returns how many seconds the revocation waits, of at most ten, for a COMMIT that takes this many. */
