@@ -138,7 +138,7 @@ public final class MySqlCatalog {
         try {
             Sql.run(connection, "CALL " + name + "(" + Sql.repeated(TOO_MANY_ARGUMENTS, "0") + ")");
         } catch (SQLException e) {
-            if (e.getErrorCode() != WRONG_NUMBER_OF_ARGUMENTS) {
+            if (MySqlError.of(e).number() != WRONG_NUMBER_OF_ARGUMENTS) {
                 throw e;
             }
         }

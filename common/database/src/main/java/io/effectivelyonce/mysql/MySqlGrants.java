@@ -4,7 +4,9 @@ import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -28,16 +30,23 @@ public final class MySqlGrants {
         List<String> parts = table.parts();
         String schema = parts.size() == 2 ? parts.get(0) : database;
         boolean granted = false;
+        // the server applies only one of the patterns that match a database, so each of them must have the privilege
+        Map<String, Boolean> byPattern = new HashMap<>();
         for (String line : lines) {
             Matcher grant = LINE.matcher(line);
-            if (grant.matches()
-                    && grant.group(2).matches("ALL PRIVILEGES|(.*, )?TRIGGER(,.*)?")
-                    && covers(grant.group(3), grant.group(4), schema, parts.get(parts.size() - 1))) {
-                // a partial revoke follows the global grant that it limits
-                granted = grant.group(1).equals("GRANT");
+            if (grant.matches() && covers(grant.group(3), grant.group(4), schema, parts.get(parts.size() - 1))) {
+                boolean names = grant.group(2).matches("ALL PRIVILEGES|(.*, )?TRIGGER(,.*)?");
+                if (grant.group(1).equals("REVOKE")) {
+                    // a partial revoke follows the global grant that it limits
+                    granted &= !names;
+                } else if (grant.group(4).equals("*") && !grant.group(3).equals("*")) {
+                    byPattern.merge(grant.group(3), names, Boolean::logicalOr);
+                } else {
+                    granted |= names;
+                }
             }
         }
-        return granted;
+        return granted || (!byPattern.isEmpty() && !byPattern.containsValue(false));
     }
 
     /** Only a grant on a whole database may have wildcards. */

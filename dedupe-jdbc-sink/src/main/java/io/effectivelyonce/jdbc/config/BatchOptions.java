@@ -73,7 +73,7 @@ public final class BatchOptions {
                 0L,
                 between(0, HOUR),
                 Importance.LOW,
-                "Milliseconds that an incomplete batch waits for more records, up to an hour.");
+                "Milliseconds that an incomplete batch waits for more records, up to an hour. During a backlog, batches fill without it.");
         group.add(
                 REFERENCE_WAIT,
                 ConfigDef.Type.LONG,

@@ -239,6 +239,10 @@ abstract class AbstractMySqlSchemasIT extends TableModePart {
         assertThat(logOfAStart.get()).contains("trigger stamps of orders");
         db.run("DROP TRIGGER stamps; REVOKE TRIGGER ON orders FROM " + db.name() + "; GRANT TRIGGER ON `te%`.* TO "
                 + db.name());
+        assertThat(logOfAStart.get())
+                .as("the grant on the exact name hides the one on the pattern")
+                .contains("can't see whether");
+        db.run("REVOKE ALL ON * FROM " + db.name() + "; GRANT ALL ON `te%`.* TO " + db.name());
         assertThat(logOfAStart.get()).doesNotContain("trigger");
     }
 

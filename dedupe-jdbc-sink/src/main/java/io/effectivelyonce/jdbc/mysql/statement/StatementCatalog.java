@@ -1,6 +1,9 @@
 package io.effectivelyonce.jdbc.mysql.statement;
 
+import io.effectivelyonce.database.DatabaseKind;
+import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.Sql;
+import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.mysql.value.MySqlColumns;
 import io.effectivelyonce.jdbc.mysql.value.MySqlType;
@@ -103,8 +106,9 @@ final class StatementCatalog {
                 return Optional.of(
                         kindOf(query.executeQuery(select + source + " LIMIT 0").getMetaData()));
             } catch (SQLException e) {
-                // a name of another table or of a subquery, or words that are no expression by themselves
-                if (!String.valueOf(e.getSQLState()).startsWith("42")) {
+                // any other error means a name of another table, or words that are no expression by themselves
+                FailureCause cause = SqlStateClassifier.causeOf(DatabaseKind.MYSQL, e);
+                if (connection.isClosed() || cause == FailureCause.DEADLOCK || cause == FailureCause.LOCK_TIMEOUT) {
                     throw e;
                 }
             }

@@ -30,6 +30,9 @@ public final class MySqlValues {
 
     private static final int SHORT = 256;
 
+    /** Room for what a literal adds to a short text, or for a whole number. */
+    private static final int OVERHEAD = 32;
+
     private MySqlValues() {}
 
     /**
@@ -51,7 +54,10 @@ public final class MySqlValues {
 
     /** The most bytes that a value takes in a statement, with a separator. */
     public static long size(Object value) {
-        return sqlSize(MySqlLiterals.of(value));
+        if (value instanceof String text && text.length() <= SHORT) {
+            return OVERHEAD + 3L * text.length();
+        }
+        return value instanceof Long ? OVERHEAD : sqlSize(MySqlLiterals.of(value));
     }
 
     /** The most bytes that a part of a statement takes, with a separator. Only longer ones are measured exactly. */
