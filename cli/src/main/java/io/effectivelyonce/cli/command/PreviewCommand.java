@@ -115,7 +115,7 @@ final class PreviewCommand extends AbstractCommand {
         List<ConsumerRecord<byte[], byte[]>> last = new ArrayList<>();
         sink.reader()
                 .read(
-                        sink.reader().ranges(sink.topics()).stream()
+                        sink.ranges().stream()
                                 .map(range -> range.notBefore(range.until() - TAIL))
                                 .toList(),
                         batch -> last.add(batch.get(batch.size() - 1)));

@@ -59,10 +59,8 @@ final class ReplayCommand extends AbstractRepairCommand {
         Sink sink = cluster.deployedSink(connector);
         SinkEvidence evidence = new SinkEvidence(sink);
         Assessor assessor = evidence.assessor();
-        Rewind rewind = Rewind.of(
-                assessor.positions(),
-                sink.reader().ranges(sink.topics()),
-                sink.reader().ranges(sink.topics(), from));
+        Rewind rewind =
+                Rewind.of(assessor.positions(), sink.ranges(), sink.reader().ranges(sink.topics(), from));
         try (SinkSteps steps = new SinkSteps(sink, report)) {
             Repairs repairs = repairs(steps, evidence.queue().ends());
             List<Decision> replayed = new ArrayList<>();
@@ -89,12 +87,7 @@ final class ReplayCommand extends AbstractRepairCommand {
             repairs.store(replayed);
         }
         if (!rewind.moved().isEmpty()) {
-            OffsetMove.to(
-                    rewind.moved().stream()
-                            .map(range -> new Place(range.partition(), range.from()))
-                            .toList(),
-                    sink,
-                    cluster.connect());
+            OffsetMove.to(rewind.moved().stream().map(OffsetRange::first).toList(), sink, cluster.connect());
         }
         report.note(
                 cluster.connect().restore(sink.connector())
@@ -114,7 +107,7 @@ final class ReplayCommand extends AbstractRepairCommand {
                                 .cell("new", range.from()))
                         .toList(),
                 row -> false);
-        List<OffsetRange> all = sink.reader().ranges(sink.topics());
+        List<OffsetRange> all = sink.ranges();
         rewind.moved().stream()
                 .filter(range -> from.isAfter(Instant.EPOCH)
                         && range.from() > 0

@@ -64,7 +64,7 @@ final class SkipCommand extends AbstractRepairCommand {
         Sink sink = cluster.deployedSink(connector);
         SinkEvidence evidence = new SinkEvidence(sink);
         Positions positions = evidence.assessor().positions();
-        List<OffsetRange> all = sink.reader().ranges(sink.topics());
+        List<OffsetRange> all = sink.ranges();
         List<Place> culprits = culprits(sink, positions, all);
         Place place = given.or(() -> culprits.stream().findFirst())
                 .orElseThrow(() -> new CommandException(

@@ -1,6 +1,5 @@
 package io.effectivelyonce.cli.command;
 
-import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.TopicReader;
 import io.effectivelyonce.cli.kafka.Transactions;
 import io.effectivelyonce.cli.outbox.Outboxes;
@@ -79,11 +78,7 @@ final class TraceCommand extends AbstractCommand {
                     found.keySet().stream().map(Source::topic).sorted().toList();
             sinks.stream()
                     .filter(sink -> !failed.contains(sink))
-                    .flatMap(sink -> new Transactions(sink.admin())
-                                    .open(sink.reader().ranges(sink.topics()).stream()
-                                            .map(OffsetRange::partition)
-                                            .toList())
-                                    .stream())
+                    .flatMap(sink -> new Transactions(sink.admin()).open(sink.ranges()).stream())
                     .findFirst()
                     .ifPresent(open -> report.note("An open transaction in "
                             + open.heldBack().partition().topic() + " may hide the newest records."));

@@ -110,6 +110,11 @@ public final class WorkerConfig {
         return resolved;
     }
 
+    /** Replaces the references in the value of one option. */
+    public String resolve(String option, String value) {
+        return resolve(Map.of(option, value)).get(option);
+    }
+
     public static List<String> referencesIn(String text) {
         return REFERENCE.matcher(text).results().map(MatchResult::group).toList();
     }

@@ -33,9 +33,14 @@ public final class DeadLetterQueue {
     /** Reads the queue, if there is one, and keeps the contents of the dead letters whose original record is wanted. */
     public DeadLetterQueue(Sink sink, Predicate<ConsumerRecord<byte[], byte[]>> wanted) {
         this.connector = sink.name();
-        List<OffsetRange> ranges = sink.reader().ranges(topic(sink).stream().toList());
+        List<OffsetRange> ranges = ranges(sink);
         ranges.forEach(range -> ends.put(range.partition().toString(), range.until()));
         sink.reader().read(ranges, batch -> batch.forEach(queued -> add(queued, wanted)));
+    }
+
+    /** The offsets that each partition of the sink's queue has now; empty if there is no queue. */
+    public static List<OffsetRange> ranges(Sink sink) {
+        return sink.reader().ranges(topic(sink).stream().toList());
     }
 
     public static Optional<String> topic(Sink sink) {
@@ -87,13 +92,12 @@ public final class DeadLetterQueue {
     }
 
     /** Refuses a queue that is too long to know the dead letter of every record. */
-    public DeadLetterQueue requireWhole() {
+    public void requireWhole() {
         if (!whole) {
             throw new CommandException(
                     connector + " has more than " + MOST_REJECTIONS
                             + " dead letters, which is more than the command keeps; close the old ones, and delete them from the queue");
         }
-        return this;
     }
 
     /** Where each partition of the queue ended when it was read. */

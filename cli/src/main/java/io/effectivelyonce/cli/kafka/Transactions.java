@@ -34,7 +34,9 @@ public final class Transactions {
     }
 
     /** The oldest open transaction of each partition that has one. */
-    public List<Open> open(List<TopicPartition> partitions) {
+    public List<Open> open(List<OffsetRange> ranges) {
+        List<TopicPartition> partitions =
+                ranges.stream().map(OffsetRange::partition).toList();
         // in this order, so that records which come in between don't look held back
         Map<TopicPartition, Long> written = ends(partitions, IsolationLevel.READ_UNCOMMITTED);
         Map<TopicPartition, Long> stable = ends(partitions, IsolationLevel.READ_COMMITTED);

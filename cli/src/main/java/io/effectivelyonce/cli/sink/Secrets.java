@@ -42,11 +42,7 @@ public final class Secrets {
             ConfigDef.ConfigKey definition = definitions.configKeys().get(option);
             if (!OF_CLIENTS.matcher(option).find() && (definition == null || !NO_TEXT.contains(definition.type))) {
                 WorkerConfig.referencesIn(text)
-                        .forEach(reference -> Secret.of(
-                                        option,
-                                        reference,
-                                        worker.resolve(Map.of(option, reference))
-                                                .get(option))
+                        .forEach(reference -> Secret.of(option, reference, worker.resolve(option, reference))
                                 .ifPresent(secrets::add));
             }
         });

@@ -3,6 +3,7 @@ package io.effectivelyonce.cli.sink;
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.WorkerConfig;
 import io.effectivelyonce.cli.kafka.KafkaAdmin;
+import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.TopicReader;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.core.config.OptionText;
@@ -58,8 +59,7 @@ public final class Sink implements AutoCloseable {
 
     /** The resolved value; empty if the option isn't set. */
     public String option(String key) {
-        return worker().resolve(Map.of(key, OptionText.text(connector.config(), key)))
-                .get(key);
+        return worker().resolve(key, OptionText.text(connector.config(), key));
     }
 
     /** Whether the sink defines this option. */
@@ -114,6 +114,11 @@ public final class Sink implements AutoCloseable {
                         .toList();
     }
 
+    /** The offsets that each partition of the sink's topics has now. */
+    public List<OffsetRange> ranges() {
+        return reader().ranges(topics());
+    }
+
     public Map<TopicPartition, OffsetAndMetadata> commits() {
         return admin().committed(group());
     }
@@ -137,7 +142,7 @@ public final class Sink implements AutoCloseable {
     }
 
     String group() {
-        return worker().resolve(Map.of("group.id", connector.group())).get("group.id");
+        return worker().resolve("group.id", connector.group());
     }
 
     /** Where it is now. */

@@ -35,7 +35,7 @@ final class Backlog {
         this.overdue = Instant.now()
                 .minus(sink.worker().commitInterval().multipliedBy(2))
                 .minusSeconds(5);
-        this.ranges = sink.reader().ranges(sink.topics());
+        this.ranges = sink.ranges();
         this.commits = sink.commits();
         Positions positions = sink.positions();
         this.waiting = sink.reader()
@@ -45,8 +45,7 @@ final class Backlog {
         Object isolation =
                 sink.worker().client("consumer", sink.connector().config()).get("isolation.level");
         this.transactions = String.valueOf(isolation).trim().equalsIgnoreCase("read_committed") && !ranges.isEmpty()
-                ? new Transactions(sink.admin())
-                        .open(ranges.stream().map(OffsetRange::partition).toList())
+                ? new Transactions(sink.admin()).open(ranges)
                 : List.of();
     }
 

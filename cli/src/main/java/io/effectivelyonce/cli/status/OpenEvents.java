@@ -34,7 +34,7 @@ final class OpenEvents {
     OpenEvents(Sink sink, Servers servers) {
         this.sink = sink;
         this.servers = servers;
-        this.queued = sink.reader().ranges(DeadLetterQueue.topic(sink).stream().toList()).stream()
+        this.queued = DeadLetterQueue.ranges(sink).stream()
                 .mapToLong(OffsetRange::size)
                 .sum();
         this.deadLetters = countDeadLetters();

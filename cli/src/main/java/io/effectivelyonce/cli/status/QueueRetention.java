@@ -14,8 +14,7 @@ public final class QueueRetention {
 
     /** Empty if there is no queue, or it has and keeps everything. */
     public static Optional<Notice> of(Sink sink, boolean hasOpenLetters) {
-        List<OffsetRange> ranges =
-                sink.reader().ranges(DeadLetterQueue.topic(sink).stream().toList());
+        List<OffsetRange> ranges = DeadLetterQueue.ranges(sink);
         if (ranges.isEmpty()) {
             return Optional.empty();
         }

@@ -33,7 +33,7 @@ public final class RemovedRecords {
     private final List<OffsetRange> doubtful = new ArrayList<>();
 
     public RemovedRecords(Sink sink) {
-        this(sink, sink.reader().ranges(sink.topics()), sink.commits());
+        this(sink, sink.ranges(), sink.commits());
     }
 
     /** The ranges are all that the sink's topics have. */

@@ -78,8 +78,7 @@ final class Servers {
 
     private List<Address> addresses(String option) {
         try {
-            String url = worker.resolve(Map.of(option, OptionText.text(config, option)))
-                    .get(option);
+            String url = worker.resolve(option, OptionText.text(config, option));
             List<Address> addresses = new ArrayList<>();
             AUTHORITY.matcher(url).results().forEach(found -> addresses.addAll(in(found.group(1), found.group(2))));
             return addresses;

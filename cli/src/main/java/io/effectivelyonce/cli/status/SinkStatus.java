@@ -1,7 +1,6 @@
 package io.effectivelyonce.cli.status;
 
 import io.effectivelyonce.cli.kafka.OffsetRange;
-import io.effectivelyonce.cli.kafka.Place;
 import io.effectivelyonce.cli.sink.Sink;
 import java.time.Duration;
 import java.time.Instant;
@@ -72,9 +71,7 @@ public final class SinkStatus {
                 .map(open -> new Notice(
                         Notice.Kind.TRANSACTION,
                         open.heldBack().size() + " offsets from "
-                                + new Place(
-                                        open.heldBack().partition(),
-                                        open.heldBack().from())
+                                + open.heldBack().first()
                                 + " on wait for an open transaction"
                                 + open.id().map(id -> " of the producer " + id).orElse(""),
                         backlog.hangs(open)));

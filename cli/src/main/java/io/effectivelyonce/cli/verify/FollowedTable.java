@@ -140,7 +140,7 @@ record FollowedTable(
 
     private static String prefix(Connector debezium, Cluster cluster) {
         String written = OptionText.text(debezium.config(), "topic.prefix");
-        return cluster.worker().resolve(Map.of("topic.prefix", written)).get("topic.prefix") + ".";
+        return cluster.worker().resolve("topic.prefix", written) + ".";
     }
 
     private static List<String> transforms(Connector connector) {

@@ -251,8 +251,8 @@ final class RowCheck {
 
     private static boolean hasRead(Sink sink, List<OffsetRange> published) {
         Map<TopicPartition, OffsetAndMetadata> commits = sink.commits();
-        Map<TopicPartition, Long> readable = sink.reader().ranges(sink.topics()).stream()
-                .collect(Collectors.toMap(OffsetRange::partition, OffsetRange::until));
+        Map<TopicPartition, Long> readable =
+                sink.ranges().stream().collect(Collectors.toMap(OffsetRange::partition, OffsetRange::until));
         return published.stream().allMatch(range -> readable.getOrDefault(range.partition(), 0L) >= range.until())
                 && sink.reader()
                         .firstOfEach(published.stream()

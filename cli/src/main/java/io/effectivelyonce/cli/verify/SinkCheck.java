@@ -53,7 +53,7 @@ final class SinkCheck {
     /** Returns whether the sink's topics have ever had a record. */
     boolean run(List<Connector> pipeline) {
         SharedNames.of(sink).ifPresent(shared -> tally.fail("the records that another connector takes", shared.text()));
-        List<OffsetRange> all = sink.reader().ranges(sink.topics());
+        List<OffsetRange> all = sink.ranges();
         if (sink.topics().isEmpty()) {
             tally.fail("all of it", "No topic matches its topics.regex");
         }
