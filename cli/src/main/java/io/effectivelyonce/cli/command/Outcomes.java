@@ -11,37 +11,32 @@ import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.task.DetachedTask;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
-/** The outcomes of the events that a command writes. They are also printed if it fails half way. */
-final class Outcomes implements AutoCloseable {
-    private final List<Row> rows = new ArrayList<>();
-    private final Report report;
-    private final int total;
-    private int done;
+/** Writes records one by one, and prints the outcome of each. */
+final class Outcomes {
+    private Outcomes() {}
 
-    Outcomes(Report report, int total) {
-        this.report = report;
-        this.total = total;
+    /** Returns the exit code. If a write fails with an exception, the outcomes of the earlier writes are still printed. */
+    static int ofWriting(List<Assessment> records, Function<Assessment, DetachedTask.Result> write, Report report) {
+        List<Row> rows = new ArrayList<>();
+        int done = 0;
         report.beginProgress("Writing");
-    }
-
-    void add(Assessment record, DetachedTask.Result result) {
-        rows.add(record.event()
-                .row()
-                .cell("outcome", result.outcome() == Outcome.STALE ? State.SUPERSEDED : result.outcome())
-                .field("outcome", result.outcome())
-                .below("why", Place.removedFrom(result.reason())));
-        report.progress("Writing", rows.size(), total);
-        done += Repairs.succeeded(result) ? 1 : 0;
-    }
-
-    int exitCode() {
-        return ExitCodes.okIf(done == total);
-    }
-
-    @Override
-    public void close() {
-        report.summary("outcomes", rows, row -> row.has("why"));
-        report.note(done + " of " + total + " have their effect.");
+        try {
+            for (Assessment record : records) {
+                DetachedTask.Result result = write.apply(record);
+                rows.add(record.event()
+                        .row()
+                        .cell("outcome", result.outcome() == Outcome.STALE ? State.SUPERSEDED : result.outcome())
+                        .field("outcome", result.outcome())
+                        .below("why", Place.removedFrom(result.reason())));
+                report.progress("Writing", rows.size(), records.size());
+                done += Repairs.succeeded(result) ? 1 : 0;
+            }
+            return ExitCodes.okIf(done == records.size());
+        } finally {
+            report.summary("outcomes", rows, row -> row.has("why"));
+            report.note(done + " of " + records.size() + " have their effect.");
+        }
     }
 }

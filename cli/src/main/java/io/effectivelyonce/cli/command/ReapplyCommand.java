@@ -210,17 +210,12 @@ final class ReapplyCommand extends AbstractRepairCommand {
             // the plan has refused what is too old and has no claim, unless that is forced
             steps.startTask(true);
             Repairs repairs = repairs(steps, evidence.queue().ends());
-            try (Outcomes outcomes = new Outcomes(report, due.size())) {
-                for (Assessment each : due) {
-                    outcomes.add(
-                            each,
-                            wasApplied(each)
-                                    ? repairs.repeat(
-                                            each, appliedBefore.orElseThrow().toInstant())
-                                    : repairs.write(each, Decision.Kind.REAPPLIED, force));
-                }
-                return outcomes.exitCode();
-            }
+            return Outcomes.ofWriting(
+                    due,
+                    each -> wasApplied(each)
+                            ? repairs.repeat(each, appliedBefore.orElseThrow().toInstant())
+                            : repairs.write(each, Decision.Kind.REAPPLIED, force),
+                    report);
         }
     }
 }

@@ -80,10 +80,7 @@ final class RedriveCommand extends AbstractRepairCommand {
             steps.startTask(force);
             Repairs repairs = repairs(steps, evidence.queue().ends());
             Decision.Kind kind = value.isPresent() ? Decision.Kind.CORRECTED : Decision.Kind.REDRIVEN;
-            try (Outcomes outcomes = new Outcomes(report, due.size())) {
-                due.forEach(each -> outcomes.add(each, repairs.write(each, kind, force)));
-                return outcomes.exitCode();
-            }
+            return Outcomes.ofWriting(due, each -> repairs.write(each, kind, force), report);
         }
     }
 
