@@ -1,8 +1,9 @@
 package io.effectivelyonce.cli.command;
 
+import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.kafka.TopicReader;
 import io.effectivelyonce.cli.kafka.Transactions;
-import io.effectivelyonce.cli.outbox.Outboxes;
+import io.effectivelyonce.cli.outbox.OutboxTrace;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
@@ -49,8 +50,24 @@ final class TraceCommand extends AbstractCommand {
     @Override
     int run(Cluster cluster, Report report) {
         search.requireChoice();
-        Outboxes outboxes = new Outboxes(cluster, connectors, search, report);
-        List<Sink> sinks = outboxes.sinks();
+        List<Connector> chosen = cluster.connectors(connectors);
+        List<Sink> sinks = connectors.isEmpty()
+                ? cluster.sinks(connectors)
+                : chosen.stream()
+                        .filter(each -> !each.pollsOutbox())
+                        .map(cluster::requireSink)
+                        .toList();
+        // An outbox can be searched by id or key, but not by a record's position in Kafka.
+        List<OutboxTrace> outboxes = chosen.stream()
+                .filter(each -> each.pollsOutbox()
+                        && !(search.ids().isEmpty() && search.keys().isEmpty()))
+                .map(each -> new OutboxTrace(each, cluster, search))
+                .toList();
+        List<Row> outboxRows =
+                outboxes.stream().flatMap(outbox -> outbox.rows().stream()).toList();
+        if (!outboxes.isEmpty()) {
+            report.table("outbox", outboxRows);
+        }
         Map<Source, List<Events>> readers = new HashMap<>();
         for (Sink sink : sinks) {
             List<Source> sources = sources(sink);
@@ -70,8 +87,11 @@ final class TraceCommand extends AbstractCommand {
                                     .toList())));
         }
         report.table("events", rows);
-        if (rows.isEmpty() && outboxes.exitCode().isPresent()) {
-            return outboxes.exitCode().get();
+        if (rows.isEmpty() && outboxes.stream().anyMatch(OutboxTrace::hasFound)) {
+            return ExitCodes.OK;
+        }
+        if (sinks.isEmpty() && !outboxRows.isEmpty()) {
+            return ExitCodes.FAILED; // The outboxes have found nothing, so their rows say why they could not be asked.
         }
         if (rows.isEmpty()) {
             List<String> topics =

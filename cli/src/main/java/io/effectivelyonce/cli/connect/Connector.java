@@ -5,6 +5,7 @@ import io.effectivelyonce.cli.kafka.Place;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.core.config.OptionText;
 import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.source.PollingOutboxSourceConnector;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +31,11 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
 
     public String className() {
         return OptionText.text(config, "connector.class");
+    }
+
+    /** Whether the connector is outbox-source, which polls an outbox table. */
+    public boolean pollsOutbox() {
+        return Plugins.names(className(), PollingOutboxSourceConnector.class, "Connector");
     }
 
     /** The consumer group of a sink, with any reference to a secret unresolved. */

@@ -32,7 +32,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.connect.data.Struct;
 
 /** What has become of chosen events in one polled outbox. Only a record in Kafka shows that a row was published; its mark doesn't. */
-final class OutboxTrace {
+public final class OutboxTrace {
     private static final int MOST = 1_000;
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -43,7 +43,7 @@ final class OutboxTrace {
     private boolean found;
 
     /** Asks the database and Kafka. What can't be asked becomes a row that says so. */
-    OutboxTrace(Connector connector, Cluster cluster, EventSearch search) {
+    public OutboxTrace(Connector connector, Cluster cluster, EventSearch search) {
         this.connector = connector;
         this.cluster = cluster;
         this.search = search;
@@ -60,12 +60,12 @@ final class OutboxTrace {
         }
     }
 
-    List<Row> rows() {
+    public List<Row> rows() {
         return rows;
     }
 
     /** Whether the outbox or one of its topics has a chosen event. */
-    boolean hasFound() {
+    public boolean hasFound() {
         return found;
     }
 

@@ -2,7 +2,6 @@ package io.effectivelyonce.cli.status;
 
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.WorkerConfig;
-import io.effectivelyonce.cli.outbox.Outboxes;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.database.DatabaseException;
@@ -19,13 +18,13 @@ public final class SourceHealth {
     public static Health of(Connector connector, WorkerConfig worker) {
         return ConnectHealth.of(connector)
                 .map(reported ->
-                        Outboxes.isPolled(connector) ? new OutboxHealth(connector, worker).halted(reported) : reported)
+                        connector.pollsOutbox() ? new OutboxHealth(connector, worker).halted(reported) : reported)
                 .orElseGet(() -> inDatabase(connector, worker));
     }
 
     private static Health inDatabase(Connector connector, WorkerConfig worker) {
         try {
-            if (Outboxes.isPolled(connector)) {
+            if (connector.pollsOutbox()) {
                 return new OutboxHealth(connector, worker).running();
             }
             return DebeziumHealth.of(connector, worker).orElseGet(() -> Health.of(Health.State.RUNNING, "", ""));
@@ -43,7 +42,7 @@ public final class SourceHealth {
     }
 
     private static DatabaseKind databaseKind(Connector connector, WorkerConfig worker) {
-        if (Outboxes.isPolled(connector)) {
+        if (connector.pollsOutbox()) {
             return DatabaseOptions.kindOf(worker.resolve(connector.config()));
         }
         return connector.className().contains("Postgres") ? DatabaseKind.POSTGRES : DatabaseKind.MYSQL;

@@ -8,7 +8,6 @@ import io.effectivelyonce.cli.kafka.Retention;
 import io.effectivelyonce.cli.kafka.TopicReader;
 import io.effectivelyonce.cli.outbox.OutboxTopics;
 import io.effectivelyonce.cli.outbox.OutboxTopics.RowOutcome;
-import io.effectivelyonce.cli.outbox.Outboxes;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.sink.EventSearch;
 import io.effectivelyonce.cli.verify.OutboxRows.OutboxEvent;
@@ -57,7 +56,7 @@ final class OutboxCheck {
         this.connector = connector;
         this.config = run.cluster.worker().resolve(connector.config());
         this.tally = tally;
-        this.polled = Outboxes.isPolled(connector);
+        this.polled = connector.pollsOutbox();
         String router = router(config)
                 .filter(name -> OptionText.list(config, "transforms").size() == 1)
                 .orElseThrow(() -> new CommandException(
@@ -66,7 +65,7 @@ final class OutboxCheck {
     }
 
     static boolean isFor(Connector connector) {
-        return Outboxes.isPolled(connector) || router(connector.config()).isPresent();
+        return connector.pollsOutbox() || router(connector.config()).isPresent();
     }
 
     private static Optional<String> router(Map<String, String> config) {
