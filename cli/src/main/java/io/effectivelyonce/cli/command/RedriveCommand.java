@@ -99,7 +99,7 @@ final class RedriveCommand extends AbstractRepairCommand {
         }
         sink.events().requireFormatOfTopic(valueFile.orElseThrow().toString(), value);
         Assessment original = open.get(0);
-        Assessment corrected = assessor.corrected(original, value);
+        Assessment corrected = assessor.corrected(original.event(), value);
         if (original.id().isPresent()
                 && corrected.invalid().isEmpty()
                 && !original.id().equals(sink.events().id(corrected.corrected()))) {

@@ -144,7 +144,7 @@ final class ReplayCommand extends AbstractRepairCommand {
         if (later.isEmpty()) {
             return;
         }
-        Plan plan = Assessor.of(sink).ifRead(later, noting);
+        Plan plan = new SinkEvidence(sink).assessor().ifRead(later, noting);
         if (plan.verdict() != Verdict.SAFE && !force) {
             connect.restore(sink.connector());
             plan.print(report);

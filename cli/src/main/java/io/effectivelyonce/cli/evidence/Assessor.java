@@ -15,10 +15,7 @@ import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.Finding;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -43,11 +40,6 @@ public final class Assessor {
         this.snapshot = snapshot;
     }
 
-    /** For any records of the sink. */
-    public static Assessor of(Sink sink) {
-        return new SinkEvidence(sink).assessor();
-    }
-
     /** What the sink's table alone says of an event; empty without a row. Needs no Kafka. */
     public static Optional<RecordEvidence> ofTable(Sink sink, String id) {
         return sink.events()
@@ -66,7 +58,7 @@ public final class Assessor {
     /** An assessment for each record, in their order. */
     public List<Assessment> assess(List<ConsumerRecord<byte[], byte[]>> raw) {
         SharedIds ids = new SharedIds();
-        List<Assessment> all = gather(raw);
+        List<Assessment> all = new ArrayList<>(gather(raw));
         all.replaceAll(each -> SharedIds.comesLast(each) ? each : ids.compare(each));
         all.replaceAll(each -> SharedIds.comesLast(each) ? ids.compare(each) : each);
         return withLater(all, Assessor::stateNeedsLater, Set.of());
@@ -78,12 +70,11 @@ public final class Assessor {
                 chosen, each -> true, chosen.stream().map(Assessment::place).collect(Collectors.toSet()));
     }
 
-    /** The record with another value. */
-    public Assessment corrected(Assessment original, byte[] value) {
-        Event corrected = records.lookUp(
-                        List.of(Place.withValue(original.event().raw(), value)))
-                .get(0);
-        return assessment(original.event(), corrected, Optional.of(value));
+    /** Assesses the record as if it had this corrected value. */
+    public Assessment corrected(Event original, byte[] value) {
+        Event corrected =
+                records.lookUp(List.of(Place.withValue(original.raw(), value))).get(0);
+        return assessment(original, corrected, Optional.of(value));
     }
 
     /**
@@ -215,8 +206,8 @@ public final class Assessor {
 
         void releaseFrom(int count) {
             if (held.size() >= count) {
-                Map<Place, RecordEvidence.Later> later = search.find(Assessor.this::gather, Set.of());
-                held.forEach(each -> action.accept(overwriting(each, later)));
+                search.find(Assessor.this::gather, Set.of());
+                held.stream().map(search::withResult).forEach(action);
                 held.clear();
                 search = new LaterRecords(records);
             }
@@ -226,40 +217,17 @@ public final class Assessor {
     private List<Assessment> withLater(
             List<Assessment> all, Predicate<Assessment> needsLater, Set<Place> writtenAfter) {
         LaterRecords search = new LaterRecords(records);
-        Set<Place> overwriting = new HashSet<>();
-        for (Assessment each : all) {
-            if (needsLater.test(each) && search.add(each)) {
-                overwriting.add(each.place());
-            }
-        }
-        Map<Place, RecordEvidence.Later> later = search.find(this::gather, writtenAfter);
-        return all.stream()
-                .map(each -> overwriting.contains(each.place()) ? overwriting(each, later) : each)
-                .toList();
-    }
-
-    private static Assessment overwriting(Assessment each, Map<Place, RecordEvidence.Later> later) {
-        RecordEvidence facts = each.facts()
-                .with(Optional.ofNullable(later.get(each.place())), each.facts().context());
-        return new Assessment(each.event(), each.correction(), facts, true);
+        all.stream().filter(needsLater).forEach(search::add);
+        search.find(this::gather, writtenAfter);
+        return all.stream().map(search::withResult).toList();
     }
 
     private List<Assessment> gather(List<ConsumerRecord<byte[], byte[]>> raw) {
-        List<Event> events = records.lookUp(raw);
-        List<Optional<byte[]>> corrections =
-                events.stream().map(this::correction).toList();
-        List<ConsumerRecord<byte[], byte[]>> changed = new ArrayList<>();
-        for (int i = 0; i < raw.size(); i++) {
-            ConsumerRecord<byte[], byte[]> record = raw.get(i);
-            corrections.get(i).ifPresent(value -> changed.add(Place.withValue(record, value)));
-        }
-        Iterator<Event> corrected = records.lookUp(changed).iterator();
-        List<Assessment> all = new ArrayList<>();
-        for (int i = 0; i < raw.size(); i++) {
-            Optional<byte[]> correction = corrections.get(i);
-            all.add(assessment(events.get(i), correction.isPresent() ? corrected.next() : events.get(i), correction));
-        }
-        return all;
+        return records.lookUp(raw).stream()
+                .map(event -> correction(event)
+                        .map(value -> corrected(event, value))
+                        .orElseGet(() -> assessment(event, event, Optional.empty())))
+                .toList();
     }
 
     /** A correction also holds for a duplicate, but not for another record that merely has the id. */

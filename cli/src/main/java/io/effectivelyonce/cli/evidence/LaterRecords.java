@@ -7,6 +7,7 @@ import io.effectivelyonce.sink.inspect.WriteSet;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,7 @@ final class LaterRecords {
 
     private final Map<TopicPartition, Map<Object, List<Candidate>>> candidates = new HashMap<>();
     private final Map<Place, RecordEvidence.Later> found = new HashMap<>();
+    private final Set<Place> added = new HashSet<>();
     private final Records records;
 
     LaterRecords(Records records) {
@@ -47,6 +49,7 @@ final class LaterRecords {
                 .filter(known -> !known.overwrites().isEmpty())
                 .filter(known -> known.version().isEmpty() || assessment.facts().shows(Finding.ABSENT_OR_DELETED));
         writes.ifPresent(known -> {
+            added.add(assessment.place());
             Candidate candidate = new Candidate(assessment.place(), assessment.id(), known.version());
             Map<Object, List<Candidate>> byName =
                     candidates.computeIfAbsent(candidate.place().partition(), absent -> new HashMap<>());
@@ -60,12 +63,11 @@ final class LaterRecords {
     }
 
     /**
-     * The later record of each added one that has one.
+     * Searches the topics for a later record of each record that was added.
      *
      * @param writtenAfter records that don't count, because the command writes them afterwards
      */
-    Map<Place, RecordEvidence.Later> find(
-            Function<List<ConsumerRecord<byte[], byte[]>>, List<Assessment>> assess, Set<Place> writtenAfter) {
+    void find(Function<List<ConsumerRecord<byte[], byte[]>>, List<Assessment>> assess, Set<Place> writtenAfter) {
         candidates.forEach((partition, byName) -> {
             OffsetRange all = records.ranges(partition.topic()).stream()
                     .filter(range -> range.partition().equals(partition))
@@ -83,7 +85,17 @@ final class LaterRecords {
             }
             records.read(List.of(all.notBefore(first)), batch -> compare(batch, byName, assess, writtenAfter));
         });
-        return found;
+    }
+
+    /** Adds the result of the search to an assessment. A record that was not searched for is returned unchanged. */
+    Assessment withResult(Assessment record) {
+        RecordEvidence facts = record.facts()
+                .with(
+                        Optional.ofNullable(found.get(record.place())),
+                        record.facts().context());
+        return added.contains(record.place())
+                ? new Assessment(record.event(), record.correction(), facts, true)
+                : record;
     }
 
     private void compare(
@@ -111,7 +123,7 @@ final class LaterRecords {
         return ByteBuffer.wrap(Objects.requireNonNullElse(record.key(), new byte[0]));
     }
 
-    /** A record that the sink has read is the last word on a candidate. */
+    /** The search for a candidate stops once a consumed record is found that writes the same key. */
     private void note(Assessment other, WriteSet writes, Map<Object, List<Candidate>> byName) {
         RecordEvidence.Later later =
                 new RecordEvidence.Later(Optional.of(other.place()), other.state() == State.NOT_READ_YET);

@@ -170,7 +170,9 @@ final class History {
         anyOpen(assessor).ifPresent(open -> {
             boolean corrects = random.nextBoolean();
             Assessment due = assessor.forWriting(List.of(
-                            corrects ? assessor.corrected(open, new Value(event(open), Content.VALID).bytes()) : open))
+                            corrects
+                                    ? assessor.corrected(open.event(), new Value(event(open), Content.VALID).bytes())
+                                    : open))
                     .get(0);
             if (due.riskOfRedriving().isEmpty()) {
                 write("redrive", due, corrects ? Decision.Kind.CORRECTED : Decision.Kind.REDRIVEN);
