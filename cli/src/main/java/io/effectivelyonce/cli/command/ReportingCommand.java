@@ -7,7 +7,6 @@ import io.effectivelyonce.cli.output.Texts;
 import java.util.Arrays;
 import java.util.concurrent.Callable;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.connect.errors.ConnectException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -42,7 +41,7 @@ abstract class ReportingCommand implements Callable<Integer> {
                 report.error(e.getMessage());
                 return e.exitCode();
             } catch (KafkaException e) {
-                report.error(Texts.messageOf(innermost(e)));
+                report.error(Texts.reasonOf(e));
             } catch (LinkageError e) {
                 report.error("a plugin can't be loaded (" + e + "); add the jars that it needs to CLASSPATH");
             } catch (RuntimeException e) {
@@ -52,10 +51,5 @@ abstract class ReportingCommand implements Callable<Integer> {
             }
             return ExitCodes.FAILED;
         }
-    }
-
-    /** Kafka's clients wrap the reason in "Failed to construct". */
-    private static KafkaException innermost(KafkaException e) {
-        return !(e instanceof ConnectException) && e.getCause() instanceof KafkaException cause ? innermost(cause) : e;
     }
 }

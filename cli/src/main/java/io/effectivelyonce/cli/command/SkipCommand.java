@@ -202,7 +202,7 @@ final class SkipCommand extends AbstractRepairCommand {
     }
 
     private static List<Place> culprits(Sink sink, Positions positions, List<OffsetRange> all) {
-        List<Place> found = new ArrayList<>(sink.connector().stoppedAt());
+        List<Place> found = new ArrayList<>(sink.connector().stoppedAt().keySet());
         if (!found.isEmpty() || !sink.connector().failedBeforeTheSink()) {
             return found;
         }

@@ -6,6 +6,7 @@ import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.core.config.OptionText;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.source.PollingOutboxSourceConnector;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -77,11 +78,13 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
                 .toList();
     }
 
-    /** The records that failed tasks name. */
-    public List<Place> stoppedAt() {
-        return failures().stream()
-                .flatMap(failure -> Place.namedIn(failure).stream())
-                .toList();
+    /** The records that the failures of tasks name, each with the reason of the failure. */
+    public Map<Place, String> stoppedAt() {
+        Map<Place, String> reasons = new LinkedHashMap<>();
+        for (String failure : failures()) {
+            Place.namedIn(failure).ifPresent(place -> reasons.put(place, Place.removedFrom(failure)));
+        }
+        return reasons;
     }
 
     /** Whether a converter or transform has stopped a task, in which case Connect names no record. */

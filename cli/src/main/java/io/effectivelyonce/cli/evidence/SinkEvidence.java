@@ -15,9 +15,7 @@ import io.effectivelyonce.sink.inspect.EventTable;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.WriteSet;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -58,11 +56,6 @@ public final class SinkEvidence {
     /** As if the sink were at other positions. */
     public Assessor assessor(Positions assumed) {
         earlier = Objects.requireNonNullElseGet(earlier, () -> new EarlierConfigurations(sink));
-        Map<Place, String> failures = new HashMap<>();
-        sink.connector()
-                .failures()
-                .forEach(failure ->
-                        Place.namedIn(failure).ifPresent(place -> failures.put(place, Place.removedFrom(failure))));
         return new Assessor(
                 new Live(sink, earlier),
                 new Snapshot(
@@ -70,7 +63,7 @@ public final class SinkEvidence {
                         decisions,
                         queue.rejections(),
                         sink.inspector().table().map(EventTable::consumer),
-                        failures,
+                        sink.connector().stoppedAt(),
                         sink.connector().failedBeforeTheSink(),
                         sink.option("errors.tolerance").equalsIgnoreCase("all")));
     }

@@ -41,14 +41,9 @@ public final class KafkaAdmin implements AutoCloseable {
         try {
             this.admin = Admin.create(settings);
         } catch (KafkaException e) {
-            throw new CommandException("the settings for Kafka at " + address + " are unusable (" + reason(e)
+            throw new CommandException("the settings for Kafka at " + address + " are unusable (" + Texts.reasonOf(e)
                     + "); check bootstrap.servers, sasl.* and ssl.* in --worker-config");
         }
-    }
-
-    /** The client wraps the reason. Other exceptions, such as those about sasl.jaas.config, may quote a password. */
-    private static String reason(KafkaException e) {
-        return e.getCause() instanceof KafkaException cause ? reason(cause) : Texts.messageOf(e);
     }
 
     public Set<String> topics() {

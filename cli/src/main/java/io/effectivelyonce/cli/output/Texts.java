@@ -14,6 +14,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.connect.errors.ConnectException;
 
 /** How values are written for a terminal. */
 public final class Texts {
@@ -30,6 +32,16 @@ public final class Texts {
 
     public static String messageOf(Exception failure) {
         return withoutInvalidValue(String.valueOf(failure.getMessage()));
+    }
+
+    /**
+     * The message of the innermost Kafka exception, because Kafka's clients wrap the reason in "Failed to construct". Other causes, such as
+     * those about sasl.jaas.config, are left out, because they may quote a password.
+     */
+    public static String reasonOf(KafkaException e) {
+        return !(e instanceof ConnectException) && e.getCause() instanceof KafkaException cause
+                ? reasonOf(cause)
+                : messageOf(e);
     }
 
     /** Escapes, as JSON does, the characters that could move the cursor or reorder the line. */
