@@ -102,12 +102,12 @@ public record RecordEvidence(
 
     /** Whether the target would show an effect that followed this decision. It doesn't if the ids or the consumer have changed since. */
     boolean targetCovers(Decision decision) {
-        return !targetIsSilent()
-                && (decision.lacksDetails()
-                        || (decision.eventId().equals(id)
-                                && decision.claim()
-                                        .map(Decision.Claim::consumer)
-                                        .equals(consumer)));
+        return !targetIsSilent() && (decision.lacksDetails() || hasIdAndConsumerOf(decision));
+    }
+
+    private boolean hasIdAndConsumerOf(Decision decision) {
+        return decision.eventId().equals(id)
+                && decision.claim().map(Decision.Claim::consumer).equals(consumer);
     }
 
     public boolean isPassed() {
@@ -126,9 +126,13 @@ public record RecordEvidence(
         return decisions.stream().filter(kind).reduce((earlier, later) -> later);
     }
 
-    /** The last finished decision to give it its effect or not. */
+    /** The last finished decision to write the record or to dismiss it. */
     Optional<Decision> choice() {
-        return last(decision -> decision.finished() && (decision.kind().writes() || decision.kind() == Kind.DISMISSED));
+        return last(RecordEvidence::isChoice);
+    }
+
+    private static boolean isChoice(Decision decision) {
+        return decision.finished() && (decision.kind().writes() || decision.kind() == Kind.DISMISSED);
     }
 
     /** The dismissal that no later decision has revoked. */
@@ -155,10 +159,8 @@ public record RecordEvidence(
     boolean isRejected() {
         return rejection.isPresent()
                 && decisions.stream()
-                        .filter(decision -> decision.kind() == Kind.REPLAYED
-                                ? !targetCovers(decision)
-                                : decision.finished()
-                                        && (decision.kind().writes() || decision.kind() == Kind.DISMISSED))
+                        .filter(decision ->
+                                decision.kind() == Kind.REPLAYED ? !targetCovers(decision) : isChoice(decision))
                         .allMatch(decision -> decision.precedes(rejection.get()));
     }
 
@@ -192,9 +194,7 @@ public record RecordEvidence(
         return last(decision -> decision.kind() == Kind.SKIPPED)
                 .filter(skip -> shows(Finding.INVALID)
                         || shows(Finding.ABSENT)
-                        || ((shows(Finding.NOT_APPLIED) || shows(Finding.UNCOVERED))
-                                && skip.eventId().equals(id)
-                                && skip.claim().map(Decision.Claim::consumer).equals(consumer)))
+                        || ((shows(Finding.NOT_APPLIED) || shows(Finding.UNCOVERED)) && hasIdAndConsumerOf(skip)))
                 .filter(skip -> choice().isEmpty());
     }
 
