@@ -48,10 +48,6 @@ public record Health(
         return new Health(state, Optional.empty(), Optional.empty(), why, remedy, List.of(), Map.of());
     }
 
-    Health withLag(long records) {
-        return new Health(state, Optional.of(records), since, why, remedy, notices, figures);
-    }
-
     Health beginning(Instant time) {
         return new Health(state, lag, Optional.of(time), why, remedy, notices, figures);
     }
@@ -64,8 +60,8 @@ public record Health(
         return new Health(state, lag, since, why, other, notices, figures);
     }
 
-    Health with(List<Notice> found, Map<Figure, Number> known) {
-        return new Health(state, lag, since, why, remedy, List.copyOf(found), known);
+    Health with(long lagging, List<Notice> found, Map<Figure, Number> known) {
+        return new Health(state, Optional.of(lagging), since, why, remedy, List.copyOf(found), known);
     }
 
     public boolean isFine() {

@@ -36,7 +36,7 @@ record OutboxHealth(Connector connector, WorkerConfig worker) {
                         .map(rows -> new Notice(Notice.Kind.NOT_PENDING, text, rows.heldByMark() > 0))
                         .orElse(new Notice(Notice.Kind.ADVICE, text, false)))
                 .toList();
-        return health.withLag(status.unpublished()).with(notices, Map.of());
+        return health.with(status.unpublished(), notices, Map.of());
     }
 
     private static Health flowing(OutboxStatus status) {

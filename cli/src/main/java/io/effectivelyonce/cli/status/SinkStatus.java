@@ -20,7 +20,7 @@ public final class SinkStatus {
         Backlog backlog = new Backlog(sink);
         Servers servers = new Servers(sink.connector(), sink.worker());
         OpenEvents open = new OpenEvents(sink, servers);
-        Health health = new SinkHealth(sink, backlog, servers, open).find().withLag(backlog.lag());
+        Health health = new SinkHealth(sink, backlog, servers, open).find();
         boolean works = health.state() == Health.State.IDLE || health.state() == Health.State.MOVING;
         Optional<Duration> needed = backlog.timeNeeded().filter(time -> works || health.state() == Health.State.BEHIND);
         Optional<Expiry> expiry = Expiry.first(sink, backlog);
@@ -45,7 +45,7 @@ public final class SinkStatus {
                 figures.put(Health.Figure.RETENTION_LEFT_SECONDS, first.left().toSeconds()));
         needed.ifPresent(time -> figures.put(Health.Figure.BACKLOG_SECONDS, time.toSeconds()));
 
-        Health found = health.with(notices, figures);
+        Health found = health.with(backlog.lag(), notices, figures);
         if (sink.connector().is("STOPPED") && offsets.filter(Notice::urgent).isPresent()) {
             return found.withRemedy("before you resume it, see what that would repeat: effectively-once replay "
                     + sink.name() + " --from beginning");
