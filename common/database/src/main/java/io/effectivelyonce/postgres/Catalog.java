@@ -1,11 +1,16 @@
 package io.effectivelyonce.postgres;
 
+import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import java.sql.Array;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 
 /** Queries the server's catalog. */
@@ -31,6 +36,25 @@ public final class Catalog {
      */
     public static boolean isTrue(Connection connection, String query, Object... arguments) throws SQLException {
         return Sql.query(connection, query, row -> row.getBoolean(1), arguments).contains(true);
+    }
+
+    /** Runs a query that the planner takes for so expensive that it would compile it, which takes far longer than running it. */
+    public static <T> List<T> uncompiled(
+            Connection connection, String query, Sql.RowReader<T> reader, Object... arguments) throws SQLException {
+        try (PreparedStatement message =
+                connection.prepareStatement("SELECT set_config('jit', 'off', true); " + query)) {
+            message.setFetchSize(ConnectionFactory.ALL_ROWS);
+            Sql.bind(message, arguments);
+            message.execute();
+            message.getMoreResults();
+            List<T> found = new ArrayList<>();
+            try (ResultSet rows = message.getResultSet()) {
+                while (rows.next()) {
+                    found.add(reader.read(rows));
+                }
+            }
+            return found;
+        }
     }
 
     /** The role whose privileges count, as SQL. It isn't the login's name after {@code SET role} or behind some poolers. */

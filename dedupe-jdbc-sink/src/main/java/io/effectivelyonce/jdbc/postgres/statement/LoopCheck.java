@@ -40,8 +40,13 @@ public final class LoopCheck {
 
     /** Refuses a loop if any code of the database could tell it from a client's own statements. */
     static void refuseIfNoticed(Connection connection) throws SQLException, NotCombinableException {
-        Optional<String> use =
-                Sql.text(connection, USER_OF_CLIENT_STATEMENT, Catalog.array(connection, OF_CLIENT_STATEMENT));
+        Optional<String> use = Catalog.uncompiled(
+                        connection,
+                        USER_OF_CLIENT_STATEMENT,
+                        row -> row.getString(1),
+                        Catalog.array(connection, OF_CLIENT_STATEMENT))
+                .stream()
+                .findFirst();
         refuseIf(use.isPresent(), use.orElse(""));
     }
 

@@ -2,7 +2,6 @@ package io.effectivelyonce.jdbc.postgres.statement;
 
 import static io.effectivelyonce.jdbc.sql.NotCombinableException.refuseIf;
 
-import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.config.TableConfig;
@@ -43,7 +42,7 @@ public final class SharingProof {
 
     /**
      * The tables that a write reaches, and their parsed expressions, which name each function and operator by its OID. It takes the table,
-     * whether rows are deleted, and the columns that are changed, which are null if any may be. Compiling it would take longer than running it.
+     * whether rows are deleted, and the columns that are changed, which are null if any may be.
      */
     private static final String REACHED = """
             WITH RECURSIVE given AS (SELECT to_regclass(?)::oid AS named, ? AS deletes, ?::text[] AS changed),
@@ -150,9 +149,11 @@ public final class SharingProof {
 
     private List<Column> plainTable(String table, boolean deletes, Array changed)
             throws SQLException, NotCombinableException {
-        Optional<String> obstacle = Sql.text(connection, OBSTACLES, table, deletes, changed);
+        Optional<String> obstacle =
+                Catalog.uncompiled(connection, OBSTACLES, row -> row.getString(1), table, deletes, changed).stream()
+                        .findFirst();
         refuseIf(obstacle.isPresent(), obstacle.orElse(""));
-        return Sql.query(
+        return Catalog.uncompiled(
                 connection,
                 COLUMNS,
                 row -> new Column(
