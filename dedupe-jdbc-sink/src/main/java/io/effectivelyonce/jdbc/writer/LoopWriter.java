@@ -128,11 +128,12 @@ final class LoopWriter {
         known.forEach(result -> message.results().put(result.entry(), result));
         if (unconfirmed.isEmpty()) {
             addEvents(session, message);
+            offsets.mayStopEarly();
+            TransactionWriter.requireVisibleLoss(message.results().values(), Optional.of(offsets));
         } else {
+            // the failed message has passed that check, and may have raised the offsets above its own records since
             findCommitted(loop, message);
         }
-        offsets.mayStopEarly();
-        TransactionWriter.requireVisibleLoss(message.results().values(), Optional.of(offsets));
         return message;
     }
 
