@@ -26,7 +26,11 @@ final class Deletions {
             proved(sent);
         }
         long now = System.nanoTime();
-        if (result.outcome() != AttemptOutcome.DUPLICATE || provedAt - delivery.goneSince(now) >= 0) {
+        boolean gone = result.outcome() == AttemptOutcome.DUPLICATE;
+        if (gone) {
+            delivery.markGone(now);
+        }
+        if (!gone || provedAt - delivery.goneSince() >= 0) {
             then.accept(result);
             return;
         }

@@ -210,7 +210,7 @@ final class Deliveries {
 
     /** Decides what to do if an earlier attempt may have been processed, and the receiver wouldn't recognise another one. */
     private void decideUnknown(Delivery delivery, long now) {
-        switch (unknownRequests.choice(delivery)) {
+        switch (unknownRequests.report(delivery)) {
             case RESEND -> {
                 delivery.clearDoubt();
                 sender.send(delivery, beginAttempt(delivery, now));
@@ -258,7 +258,8 @@ final class Deliveries {
             return;
         }
         health.failed(delivery, result, sent, now);
-        Optional<RecordException> fault = policy.fault(delivery, result, health, sent, now);
+        delivery.failures().add(result, health, sent, now);
+        Optional<RecordException> fault = policy.fault(delivery, result);
         if (fault.isPresent()) {
             settleFailure(delivery, RequestStatus.REJECTED, () -> reject(delivery, fault.get()));
         } else if (!isStopped() && unknownRequests.endsAttempts() && !policy.isHarmlessToSend(delivery, now)) {
@@ -275,7 +276,7 @@ final class Deliveries {
         } catch (ConnectException timeout) {
             results.fail(timeout); // the thread continues, to record the requests in flight
         }
-        return policy.nextAttempt(delivery, result, now);
+        return now + Math.max(delivery.lengthenPause().toNanos(), policy.requestedPause(result));
     }
 
     /** Gives up the claim until the next attempt. */

@@ -41,17 +41,13 @@ final class Delivery {
     private final PendingRecord<DeliveryRequest> pending;
     private final Set<Once> happened = EnumSet.noneOf(Once.class);
     private final Backoff backoff;
+    private final Failures failures = new Failures();
     private DeliveryRequest request;
     private int attempt;
     private boolean attempted;
     private long due;
     private Optional<Doubt> doubt = Optional.empty();
     private OptionalLong goneSince = OptionalLong.empty();
-    private OptionalLong lastError = OptionalLong.empty();
-    private OptionalLong lastFailure = OptionalLong.empty();
-    private OptionalLong firstError = OptionalLong.empty();
-    private long errorNanos;
-    private int refusals;
 
     Delivery(PendingRecord<DeliveryRequest> pending, Backoff backoff) {
         this.pending = pending;
@@ -116,8 +112,8 @@ final class Delivery {
         due = nanos;
     }
 
-    /** The pause before the next attempt, longer each time. */
-    Duration nextPause() {
+    /** Lengthens the pause between the record's attempts, and returns it. */
+    Duration lengthenPause() {
         return backoff.next();
     }
 
@@ -135,41 +131,23 @@ final class Delivery {
         happened.remove(Once.UNKNOWN);
     }
 
-    boolean isFirst(Once event) {
+    /** Notes that this has happened to the record. Returns whether it is the first time. */
+    boolean markHappened(Once event) {
         return happened.add(event);
     }
 
-    /** To be called when a deletion has found nothing. Returns when that happened for the first time. */
-    long goneSince(long now) {
+    /** Notes that a deletion has found nothing. */
+    void markGone(long now) {
         goneSince = OptionalLong.of(goneSince.orElse(now));
+    }
+
+    /** When a deletion first found nothing. */
+    long goneSince() {
         return goneSince.getAsLong();
     }
 
-    /** To be called at each failure. Returns the time of the previous one; for the first, {@code now}. */
-    long previousFailure(long now) {
-        long previous = lastFailure.orElse(now);
-        lastFailure = OptionalLong.of(now);
-        return previous;
-    }
-
-    /** To be called when an attempt has failed. Returns when the first one was sent to which the receiver responded with an error. */
-    OptionalLong firstError(boolean isError, long sent) {
-        if (isError && firstError.isEmpty()) {
-            firstError = OptionalLong.of(sent);
-        }
-        return firstError;
-    }
-
-    /** Counts a refusal, and returns their number. */
-    int refused() {
-        return ++refusals;
-    }
-
-    /** Returns the sum of the times between consecutive errors, including this failure if it is one. */
-    Duration errorTime(boolean isError, long now) {
-        errorNanos += isError ? now - lastError.orElse(now) : 0;
-        lastError = isError ? OptionalLong.of(now) : OptionalLong.empty();
-        return Duration.ofNanos(errorNanos);
+    Failures failures() {
+        return failures;
     }
 
     /** The record's coordinates. */

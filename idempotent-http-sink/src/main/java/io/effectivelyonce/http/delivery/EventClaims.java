@@ -77,7 +77,7 @@ final class EventClaims {
 
     private Optional<RecordException> tooOld(Delivery delivery, ClaimAnswer.TooOld found) {
         TooOldRecords records = tooOld.computeIfAbsent(found.behavior(), metrics.tooOld()::with);
-        if (delivery.isFirst(Delivery.Once.TOO_OLD)) {
+        if (delivery.markHappened(Delivery.Once.TOO_OLD)) {
             records.report(delivery.pending().record(), found.finding());
         }
         return records.error(found.finding());

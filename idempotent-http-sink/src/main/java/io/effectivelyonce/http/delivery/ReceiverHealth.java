@@ -99,7 +99,7 @@ final class ReceiverHealth {
             return; // they concern only one record
         }
         // Retries don't count, or a few invalid records that are left on a quiet topic would look like an outage.
-        if (delivery.isFirst(Delivery.Once.FAILURE) && sent - lastSuccess >= 0) {
+        if (delivery.markHappened(Delivery.Once.FAILURE) && sent - lastSuccess >= 0) {
             failedInRow++;
         }
         lastWasRefused = outcome == AttemptOutcome.REFUSED;

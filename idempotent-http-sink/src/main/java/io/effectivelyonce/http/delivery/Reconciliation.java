@@ -90,7 +90,7 @@ final class Reconciliation {
                                         () -> failed.accept(withoutOutcome(response)
                                                 .atOnceIf(exchange.renewCredentials()
                                                                 .getAsBoolean()
-                                                        && delivery.isFirst(Delivery.Once.NEW_CREDENTIALS))));
+                                                        && delivery.markHappened(Delivery.Once.NEW_CREDENTIALS))));
                     } else {
                         failed.accept(AttemptResult.of(
                                 AttemptOutcome.UNAVAILABLE,

@@ -89,12 +89,12 @@ final class RequestSender implements Sender {
             AttemptResult result = classify(delivery.request(), response);
             return result.atOnceIf(!result.outcome().isSuccess()
                     && exchange.renewCredentials().getAsBoolean()
-                    && delivery.isFirst(Delivery.Once.NEW_CREDENTIALS));
+                    && delivery.markHappened(Delivery.Once.NEW_CREDENTIALS));
         }
         HttpResult.NoResponse none = (HttpResult.NoResponse) exchange.result();
 
         boolean sent = none.failure() == Failure.TOO_LATE || none.failure() == Failure.CUT;
-        boolean idle = none.failure() == Failure.CUT && keyed && delivery.isFirst(Delivery.Once.LOST_CONNECTION);
+        boolean idle = none.failure() == Failure.CUT && keyed && delivery.markHappened(Delivery.Once.LOST_CONNECTION);
         return new AttemptResult(
                 AttemptOutcome.UNAVAILABLE,
                 sent,

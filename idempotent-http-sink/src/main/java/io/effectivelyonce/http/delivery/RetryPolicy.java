@@ -8,7 +8,7 @@ import io.effectivelyonce.sink.RecordException;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Decides whether and when a record is sent again. All times are on the clock of {@link System#nanoTime()}. */
+/** Decides whether and when a record is sent again. None of its methods changes anything. All times are on the clock of {@link System#nanoTime()}. */
 final class RetryPolicy {
     private static final int REFUSALS = 3;
 
@@ -37,10 +37,9 @@ final class RetryPolicy {
         return retry.newBackoff();
     }
 
-    /** When to retry a record that has just failed. */
-    long nextAttempt(Delivery delivery, AttemptResult result, long now) {
-        long requested = Math.min(result.pause().orElse(Duration.ZERO).toNanos(), longestRequested.toNanos());
-        return now + Math.max(delivery.nextPause().toNanos(), requested);
+    /** The nanoseconds for which the receiver asks the record to wait, as far as the options allow. */
+    long requestedPause(AttemptResult result) {
+        return Math.min(result.pause().orElse(Duration.ZERO).toNanos(), longestRequested.toNanos());
     }
 
     /**
@@ -64,14 +63,9 @@ final class RetryPolicy {
                 : "";
     }
 
-    /**
-     * Counts a failure. Returns the error if the record is now invalid.
-     *
-     * @param sent when the attempt was sent
-     */
-    Optional<RecordException> fault(
-            Delivery delivery, AttemptResult result, ReceiverHealth health, long sent, long now) {
-        return whyInvalid(delivery, result, health, sent, now)
+    /** The error with which the record is rejected after this result, which its {@link Failures} include already; empty if it is sent again. */
+    Optional<RecordException> fault(Delivery delivery, AttemptResult result) {
+        return whyInvalid(delivery.failures(), result)
                 .map(why -> withDoubt(why, delivery, result))
                 .map(why -> new RecordException(why)
                         .withReason(result.cause())
@@ -89,38 +83,23 @@ final class RetryPolicy {
         return delivery.doubt().isPresent() ? why + "; " + RecordException.MAY_BE_PROCESSED : why;
     }
 
-    private Optional<String> whyInvalid(
-            Delivery delivery, AttemptResult result, ReceiverHealth health, long sent, long now) {
+    private Optional<String> whyInvalid(Failures failures, AttemptResult result) {
         if (result.outcome() == AttemptOutcome.INVALID) {
             return Optional.of(result.message());
         }
-        // What would be an outage is none while other requests succeed between the attempts of this one.
-        boolean failsAlone = health.succeededAfter(delivery.previousFailure(now));
-        boolean refused = switch (result.outcome()) {
-            case REFUSED -> true;
-            case MISCONFIGURED, FORBIDDEN -> failsAlone;
-            default -> false;
-        };
-        // Whatever fails now, a record that failed while others succeeded is at fault. Waiting would hold the offset
-        // below those others.
-        boolean suspectsReceiver =
-                delivery.firstError(result.outcome().isError(), sent).stream().noneMatch(health::succeededAfter)
-                        && health.allFail();
-        if (!suspectsReceiver && refused && delivery.refused() >= maxRefusals(result)) {
+        if (failures.lastWasRefusal() && failures.refusals() >= maxRefusals(result)) {
             return Optional.of("the receiver refuses the request repeatedly (" + result.message()
                     + "); compare the record with what the receiver's API expects");
         }
-        boolean isError = !suspectsReceiver
-                && (refused
-                        || result.outcome().isError()
-                        || (failsAlone && result.outcome() == AttemptOutcome.UNAVAILABLE))
-                && result.pause().isEmpty();
-        Duration failing = delivery.errorTime(isError, now);
-        if (isError && recordTimeout.filter(most -> failing.compareTo(most) > 0).isPresent()) {
+        if (!failures.lastWasError()) {
+            return Optional.empty();
+        }
+        Duration failing = failures.errorTime();
+        if (recordTimeout.isPresent() && failing.compareTo(recordTimeout.get()) > 0) {
             return Optional.of("the request has failed for " + failing.toMillis() + " ms, which is more than "
                     + RetryOptions.RECORD_TIMEOUT + " (" + result.message() + ")");
         }
-        if (isError && result.cause().equals("409") && failing.compareTo(keyWindow) > 0) {
+        if (result.cause().equals("409") && failing.compareTo(keyWindow) > 0) {
             return Optional.of("the request conflicts with existing data of the receiver (" + result.message()
                     + "), and no earlier attempt can still be in progress; compare the record with that data");
         }

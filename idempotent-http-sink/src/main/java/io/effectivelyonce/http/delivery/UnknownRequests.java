@@ -27,8 +27,9 @@ final class UnknownRequests {
         return choice == OnUnknown.SKIP || choice == OnUnknown.FAIL;
     }
 
-    OnUnknown choice(Delivery delivery) {
-        if (!delivery.isFirst(Delivery.Once.UNKNOWN)) {
+    /** Counts and logs the request, once for each doubt, and returns what to do with it. */
+    OnUnknown report(Delivery delivery) {
+        if (!delivery.markHappened(Delivery.Once.UNKNOWN)) {
             return choice;
         }
         metrics.unknown(choice);
