@@ -10,8 +10,8 @@ import io.effectivelyonce.http.delivery.DeliveryMetrics;
 import io.effectivelyonce.http.delivery.HttpSinkWriter;
 import io.effectivelyonce.http.request.DeliveryRequest;
 import io.effectivelyonce.http.request.RequestConverter;
+import io.effectivelyonce.httpcommon.AsyncSender;
 import io.effectivelyonce.httpcommon.HttpClientConfig;
-import io.effectivelyonce.httpcommon.HttpSender;
 import io.effectivelyonce.sink.ErrorTolerance;
 import io.effectivelyonce.sink.RecordConverter;
 import io.effectivelyonce.sink.task.AbstractSinkTask;
@@ -25,13 +25,20 @@ public final class IdempotentHttpSinkTask extends AbstractSinkTask<DeliveryReque
     /** Token servers normally respond much faster. */
     private static final Duration TOKEN_TIMEOUT = Duration.ofSeconds(10);
 
+    private final Environment environment;
     private Optional<RefreshableConnectionConfig> database = Optional.empty();
     private HttpClientConfig client;
-    private HttpSender tokens;
+    private AsyncSender tokens;
     private ConfiguredCredentials credentials;
 
     public IdempotentHttpSinkTask() {
+        this(Environment.SYSTEM);
+    }
+
+    /** For a simulation. */
+    public IdempotentHttpSinkTask(Environment environment) {
         super(HttpSinkOptions.INSTANCE);
+        this.environment = environment;
     }
 
     @Override
@@ -43,13 +50,14 @@ public final class IdempotentHttpSinkTask extends AbstractSinkTask<DeliveryReque
                 config.deliveryTable().map(table -> new RefreshableConnectionConfig(table.connection(config.name())));
         client = config.client();
         ReceiverConfig receiver = config.receiver();
-        tokens = new HttpSender(client, TOKEN_TIMEOUT, TOKEN_TIMEOUT);
+        tokens = environment.newSender(client, TOKEN_TIMEOUT, TOKEN_TIMEOUT);
         credentials = ConfiguredCredentials.of(config.credentials(), tokens);
         HttpSinkWriter writer = new HttpSinkWriter(
                 config,
-                new HttpSender(client, receiver.connectTimeout(), receiver.requestTimeout()),
+                environment.newSender(client, receiver.connectTimeout(), receiver.requestTimeout()),
                 credentials,
-                database,
+                database.map(connection -> environment.newTableConnection(config, connection)),
+                environment.scheduler(),
                 tolerance,
                 new DeliveryMetrics(metrics));
         return new Parts<>(converter, writer, config.limits());

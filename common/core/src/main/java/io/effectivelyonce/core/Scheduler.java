@@ -2,6 +2,8 @@ package io.effectivelyonce.core;
 
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -22,6 +24,12 @@ public interface Scheduler extends InstantSource {
      * must not own any monitor.
      */
     boolean await(Object monitor, BooleanSupplier condition, Duration atMost) throws InterruptedException;
+
+    /** Waits for the next element of a queue from which no other thread takes, and removes it. Empty if none comes in time. */
+    default <T> Optional<T> poll(BlockingQueue<T> queue, Duration atMost) throws InterruptedException {
+        await(queue, () -> !queue.isEmpty(), atMost);
+        return Optional.ofNullable(queue.poll());
+    }
 
     /** Starts a {@link TaskThread}. */
     Started start(String name, TaskThread.Work work, Consumer<ConnectException> onFailure);

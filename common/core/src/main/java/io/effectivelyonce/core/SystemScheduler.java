@@ -2,7 +2,10 @@ package io.effectivelyonce.core;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -29,6 +32,12 @@ final class SystemScheduler implements Scheduler {
         synchronized (monitor) {
             return TimedWait.until(monitor, condition, atMost);
         }
+    }
+
+    /** A queue doesn't notify its monitor, and its own wait is exact to less than a millisecond. */
+    @Override
+    public <T> Optional<T> poll(BlockingQueue<T> queue, Duration atMost) throws InterruptedException {
+        return Optional.ofNullable(queue.poll(atMost.toNanos(), TimeUnit.NANOSECONDS));
     }
 
     @Override

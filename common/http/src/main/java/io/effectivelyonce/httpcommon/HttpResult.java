@@ -13,7 +13,7 @@ public sealed interface HttpResult {
         private final boolean complete;
 
         /** @param body not copied, because it may be large */
-        Response(int status, HttpHeaders headers, byte[] body, boolean complete) {
+        public Response(int status, HttpHeaders headers, byte[] body, boolean complete) {
             this.status = status;
             this.headers = headers;
             this.body = body;

@@ -25,7 +25,7 @@ import org.apache.hc.core5.http.MalformedChunkCodingException;
  * Sends requests over HTTP/1.1, any number at a time, and each at most once. Every request ends with a result, even without a response. If
  * nothing of it was written, the result says so, even after a timeout.
  */
-public final class HttpSender implements AutoCloseable {
+public final class HttpSender implements AsyncSender {
     /** The threads that ask for connections, so that a caller never waits for a name server. */
     private static final int THREADS = 4;
 
@@ -56,7 +56,7 @@ public final class HttpSender implements AutoCloseable {
         threads.allowCoreThreadTimeOut(true);
     }
 
-    /** A request with the headers of every request, to be completed and sent. */
+    @Override
     public HttpRequest.Builder newRequest(URI uri) {
         HttpRequest.Builder request = HttpRequest.newBuilder(uri).timeout(timeout);
         config.addHeaders(request);
@@ -79,29 +79,17 @@ public final class HttpSender implements AutoCloseable {
         }
     }
 
-    /**
-     * Sends a request without waiting.
-     *
-     * @param maxResponseBytes a longer answer is not read into memory, and the request counts as {@link Failure#CUT}
-     * @return completes with a result, never with an exception. It completes on a thread that other requests need, so dependent stages must
-     *     not block. Cancelling it aborts the request.
-     */
+    @Override
     public CompletableFuture<HttpResult> sendAsync(HttpRequest request, long maxResponseBytes) {
         return start(request, maxResponseBytes, false);
     }
 
-    /**
-     * Sends a request without waiting, if it matters whether the server has processed it. Once the status is received the result is a
-     * response, even if the body is longer than the limit, breaks off or stalls. A success counts only when the whole request is written.
-     *
-     * @param bodyBytes the maximum number of bytes to read of the response's body
-     * @return as {@link #sendAsync}
-     */
+    @Override
     public CompletableFuture<HttpResult> sendForStatus(HttpRequest request, int bodyBytes) {
         return start(request, bodyBytes, true);
     }
 
-    /** Closes the connections that have been idle for some time, so that the next request uses none of them. */
+    @Override
     public void closeIdle(Duration longerThan) {
         pool.closeIdle(longerThan);
     }

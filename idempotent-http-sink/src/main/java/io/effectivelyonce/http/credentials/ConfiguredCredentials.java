@@ -5,7 +5,7 @@ import io.effectivelyonce.http.auth.CredentialOptions;
 import io.effectivelyonce.http.auth.CredentialsConfig;
 import io.effectivelyonce.http.auth.HmacConfig;
 import io.effectivelyonce.http.request.DeliveryRequest;
-import io.effectivelyonce.httpcommon.HttpSender;
+import io.effectivelyonce.httpcommon.AsyncSender;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -45,12 +45,12 @@ public final class ConfiguredCredentials {
      *
      * @param sender for the requests to the token server; not closed here
      */
-    public static ConfiguredCredentials of(CredentialsConfig config, HttpSender sender) {
+    public static ConfiguredCredentials of(CredentialsConfig config, AsyncSender sender) {
         return of(config, sender, InstantSource.system(), System::nanoTime);
     }
 
     static ConfiguredCredentials of(
-            CredentialsConfig config, HttpSender sender, InstantSource clock, LongSupplier nanos) {
+            CredentialsConfig config, AsyncSender sender, InstantSource clock, LongSupplier nanos) {
         Secrets secrets = new Secrets(config.secrets(), config.file(), nanos);
         return new ConfiguredCredentials(
                 config,

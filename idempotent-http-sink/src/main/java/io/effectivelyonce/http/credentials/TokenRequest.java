@@ -3,8 +3,8 @@ package io.effectivelyonce.http.credentials;
 import io.effectivelyonce.http.auth.CredentialOptions;
 import io.effectivelyonce.http.auth.OAuthConfig;
 import io.effectivelyonce.http.credentials.OAuthTokens.Token;
+import io.effectivelyonce.httpcommon.AsyncSender;
 import io.effectivelyonce.httpcommon.HttpResult;
-import io.effectivelyonce.httpcommon.HttpSender;
 import io.effectivelyonce.sink.json.JsonObjects;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -30,9 +30,9 @@ final class TokenRequest implements OAuthTokens.Server {
 
     private final OAuthConfig config;
     private final Secrets secrets;
-    private final HttpSender sender;
+    private final AsyncSender sender;
 
-    TokenRequest(OAuthConfig config, Secrets secrets, HttpSender sender) {
+    TokenRequest(OAuthConfig config, Secrets secrets, AsyncSender sender) {
         this.config = config;
         this.secrets = secrets;
         this.sender = sender;

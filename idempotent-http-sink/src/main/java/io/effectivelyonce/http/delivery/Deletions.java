@@ -1,5 +1,6 @@
 package io.effectivelyonce.http.delivery;
 
+import io.effectivelyonce.core.Scheduler;
 import io.effectivelyonce.http.config.RequestOptions;
 import io.effectivelyonce.http.config.RetryOptions;
 import io.effectivelyonce.httpcommon.HttpResult;
@@ -12,11 +13,14 @@ import java.util.function.Consumer;
  */
 final class Deletions {
     private final ReceiverClient client;
+    private final Scheduler clock;
 
     /** When the latest request was sent whose response showed that, on the clock of {@link System#nanoTime()}. */
-    private long provedAt = System.nanoTime();
+    private long provedAt;
 
-    Deletions(ReceiverClient client) {
+    Deletions(ReceiverClient client, Scheduler clock) {
+        this.clock = clock;
+        this.provedAt = clock.nanoTime();
         this.client = client;
     }
 
@@ -25,7 +29,7 @@ final class Deletions {
         if (result.outcome() == AttemptOutcome.DELIVERED) {
             proved(sent);
         }
-        long now = System.nanoTime();
+        long now = clock.nanoTime();
         boolean gone = result.outcome() == AttemptOutcome.DUPLICATE;
         if (gone) {
             delivery.markGone(now);

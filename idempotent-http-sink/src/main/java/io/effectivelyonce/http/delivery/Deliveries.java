@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /**
@@ -75,10 +76,11 @@ final class Deliveries {
             Sender sender,
             DeliveryResults results,
             DeliveryMetrics metrics,
-            LongSupplier nanos) {
+            LongSupplier nanos,
+            RandomGenerator random) {
         long now = nanos.getAsLong();
-        this.policy = new RetryPolicy(config);
-        this.health = new ReceiverHealth(policy.newBackoff(), config.longestRequestedPause(), now);
+        this.policy = new RetryPolicy(config, random);
+        this.health = new ReceiverHealth(policy.newBackoff(), config.longestRequestedPause(), random, now);
         this.limits = new RequestLimits(
                 config, health, new InFlightLimit(config.receiver().maxInFlight(), metrics.ofTask(), nanos), now);
         this.failing = new FailingRecords(config.retry(), health, metrics);

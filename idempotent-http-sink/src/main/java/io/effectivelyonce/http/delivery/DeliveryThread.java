@@ -1,6 +1,6 @@
 package io.effectivelyonce.http.delivery;
 
-import io.effectivelyonce.core.TaskThread;
+import io.effectivelyonce.core.Scheduler;
 import io.effectivelyonce.http.request.DeliveryRequest;
 import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PendingRecord;
@@ -9,10 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /** The only thread that uses {@link Deliveries}. Other threads pass new records, responses and database results to it as tasks, so no locks are needed. */
@@ -24,22 +22,33 @@ final class DeliveryThread implements Executor {
     /** The longest time between two reports of the records that are held up. */
     private static final long REPORT_INTERVAL = Duration.ofMillis(100).toNanos();
 
+    /** Keeps the end of a wait from overflowing. */
+    private static final long LONGEST_WAIT = Duration.ofDays(1).toNanos();
+
+    private final Scheduler scheduler;
     private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
     private final List<Waiting> waiting = new ArrayList<>();
     private Deliveries deliveries;
     private DeliveryResults results;
     private volatile List<PendingRecord<DeliveryRequest>> heldUp = List.of();
-    private long passedOnAt = System.nanoTime();
-    private long reportedAt = System.nanoTime();
+    private long passedOnAt;
+    private long reportedAt;
     private boolean reportedFailing;
     private boolean ended;
 
-    private record Waiting(BooleanSupplier condition, CountDownLatch latch) {}
+    /** @param signal gets an element when the condition holds */
+    private record Waiting(BooleanSupplier condition, BlockingQueue<Boolean> signal) {}
+
+    DeliveryThread(Scheduler scheduler) {
+        this.scheduler = scheduler;
+        this.passedOnAt = scheduler.nanoTime();
+        this.reportedAt = passedOnAt;
+    }
 
     void start(String name, Deliveries ofTask, DeliveryResults toTask) {
         this.deliveries = ofTask;
         this.results = toTask;
-        new TaskThread(name, this::run, results::fail).start();
+        scheduler.start(name, this::run, results::fail);
     }
 
     /** Runs this on the thread. */
@@ -56,16 +65,18 @@ final class DeliveryThread implements Executor {
 
     private void runOnce() throws InterruptedException {
         long pause = deliveries.proceed();
-        pause = Math.min(pause, passOnOutcomes(System.nanoTime()));
+        pause = Math.min(pause, passOnOutcomes(scheduler.nanoTime()));
         reportFailing();
         waiting.removeIf(each -> {
             boolean over = each.condition().getAsBoolean();
             if (over) {
-                each.latch().countDown();
+                each.signal().add(true);
             }
             return over;
         });
-        Runnable task = tasks.poll(pause, TimeUnit.NANOSECONDS);
+        Runnable task = scheduler
+                .poll(tasks, Duration.ofNanos(Math.min(pause, LONGEST_WAIT)))
+                .orElse(null);
         while (task != null) {
             task.run();
             task = tasks.poll();
@@ -87,7 +98,7 @@ final class DeliveryThread implements Executor {
     }
 
     private void reportFailing() {
-        long now = System.nanoTime();
+        long now = scheduler.nanoTime();
         boolean failing = deliveries.hasFailing();
         if (now - reportedAt >= REPORT_INTERVAL
                 || failing != reportedFailing) { // otherwise it might be reported much later
@@ -113,12 +124,12 @@ final class DeliveryThread implements Executor {
     }
 
     private boolean await(Runnable first, BooleanSupplier condition, Duration atMost) throws InterruptedException {
-        CountDownLatch latch = new CountDownLatch(1);
+        BlockingQueue<Boolean> signal = new LinkedBlockingQueue<>();
         execute(() -> {
             first.run();
-            waiting.add(new Waiting(condition, latch));
+            waiting.add(new Waiting(condition, signal));
         });
-        return latch.await(atMost.toNanos(), TimeUnit.NANOSECONDS);
+        return scheduler.poll(signal, atMost).isPresent();
     }
 
     void end() {

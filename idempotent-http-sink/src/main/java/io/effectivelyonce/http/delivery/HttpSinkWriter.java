@@ -1,14 +1,14 @@
 package io.effectivelyonce.http.delivery;
 
-import io.effectivelyonce.core.TaskThread;
-import io.effectivelyonce.database.RefreshableConnectionConfig;
+import io.effectivelyonce.core.Scheduler;
 import io.effectivelyonce.http.config.HttpSinkConfig;
 import io.effectivelyonce.http.credentials.ConfiguredCredentials;
 import io.effectivelyonce.http.request.DeliveryRequest;
 import io.effectivelyonce.http.table.DeliveryTableThread;
 import io.effectivelyonce.http.table.NoRequestLog;
 import io.effectivelyonce.http.table.RequestLog;
-import io.effectivelyonce.httpcommon.HttpSender;
+import io.effectivelyonce.http.table.TableConnection;
+import io.effectivelyonce.httpcommon.AsyncSender;
 import io.effectivelyonce.sink.ErrorTolerance;
 import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PendingRecord;
@@ -42,23 +42,31 @@ public final class HttpSinkWriter extends QueuedSinkWriter<DeliveryRequest> {
      */
     public HttpSinkWriter(
             HttpSinkConfig config,
-            HttpSender http,
+            AsyncSender http,
             ConfiguredCredentials credentials,
-            Optional<RefreshableConnectionConfig> database,
+            Optional<TableConnection> database,
+            Scheduler scheduler,
             ErrorTolerance tolerance,
             DeliveryMetrics metrics) {
+        super(scheduler);
         this.name = config.name();
         this.requestTimeout = config.receiver().requestTimeout();
         this.recorded = database.isPresent();
-        this.thread = new DeliveryThread();
+        this.thread = new DeliveryThread(scheduler);
         this.client = new ReceiverClient(http, credentials, thread);
         DeliveryResults outcomes = new DeliveryResults(results, tolerance);
         this.log = recorded
                 ? new DeliveryTableThread(
-                        config, database.get(), metrics.ofTask().waiting(), thread, outcomes::fail)
-                : new NoRequestLog(config.ageLimits());
+                        config, database.get(), scheduler, metrics.ofTask().waiting(), thread, outcomes::fail)
+                : new NoRequestLog(config.ageLimits(), scheduler);
         this.deliveries = new Deliveries(
-                config, log, new RequestSender(config, client, metrics), outcomes, metrics, System::nanoTime);
+                config,
+                log,
+                new RequestSender(config, client, metrics, scheduler),
+                outcomes,
+                metrics,
+                scheduler::nanoTime,
+                scheduler.random());
         thread.start(name + "-delivery", deliveries, outcomes);
     }
 
@@ -96,12 +104,14 @@ public final class HttpSinkWriter extends QueuedSinkWriter<DeliveryRequest> {
             end(atMost.dividedBy(4));
             return;
         }
-        TaskThread.factory(name + "-ending")
-                .newThread(() -> {
-                    stopSending(requestTimeout);
-                    end(requestTimeout);
-                })
-                .start();
+        scheduler()
+                .start(
+                        name + "-ending",
+                        () -> {
+                            stopSending(requestTimeout);
+                            end(requestTimeout);
+                        },
+                        results::fail);
     }
 
     private boolean stopSending(Duration atMost) {

@@ -3,8 +3,8 @@ package io.effectivelyonce.http.delivery;
 import io.effectivelyonce.http.credentials.ConfiguredCredentials;
 import io.effectivelyonce.http.credentials.NoCredentialsException;
 import io.effectivelyonce.http.request.DeliveryRequest;
+import io.effectivelyonce.httpcommon.AsyncSender;
 import io.effectivelyonce.httpcommon.HttpResult;
-import io.effectivelyonce.httpcommon.HttpSender;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -35,11 +35,11 @@ final class ReceiverClient {
      */
     record Exchange(HttpResult result, BooleanSupplier renewCredentials) {}
 
-    private final HttpSender sender;
+    private final AsyncSender sender;
     private final ConfiguredCredentials credentials;
     private final Executor thread;
 
-    ReceiverClient(HttpSender sender, ConfiguredCredentials credentials, Executor thread) {
+    ReceiverClient(AsyncSender sender, ConfiguredCredentials credentials, Executor thread) {
         this.sender = sender;
         this.credentials = credentials;
         this.thread = thread;

@@ -7,13 +7,13 @@ import io.effectivelyonce.http.config.RetryOptions;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides when all requests wait: if the receiver requests a pause, or after several records in a row have failed. After a pause single requests
- * are sent until one succeeds. Used only by the delivery thread; all times are on the clock of {@link System#nanoTime()}.
+ * Decides when all requests wait: if the receiver is too busy or requests a pause, or after several records in a row have failed. In the last two
+ * cases single requests are then sent until one succeeds. Used only by the delivery thread; all times are on the clock of {@link System#nanoTime()}.
  */
 final class ReceiverHealth {
     private static final Logger LOG = LoggerFactory.getLogger(ReceiverHealth.class);
@@ -22,6 +22,7 @@ final class ReceiverHealth {
     private static final int OUTAGE = 5;
 
     private final Backoff pauses;
+    private final RandomGenerator random;
     private final Duration longestRequested;
     private final RepeatedWarning refusalWarning = new RepeatedWarning(InstantSource.system());
     private final RepeatedWarning limitWarning = new RepeatedWarning(InstantSource.system());
@@ -35,7 +36,8 @@ final class ReceiverHealth {
     private long lastSuccess;
 
     /** @param longestRequested the longest pause that the receiver can request */
-    ReceiverHealth(Backoff pauses, Duration longestRequested, long now) {
+    ReceiverHealth(Backoff pauses, Duration longestRequested, RandomGenerator random, long now) {
+        this.random = random;
 
         this.pauses = pauses;
         this.longestRequested = longestRequested;
@@ -44,7 +46,7 @@ final class ReceiverHealth {
         this.lastSuccess = now;
     }
 
-    /** Whether no request has succeeded since the last pause. */
+    /** Whether only single requests are sent, until one succeeds. */
     boolean isProbing() {
         return probing;
     }
@@ -128,7 +130,7 @@ final class ReceiverHealth {
     void pause(Optional<Duration> requested, long sent, long now) {
         if (requested.isPresent()) {
             Duration kept = requested.get().compareTo(longestRequested) < 0 ? requested.get() : longestRequested;
-            begin(kept.toNanos() + ThreadLocalRandom.current().nextLong(kept.toNanos() / 10 + 1), now);
+            begin(kept.toNanos() + random.nextLong(kept.toNanos() / 10 + 1), now);
         } else if (sent - pauseBegan >= 0) {
             begin(pauses.next().toNanos(), now);
         }

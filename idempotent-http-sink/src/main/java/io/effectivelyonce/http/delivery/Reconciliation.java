@@ -1,11 +1,11 @@
 package io.effectivelyonce.http.delivery;
 
+import io.effectivelyonce.core.Scheduler;
 import io.effectivelyonce.http.config.DeliveryOptions;
 import io.effectivelyonce.http.request.OutcomeQuery;
 import io.effectivelyonce.httpcommon.HttpResult;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -18,12 +18,14 @@ final class Reconciliation {
 
     private final ReceiverClient client;
     private final Duration settlingTime;
+    private final Scheduler clock;
     private Optional<OutcomeQuery> latest = Optional.empty();
 
     /** A processed request to ask about. It changes only when the receiver doesn't know it, because the latest may not be visible yet. */
     private Optional<OutcomeQuery> control = Optional.empty();
 
-    Reconciliation(ReceiverClient client, Duration settlingTime) {
+    Reconciliation(ReceiverClient client, Duration settlingTime, Scheduler clock) {
+        this.clock = clock;
         this.client = client;
         this.settlingTime = settlingTime;
     }
@@ -35,7 +37,7 @@ final class Reconciliation {
 
     void ask(Delivery delivery, Consumer<AttemptResult> then) {
         OutcomeQuery query = delivery.request().outcomeQuery().orElseThrow();
-        boolean settled = System.nanoTime() - delivery.doubt().orElseThrow().latest() >= settlingTime.toNanos();
+        boolean settled = clock.nanoTime() - delivery.doubt().orElseThrow().latest() >= settlingTime.toNanos();
         ask(delivery, query, then, done -> {
             if (done) {
                 then.accept(AttemptResult.of(AttemptOutcome.DELIVERED, CAUSE, ""));
@@ -103,7 +105,7 @@ final class Reconciliation {
                 failed);
     }
 
-    private static AttemptResult withoutOutcome(HttpResult.Response response) {
+    private AttemptResult withoutOutcome(HttpResult.Response response) {
         int status = response.status();
         String body = response.isComplete()
                 ? ""
@@ -113,6 +115,6 @@ final class Reconciliation {
                         Integer.toString(status),
                         DeliveryOptions.RECONCILE_URL + " responds with status " + status + body
                                 + ", which doesn't show whether the request was processed; check this address and the credentials")
-                .withPause(RequestedPause.in(response.headers()::firstValue, Instant.now()));
+                .withPause(RequestedPause.in(response.headers()::firstValue, clock.instant()));
     }
 }

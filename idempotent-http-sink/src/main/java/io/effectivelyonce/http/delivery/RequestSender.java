@@ -1,5 +1,6 @@
 package io.effectivelyonce.http.delivery;
 
+import io.effectivelyonce.core.Scheduler;
 import io.effectivelyonce.http.config.HttpSinkConfig;
 import io.effectivelyonce.http.request.DeliveryRequest;
 import io.effectivelyonce.httpcommon.HttpResult;
@@ -7,7 +8,6 @@ import io.effectivelyonce.httpcommon.HttpResult.Failure;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -22,6 +22,7 @@ final class RequestSender implements Sender {
     private final Deletions deletions;
     private final Reconciliation reconciliation;
     private final DeliveryMetrics metrics;
+    private final Scheduler clock;
     private final boolean keyed;
 
     /** Whether an outage is probed with OPTIONS, because each record that probed it would end with an unknown outcome. */
@@ -29,12 +30,13 @@ final class RequestSender implements Sender {
 
     private boolean probeDue;
 
-    RequestSender(HttpSinkConfig config, ReceiverClient client, DeliveryMetrics metrics) {
+    RequestSender(HttpSinkConfig config, ReceiverClient client, DeliveryMetrics metrics, Scheduler clock) {
+        this.clock = clock;
         this.client = client;
         this.classifier = new AnswerClassifier(config.answers(), config.urlDependsOnRecord());
         this.excerpts = new ResponseExcerpts(config);
-        this.deletions = new Deletions(client);
-        this.reconciliation = new Reconciliation(client, config.settlingTime());
+        this.deletions = new Deletions(client, clock);
+        this.reconciliation = new Reconciliation(client, config.settlingTime(), clock);
         this.metrics = metrics;
         this.keyed = config.reliesOnKeys();
         this.probes = !keyed && config.deliveryTable().isPresent();
@@ -74,10 +76,10 @@ final class RequestSender implements Sender {
 
     @Override
     public void send(Delivery delivery, Consumer<AttemptResult> then) {
-        long start = System.nanoTime();
+        long start = clock.nanoTime();
         metrics.sending(delivery.request().body().length);
         Consumer<AttemptResult> ended = result -> {
-            metrics.ended(Duration.ofNanos(System.nanoTime() - start));
+            metrics.ended(Duration.ofNanos(clock.nanoTime() - start));
             probeDue |= probes && result.mayBeDone() && result.outcome().isOutage();
             deletions.confirm(delivery, result, start, then);
         };
@@ -125,8 +127,8 @@ final class RequestSender implements Sender {
                 Integer.toString(status),
                 message,
                 delivered
-                        ? RequestedPause.afterSuccess(header, Instant.now())
-                        : RequestedPause.in(header, Instant.now()),
+                        ? RequestedPause.afterSuccess(header, clock.instant())
+                        : RequestedPause.in(header, clock.instant()),
                 delivered ? excerpts.ofSuccess(header, response.body()) : excerpts.ofFailure(response.body()),
                 AnswerClassifier.isKeyConflict(status, body),
                 false);

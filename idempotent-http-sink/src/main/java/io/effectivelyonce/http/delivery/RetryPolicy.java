@@ -7,6 +7,7 @@ import io.effectivelyonce.http.config.RetryOptions;
 import io.effectivelyonce.sink.RecordException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.random.RandomGenerator;
 
 /** Decides whether and when a record is sent again. None of its methods changes anything. All times are on the clock of {@link System#nanoTime()}. */
 final class RetryPolicy {
@@ -16,6 +17,7 @@ final class RetryPolicy {
     private static final int REFUSALS_OF_ADDRESS = 8;
 
     private final RetryConfig retry;
+    private final RandomGenerator random;
     private final Optional<Duration> recordTimeout;
     private final Duration longestRequested;
     private final Duration keyWindow;
@@ -24,7 +26,8 @@ final class RetryPolicy {
     /** Whether there is a delivery table, which is also for receivers where even a second PUT or DELETE has a second effect. */
     private final boolean recorded;
 
-    RetryPolicy(HttpSinkConfig config) {
+    RetryPolicy(HttpSinkConfig config, RandomGenerator random) {
+        this.random = random;
         this.retry = config.retry();
         this.recordTimeout = config.recordTimeout();
         this.longestRequested = config.longestRequestedPause();
@@ -34,7 +37,7 @@ final class RetryPolicy {
     }
 
     Backoff newBackoff() {
-        return retry.newBackoff();
+        return new Backoff(retry.first(), retry.longest(), random);
     }
 
     /** The nanoseconds for which the receiver asks the record to wait, as far as the options allow. */

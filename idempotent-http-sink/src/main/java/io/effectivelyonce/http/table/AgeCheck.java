@@ -6,6 +6,9 @@ import io.effectivelyonce.http.config.IdempotencyOptions;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -14,7 +17,19 @@ import java.util.Optional;
  * @param began since when the table records the requests of this consumer
  * @param cutoff the time before which results were deleted
  */
-record AgeCheck(AgeLimits limits, Instant began, Instant cutoff) {
+record AgeCheck(AgeLimits limits, Instant began, Instant cutoff, InstantSource clock) {
+    AgeCheck(AgeLimits limits, Instant began, Instant cutoff) {
+        this(limits, began, cutoff, InstantSource.system());
+    }
+
+    /** The events of these claims that are too old unless they have a row. */
+    Map<String, ClaimAnswer.TooOld> tooOld(TableWork work) {
+        Map<String, ClaimAnswer.TooOld> tooOld = new HashMap<>();
+        for (TableWork.Request request : work.requests()) {
+            check(request.claim()).ifPresent(found -> tooOld.put(request.claim().eventId(), found));
+        }
+        return tooOld;
+    }
 
     Optional<ClaimAnswer.TooOld> check(Claim claim) {
         return claim.recordTime().flatMap(this::check);
@@ -41,8 +56,8 @@ record AgeCheck(AgeLimits limits, Instant began, Instant cutoff) {
         return Optional.empty();
     }
 
-    private static boolean isOlder(Instant time, Optional<Duration> limit) {
-        return limit.isPresent() && time.plus(limit.get()).isBefore(Instant.now());
+    private boolean isOlder(Instant time, Optional<Duration> limit) {
+        return limit.isPresent() && time.plus(limit.get()).isBefore(clock.instant());
     }
 
     private Optional<ClaimAnswer.TooOld> tooOld(Instant time, TooOldBehavior byDefault, String why) {

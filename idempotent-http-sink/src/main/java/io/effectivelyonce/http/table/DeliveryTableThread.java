@@ -1,12 +1,11 @@
 package io.effectivelyonce.http.table;
 
 import io.effectivelyonce.core.Outage;
-import io.effectivelyonce.core.TaskThread;
+import io.effectivelyonce.core.Scheduler;
 import io.effectivelyonce.core.metrics.WaitCause;
 import io.effectivelyonce.core.metrics.WaitingMetrics;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.DatabaseException.Kind;
-import io.effectivelyonce.database.RefreshableConnectionConfig;
 import io.effectivelyonce.database.SqlStateHints;
 import io.effectivelyonce.http.config.DeliveryOptions;
 import io.effectivelyonce.http.config.HttpSinkConfig;
@@ -25,13 +24,14 @@ import org.apache.kafka.connect.errors.ConnectException;
  * no claim is granted, so no request is sent without being recorded.
  */
 public final class DeliveryTableThread implements RequestLog {
-    private final TableSession session;
+    private final TableConnection connection;
+    private final TableTransaction transaction;
     private final Outage outage;
     private volatile WaitCause waitCause = WaitCause.OTHER;
     private final SqlStateHints hints = new SqlStateHints(DeliveryOptions.NAMES, Map.of());
     private final Executor caller;
-    private final TableQueue queue = new TableQueue();
-    private final TaskThread thread;
+    private final TableQueue queue;
+    private final Scheduler.Started thread;
     private boolean worked;
 
     /**
@@ -42,19 +42,21 @@ public final class DeliveryTableThread implements RequestLog {
      */
     public DeliveryTableThread(
             HttpSinkConfig config,
-            RefreshableConnectionConfig connection,
+            TableConnection connection,
+            Scheduler scheduler,
             WaitingMetrics waiting,
             Executor caller,
             Consumer<ConnectException> onFailure) {
-        this.session = new TableSession(config, connection);
-        this.outage = new Outage("Writing to the delivery table", config.retry());
+        this.connection = connection;
+        this.transaction = new TableTransaction(config, connection);
+        this.queue = new TableQueue(scheduler);
+        this.outage = new Outage("Writing to the delivery table", config.retry(), scheduler);
         this.caller = caller;
-        this.thread = new TaskThread(
+        waiting.add(outage::since, () -> waitCause);
+        this.thread = scheduler.start(
                 config.name() + "-delivery-table",
                 this::run,
                 failure -> caller.execute(() -> onFailure.accept(failure)));
-        waiting.add(outage::since, () -> waitCause);
-        thread.start();
     }
 
     @Override
@@ -75,14 +77,14 @@ public final class DeliveryTableThread implements RequestLog {
     private void run() throws InterruptedException {
         try {
             while (!queue.isOver()) {
-                TableWork work = queue.take(session.untilCleanup());
+                TableWork work = queue.take(connection.untilCleanup());
                 if (work.size() > 0) {
                     writeUntilDone(work);
                 }
-                session.forgetIfDue();
+                connection.forgetIfDue();
             }
         } finally {
-            session.close();
+            connection.close();
         }
     }
 
@@ -91,7 +93,7 @@ public final class DeliveryTableThread implements RequestLog {
         while (!parts.isEmpty()) {
             TableWork part = parts.element();
             try {
-                caller.execute(session.write(part));
+                caller.execute(transaction.write(part));
                 parts.remove();
                 worked = true;
                 outage.end();
@@ -121,8 +123,7 @@ public final class DeliveryTableThread implements RequestLog {
     public void close(Duration atMost) {
         queue.close();
         if (!thread.join(atMost)) {
-            thread.interrupt();
-            session.cut();
+            connection.cut();
         }
     }
 }

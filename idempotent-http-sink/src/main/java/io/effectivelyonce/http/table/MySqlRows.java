@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Some rows of one consumer in MySQL or MariaDB, which a transaction has locked, and its changes to them. */
-final class MySqlRows {
+final class MySqlRows extends LockedRows {
     private static final String COLUMNS = "event_id, status, attempt, claim, lease_until, in_doubt_since, updated_at";
     private static final String ROW = "(?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
 
@@ -47,15 +47,6 @@ final class MySqlRows {
     /** The drivers would convert other types to the worker's time zone. */
     private static final DateTimeFormatter UTC = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSSSSS", Locale.ROOT)
             .withZone(ZoneOffset.UTC);
-
-    record Change(String eventId, DeliveryRow row, Optional<byte[]> request, Optional<String> response) {
-        int bytes() {
-            return BYTES_OF_OTHER_COLUMNS
-                    + eventId.length()
-                    + request.map(body -> body.length).orElse(0)
-                    + response.orElse("").length();
-        }
-    }
 
     private final Connection connection;
     private final String table;
@@ -97,29 +88,31 @@ final class MySqlRows {
                 Statements.time(row, 7).orElseThrow());
     }
 
-    /** The server's time after the rows were locked. */
+    @Override
     Instant now() {
         return now;
     }
 
-    /** The row with the changes so far. */
+    @Override
     Optional<DeliveryRow> get(String eventId) {
         return Optional.ofNullable(changes.get(eventId))
                 .map(Change::row)
                 .or(() -> Optional.ofNullable(stored.get(eventId)));
     }
 
+    @Override
     void put(Change change) {
         changes.put(change.eventId(), change);
     }
 
+    @Override
     Optional<byte[]> storedRequest(String eventId) throws SQLException {
         String sql = "SELECT request FROM " + table + " WHERE consumer = ? AND event_id = ? AND request IS NOT NULL";
         return Sql.query(connection, sql, row -> row.getBytes(1), consumer, eventId).stream()
                 .findFirst();
     }
 
-    /** The id of an event that the receiver has processed. */
+    @Override
     Optional<String> sentEvent() throws SQLException {
         String sql = "SELECT event_id FROM " + table
                 + " WHERE consumer = ? AND status = 'sent' ORDER BY event_id DESC LIMIT 1";
@@ -147,13 +140,20 @@ final class MySqlRows {
         int from = 0;
         long bytes = 0;
         for (int next = 1; next <= all.size(); next++) {
-            bytes += all.get(next - 1).bytes();
-            if (next == all.size() || bytes + all.get(next).bytes() > STATEMENT_BYTES) {
+            bytes += bytes(all.get(next - 1));
+            if (next == all.size() || bytes + bytes(all.get(next)) > STATEMENT_BYTES) {
                 insert(all.subList(from, next), ending);
                 from = next;
                 bytes = 0;
             }
         }
+    }
+
+    private static int bytes(Change change) {
+        return BYTES_OF_OTHER_COLUMNS
+                + change.eventId().length()
+                + change.request().map(body -> body.length).orElse(0)
+                + change.response().orElse("").length();
     }
 
     private void insert(List<Change> part, String ending) throws SQLException {

@@ -8,14 +8,12 @@ import io.effectivelyonce.mysql.MySqlCatalog;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.stream.Stream;
 
-/** The delivery table in MySQL or MariaDB. Their upsert doesn't tell what it did, so rows are locked, and {@link DeliveryRow} decides. */
+/** The delivery table in MySQL or MariaDB. Their upsert doesn't tell what it did, so rows are locked, and {@link LockedRows} applies the rules. */
 final class MySqlTable extends DeliveryTable {
     /** The key is binary, because collations treat different ids as equal. Times are in UTC. */
     private static final String DEFINITION = """
@@ -67,63 +65,9 @@ final class MySqlTable extends DeliveryTable {
                 work.results().stream().map(TableWork.Result::claim),
                 work.requests().stream().map(TableWork.Request::claim));
         MySqlRows rows = new MySqlRows(connection, name, work.consumer(), claims.map(Claim::eventId));
-        Map<String, Optional<UUID>> results = settle(rows, work.results());
-        Map<String, ClaimAnswer> answers = new HashMap<>();
-        for (TableWork.Request request : work.requests()) {
-            String event = request.claim().eventId();
-            answers.put(event, claim(rows, request.claim(), lease, Optional.ofNullable(tooOld.get(event))));
-        }
+        Written written = rows.apply(work, lease, tooOld, config.resendsRejected());
         rows.commit();
-        return new Written(results, answers);
-    }
-
-    private static Map<String, Optional<UUID>> settle(MySqlRows rows, List<TableWork.Result> results) {
-        Map<String, Optional<UUID>> recorded = new HashMap<>();
-        for (TableWork.Result result : results) {
-            Claim claim = result.claim();
-            DeliveryRow row = rows.get(claim.eventId()).orElseGet(() -> DeliveryRow.lost(claim.id(), rows.now()));
-            if (row.accepts(claim.id(), result.status())) {
-                rows.put(new MySqlRows.Change(
-                        claim.eventId(),
-                        (claim.counts() ? row : row.withoutAttempt(claim.id())).settled(result.status(), rows.now()),
-                        Optional.empty(),
-                        result.response()));
-                recorded.put(claim.eventId(), row.attempt() > 0 ? Optional.of(row.claim()) : Optional.empty());
-            }
-        }
-        return recorded;
-    }
-
-    /** A record that is too old gets no new row, by which it would pass as known the next time. */
-    private ClaimAnswer claim(MySqlRows rows, Claim claim, Duration lease, Optional<ClaimAnswer.TooOld> tooOld)
-            throws SQLException {
-        Optional<DeliveryRow> known = rows.get(claim.eventId());
-        if (known.isEmpty()
-                && tooOld.filter(ClaimAnswer.TooOld::preventsSending).isPresent()) {
-            return tooOld.get();
-        }
-        DeliveryRow before = known.orElseGet(() -> DeliveryRow.absent(rows.now()));
-        Optional<ClaimAnswer> refusal = before.refusal(claim.id(), config.resendsRejected(), rows.now());
-        if (refusal.isPresent()) {
-            return refusal.get();
-        }
-        DeliveryRow row = before.claimed(claim.id(), lease, rows.now());
-        rows.put(new MySqlRows.Change(
-                claim.eventId(), row, Optional.ofNullable(claim.request().body()), Optional.empty()));
-        return new ClaimAnswer.Given(
-                row.attempt(),
-                doubt(rows, claim, row),
-                tooOld.filter(found -> row.attempt() == 1 && !found.preventsSending()),
-                before.status() == RequestStatus.REJECTED);
-    }
-
-    private static Optional<ClaimAnswer.Doubt> doubt(MySqlRows rows, Claim claim, DeliveryRow row) throws SQLException {
-        return row.inDoubtSince().isEmpty()
-                ? Optional.empty()
-                : Optional.of(new ClaimAnswer.Doubt(
-                        Duration.between(row.inDoubtSince().get(), rows.now()),
-                        rows.storedRequest(claim.eventId()),
-                        rows.sentEvent()));
+        return written;
     }
 
     /** Finds the rows without locks and deletes them by key, because a DELETE that searches waits for every open claim. */
@@ -155,7 +99,7 @@ final class MySqlTable extends DeliveryTable {
         DeliveryRow row = rows.get(eventId).orElseGet(() -> DeliveryRow.absent(rows.now()));
         boolean free = !row.isLeased(rows.now());
         if (free) {
-            rows.put(new MySqlRows.Change(
+            rows.put(new LockedRows.Change(
                     eventId, row.settled(RequestStatus.SENT, rows.now()), Optional.empty(), Optional.empty()));
         }
         rows.commit();

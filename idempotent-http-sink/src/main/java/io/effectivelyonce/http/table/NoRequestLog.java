@@ -2,6 +2,7 @@ package io.effectivelyonce.http.table;
 
 import io.effectivelyonce.http.config.AgeLimits;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -10,7 +11,11 @@ public final class NoRequestLog implements RequestLog {
     private final AgeCheck ages;
 
     public NoRequestLog(AgeLimits limits) {
-        this.ages = new AgeCheck(limits, Instant.MAX, Instant.MIN);
+        this(limits, InstantSource.system());
+    }
+
+    public NoRequestLog(AgeLimits limits, InstantSource clock) {
+        this.ages = new AgeCheck(limits, Instant.MAX, Instant.MIN, clock);
     }
 
     @Override

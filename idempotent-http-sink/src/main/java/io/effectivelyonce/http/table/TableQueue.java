@@ -1,6 +1,6 @@
 package io.effectivelyonce.http.table;
 
-import io.effectivelyonce.core.TimedWait;
+import io.effectivelyonce.core.Scheduler;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,9 +9,14 @@ import java.util.function.Function;
 
 /** Collects claims and results for the next transaction. Thread-safe. */
 final class TableQueue {
+    private final Scheduler scheduler;
     private final TableWork collected = TableWork.nothing();
     private boolean flushed;
     private boolean closed;
+
+    TableQueue(Scheduler scheduler) {
+        this.scheduler = scheduler;
+    }
 
     synchronized void add(TableWork.Request request) {
         collected.requests().add(request);
@@ -33,8 +38,12 @@ final class TableQueue {
     }
 
     /** Waits for claims and results, and takes all that fit into one transaction; none if there are none in time. */
-    synchronized TableWork take(Duration atMost) throws InterruptedException {
-        TimedWait.until(this, () -> flushed || closed, atMost);
+    TableWork take(Duration atMost) throws InterruptedException {
+        scheduler.await(this, () -> flushed || closed, atMost);
+        return takeCollected();
+    }
+
+    private synchronized TableWork takeCollected() {
         if (collected.size() == 0) {
             return TableWork.nothing();
         }
@@ -65,8 +74,8 @@ final class TableQueue {
     }
 
     /** Waits, unless the queue is closed. */
-    synchronized void pause(Duration pause) throws InterruptedException {
-        TimedWait.until(this, () -> closed, pause);
+    void pause(Duration pause) throws InterruptedException {
+        scheduler.await(this, () -> closed, pause);
     }
 
     /** Closes the queue. Its remaining content is still written. */

@@ -11,24 +11,24 @@ import io.effectivelyonce.http.config.HttpSinkConfig;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The connection to the delivery table, opened when it is needed and again after it was lost. Only {@link #cut} may be called on other threads. */
-final class TableSession {
+/** The connection to the delivery table, opened when it is needed and again after it was lost. */
+final class TableSession extends TableConnection {
     private static final Logger LOG = LoggerFactory.getLogger(TableSession.class);
 
     private static final Duration BETWEEN_CLEANUPS = Duration.ofHours(1);
     private static final Duration CHECK_AFTER = Duration.ofSeconds(1);
 
-    /** How long writing a result may take. */
-    private static final Duration RESULT = Duration.ofSeconds(10);
+    private static final int CHECK_SECONDS = 10;
 
     private final DeliveryTable table;
     private final RefreshableConnectionConfig config;
-    private final TableTransaction transaction;
     private final TableRetention retention;
     private volatile Connection connection;
+    private volatile Optional<Thread> writer = Optional.empty();
 
     /** Whether this task has used the table before. */
     private boolean prepared;
@@ -40,26 +40,15 @@ final class TableSession {
         DeliveryTableConfig options = sink.deliveryTable().orElseThrow();
         this.table = DeliveryTable.of(options);
         this.config = config;
-        this.transaction = new TableTransaction(options, lease(sink));
         this.retention = new TableRetention(options, sink.ageLimits());
     }
 
-    /** Without keys a claim lasts until its request can no longer be in flight. With keys another task may repeat it before. */
-    private static Duration lease(HttpSinkConfig sink) {
-        return sink.reliesOnKeys()
-                ? RequestLog.SEND_WITHIN
-                : RequestLog.SEND_WITHIN.plus(sink.receiver().requestTimeout()).plus(RESULT);
-    }
-
-    /**
-     * Writes all claims and results in one transaction, and returns what calls their callbacks.
-     *
-     * @throws DatabaseException if the commit failed or its outcome is unknown; the same content can then be written again
-     */
-    Runnable write(TableWork work) throws DatabaseException {
+    @Override
+    DeliveryTable.Written write(TableWork work, Duration lease) throws DatabaseException {
         Connection open = open();
         try {
-            return transaction.write(open, work, retention.ageCheck(open, work.consumer()));
+            return table.write(
+                    open, work, lease, retention.ageCheck(open, work.consumer()).tooOld(work));
         } catch (SQLException e) {
             DatabaseException failure =
                     SqlStateClassifier.ofStatement(config.current().kind(), "writing " + table, e);
@@ -76,6 +65,7 @@ final class TableSession {
             return connection;
         }
         close();
+        writer = Optional.of(Thread.currentThread());
         try {
             connection = ConnectionFactory.connectThroughPooler(config.current());
         } catch (SQLException e) {
@@ -103,7 +93,7 @@ final class TableSession {
         long idleNanos = System.nanoTime() - usedAt;
         usedAt += idleNanos;
         try {
-            return idleNanos < CHECK_AFTER.toNanos() || connection.isValid((int) RESULT.toSeconds());
+            return idleNanos < CHECK_AFTER.toNanos() || connection.isValid(CHECK_SECONDS);
         } catch (SQLException e) {
             return false;
         }
@@ -121,13 +111,13 @@ final class TableSession {
         close();
     }
 
-    /** The time until old results have to be deleted. */
+    @Override
     Duration untilCleanup() {
         long left = nextCleanup - System.nanoTime();
         return retention.keepsAll() || connection == null ? BETWEEN_CLEANUPS : Duration.ofNanos(Math.max(0, left));
     }
 
-    /** Deletes old results once an hour. A failure is only logged, because the results are then just kept longer. */
+    @Override
     void forgetIfDue() {
         if (retention.keepsAll() || connection == null || System.nanoTime() - nextCleanup < 0) {
             return;
@@ -151,14 +141,16 @@ final class TableSession {
         nextCleanup = System.nanoTime() + BETWEEN_CLEANUPS.toNanos();
     }
 
+    @Override
     void close() {
         Connection open = connection;
         connection = null;
         Sql.closeQuietly(open);
     }
 
-    /** Closes the connection immediately, even during a transaction. May be called on any thread. */
+    @Override
     void cut() {
+        writer.ifPresent(Thread::interrupt); // it may be waiting for a connection
         Sql.abortQuietly(connection);
     }
 }

@@ -2,13 +2,9 @@ package io.effectivelyonce.http.table;
 
 import io.effectivelyonce.core.RepeatedWarning;
 import io.effectivelyonce.database.DatabaseException;
-import io.effectivelyonce.http.config.DeliveryTableConfig;
-import java.sql.Connection;
-import java.sql.SQLException;
+import io.effectivelyonce.http.config.HttpSinkConfig;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.slf4j.Logger;
@@ -18,24 +14,28 @@ import org.slf4j.LoggerFactory;
 final class TableTransaction {
     private static final Logger LOG = LoggerFactory.getLogger(TableTransaction.class);
 
-    private final DeliveryTable table;
+    /** How long writing a result may take. */
+    private static final Duration RESULT = Duration.ofSeconds(10);
+
+    private final TableConnection connection;
     private final Duration lease;
     private final RepeatedWarning warning = new RepeatedWarning(InstantSource.system());
 
-    /** @param lease how long no other task can claim a request */
-    TableTransaction(DeliveryTableConfig config, Duration lease) {
-        this.table = DeliveryTable.of(config);
-        this.lease = lease;
+    TableTransaction(HttpSinkConfig config, TableConnection connection) {
+        this.connection = connection;
+        this.lease = lease(config);
     }
 
-    /** Commits the work, and returns what calls its callbacks. */
-    Runnable write(Connection connection, TableWork work, AgeCheck ages) throws SQLException, DatabaseException {
-        Map<String, ClaimAnswer.TooOld> tooOld = new HashMap<>();
-        for (TableWork.Request request : work.requests()) {
-            ages.check(request.claim())
-                    .ifPresent(found -> tooOld.put(request.claim().eventId(), found));
-        }
-        DeliveryTable.Written written = table.write(connection, work, lease, tooOld);
+    /** Without keys a claim lasts until its request can no longer be in flight. With keys another task may repeat it before. */
+    private static Duration lease(HttpSinkConfig sink) {
+        return sink.reliesOnKeys()
+                ? RequestLog.SEND_WITHIN
+                : RequestLog.SEND_WITHIN.plus(sink.receiver().requestTimeout()).plus(RESULT);
+    }
+
+    /** Commits the work, and returns what calls its callbacks. After a failure the same work can be written again. */
+    Runnable write(TableWork work) throws DatabaseException {
+        DeliveryTable.Written written = connection.write(work, lease);
         work.results().forEach(result -> warnIfClaimWasLost(result, written));
         return () -> {
             work.results()

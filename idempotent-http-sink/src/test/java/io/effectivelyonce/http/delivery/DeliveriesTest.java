@@ -24,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
@@ -120,7 +121,8 @@ class DeliveriesTest {
                         ErrorTolerance.of(
                                 Map.of("errors.tolerance", options.getOrDefault("errors.tolerance", "all")), context)),
                 new DeliveryMetrics(TaskMetrics.of(context)),
-                () -> now);
+                () -> now,
+                new SplittableRandom(1));
         records.assign(PARTITION);
         add(count);
     }
@@ -245,6 +247,34 @@ class DeliveriesTest {
         }
         grantClaims();
         assertThat(inFlight).as("sent at once afterwards").hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-1, 1", "0, 0"})
+    void aRequestIsSentOnlyWithinTheTimeOfItsClaim(long nanosAfterEnd, int sent) {
+        start(1, Map.of());
+        now += RequestLog.SEND_WITHIN.toNanos() + nanosAfterEnd;
+
+        grantClaims();
+
+        assertThat(inFlight).hasSize(sent);
+    }
+
+    @Test
+    void theKeyWindowBeginsWithTheFirstAttemptInDoubt() {
+        start(1, Map.of("idempotency.key.header", "Idempotency-Key", "key.window.ms", "150000"));
+        AttemptResult lost = new AttemptResult(
+                AttemptOutcome.UNAVAILABLE, true, "none", "", Optional.empty(), Optional.empty(), false, false);
+        for (int minute = 0; minute < 3; minute++) {
+            grantClaims();
+            inFlight.remove().accept(lost);
+            now += 60 * SECOND;
+        }
+
+        grantClaims();
+
+        assertThat(inFlight).isEmpty();
+        assertThat(results).hasSize(4).containsOnly(RequestStatus.UNKNOWN);
     }
 
     @Test

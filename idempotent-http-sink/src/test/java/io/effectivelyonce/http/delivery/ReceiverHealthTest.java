@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.effectivelyonce.core.Backoff;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -15,7 +16,8 @@ class ReceiverHealthTest {
     @ParameterizedTest
     @CsvSource({"10, 10", "59, 59", "3600, 60"})
     void aPauseIsAsLongAsTheReceiverAsksUpToALimit(int requested, int kept) {
-        ReceiverHealth health = new ReceiverHealth(new Backoff(OWN, OWN), Duration.ofMinutes(1), 0);
+        ReceiverHealth health =
+                new ReceiverHealth(new Backoff(OWN, OWN), Duration.ofMinutes(1), new SplittableRandom(1), 0);
         health.pause(Optional.of(Duration.ofSeconds(requested)), 0, 7);
 
         assertThat(Duration.ofNanos(health.pauseLeft(7)))

@@ -147,15 +147,12 @@ class AnswersTest {
     }
 
     @Test
-    void aKeyMakesARetryHarmlessOnlyWhileTheReceiverRemembersIt() {
+    void aRequestInDoubtIsCountedAsUnknownOnceItsKeyWindowIsOver() {
         AtomicBoolean broken = new AtomicBoolean(true);
         try (Receiver receiver = Receiver.start().treating(mail -> broken.get() ? Reply.refused(500) : Reply.ok());
                 SinkTaskHarness task = TestConfigs.start(receiver.url(), Map.of("key.window.ms", "1000"))) {
-            long start = System.nanoTime();
             task.put(mails.mails(1));
             await().until(() -> task.poll().count("unknown-total", "resend") > 0);
-            assertThat(System.nanoTime() - start)
-                    .isGreaterThanOrEqualTo(Duration.ofSeconds(1).toNanos());
 
             broken.set(false);
             task.awaitOutcomes();

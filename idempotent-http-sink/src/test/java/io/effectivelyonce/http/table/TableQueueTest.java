@@ -3,6 +3,7 @@ package io.effectivelyonce.http.table;
 import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.core.Scheduler;
 import io.effectivelyonce.http.request.DeliveryRequest;
 import io.effectivelyonce.sink.testing.Waiting;
 import java.net.URI;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class TableQueueTest {
 
-    private final TableQueue queue = new TableQueue();
+    private final TableQueue queue = new TableQueue(Scheduler.system());
 
     private static TableWork.Request request(String consumer, String event) {
         DeliveryRequest request = new DeliveryRequest(

@@ -1,0 +1,28 @@
+package io.effectivelyonce.http;
+
+import io.effectivelyonce.core.Scheduler;
+import io.effectivelyonce.database.RefreshableConnectionConfig;
+import io.effectivelyonce.http.config.HttpSinkConfig;
+import io.effectivelyonce.http.table.TableConnection;
+import io.effectivelyonce.httpcommon.AsyncSender;
+import io.effectivelyonce.httpcommon.HttpClientConfig;
+import io.effectivelyonce.httpcommon.HttpSender;
+import java.time.Duration;
+
+/** The time, the threads, the network and the database of a task. A simulation replaces them. */
+public interface Environment {
+    /** The real ones. */
+    Environment SYSTEM = new Environment() {};
+
+    default Scheduler scheduler() {
+        return Scheduler.system();
+    }
+
+    default AsyncSender newSender(HttpClientConfig client, Duration connectTimeout, Duration timeout) {
+        return new HttpSender(client, connectTimeout, timeout);
+    }
+
+    default TableConnection newTableConnection(HttpSinkConfig config, RefreshableConnectionConfig database) {
+        return TableConnection.to(config, database);
+    }
+}
