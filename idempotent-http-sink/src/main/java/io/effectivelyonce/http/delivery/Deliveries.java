@@ -204,7 +204,7 @@ final class Deliveries {
 
     private void send(Delivery delivery, long now) {
         if (policy.isHarmlessToSend(delivery, now)) {
-            sender.send(delivery, beginAttempt(delivery, now));
+            sendRequest(delivery, now);
         } else {
             decideUnknown(delivery, now);
         }
@@ -215,7 +215,7 @@ final class Deliveries {
         switch (unknownRequests.report(delivery)) {
             case RESEND -> {
                 delivery.clearDoubt();
-                sender.send(delivery, beginAttempt(delivery, now));
+                sendRequest(delivery, now);
             }
             case RECONCILE -> sender.reconcile(delivery, beginAttempt(delivery, now));
             case SKIP -> settleFailure(delivery, RequestStatus.UNKNOWN, () -> finish(delivery, Outcome.FILTERED));
@@ -225,9 +225,17 @@ final class Deliveries {
         }
     }
 
+    /**
+     * Only this counts as an attempt in the delivery table, and a question to the receiver doesn't. Otherwise two copies of an event would take each
+     * other's questions for new requests, and the settling time would never end.
+     */
+    private void sendRequest(Delivery delivery, long now) {
+        delivery.attempted();
+        sender.send(delivery, beginAttempt(delivery, now));
+    }
+
     /** Counts a request in flight, and returns what handles its result. */
     private Consumer<AttemptResult> beginAttempt(Delivery delivery, long sent) {
-        delivery.attempted();
         InFlightLimit.Work work = limits.requestBegan(sent);
         return result -> {
             long now = nanos.getAsLong();
