@@ -130,14 +130,15 @@ final class ReceiverHealth {
     void pause(Optional<Duration> requested, long sent, long now) {
         if (requested.isPresent()) {
             Duration kept = requested.get().compareTo(longestRequested) < 0 ? requested.get() : longestRequested;
+            probing = true;
             begin(kept.toNanos() + random.nextLong(kept.toNanos() / 10 + 1), now);
         } else if (sent - pauseBegan >= 0) {
+            probing |= allFail(); // a refusal among successes is no reason to send only single requests
             begin(pauses.next().toNanos(), now);
         }
     }
 
     private void begin(long nanos, long now) {
-        probing = true;
         pauseBegan = now;
         pausedUntil = Math.max(pausedUntil - now, nanos) + now;
     }
