@@ -43,6 +43,8 @@ public final class OverloadBench implements Callable<Integer> {
 
     /** Runs the command line. */
     public static void main(String[] arguments) {
+        // Otherwise the simulated servers would hold back the body of each response for 40 ms.
+        System.setProperty("sun.net.httpserver.nodelay", "true");
         BenchmarkOptions.main(new OverloadBench(), arguments);
     }
 
