@@ -1,0 +1,100 @@
+package io.effectivelyonce.http.simulation;
+
+import io.effectivelyonce.http.config.OnUnknown;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SplittableRandom;
+
+/**
+ * The connector's options and its surroundings in a run.
+ *
+ * @param window for how many seconds the receiver remembers a key
+ * @param slow whether the receiver needs so long that no requests are recorded ahead
+ * @param synchronous whether the table's standby has every commit
+ * @param first the offset at which the partitions begin
+ */
+record Setup(
+        Protection protection,
+        OnUnknown onUnknown,
+        int tasks,
+        int inFlight,
+        int window,
+        boolean resendsRejected,
+        boolean slow,
+        boolean synchronous,
+        int first) {
+
+    static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+    /** How long after the end of an attempt the receiver may still process it. */
+    static final Duration SETTLING_TIME = Duration.ofSeconds(4);
+
+    enum Protection {
+        KEYS_AND_TABLE,
+        TABLE,
+        KEYS
+    }
+
+    static Setup random(SplittableRandom random) {
+        Protection protection = Protection.values()[random.nextInt(5) / 2];
+        OnUnknown[] choices = {
+            OnUnknown.FAIL, OnUnknown.FAIL, OnUnknown.RECONCILE, OnUnknown.RECONCILE, OnUnknown.SKIP, OnUnknown.RESEND
+        };
+        return new Setup(
+                protection,
+                protection == Protection.KEYS ? OnUnknown.RESEND : choices[random.nextInt(choices.length)],
+                2,
+                random.nextInt(1, 5),
+                random.nextInt(4) == 0 ? 86_400 : random.nextInt(6, 15),
+                random.nextInt(4) > 0,
+                random.nextInt(3) == 0,
+                random.nextBoolean(),
+                random.nextBoolean() ? 0 : 100);
+    }
+
+    boolean hasKeys() {
+        return protection != Protection.TABLE;
+    }
+
+    boolean hasTable() {
+        return protection != Protection.KEYS;
+    }
+
+    Map<String, String> properties() {
+        Map<String, String> props = new HashMap<>();
+        props.put("name", "simulated");
+        props.put("topics", Event.TOPIC);
+        props.put("errors.tolerance", "all");
+        props.put("errors.deadletterqueue.topic.name", "dead");
+        props.put("http.api.url", "http://receiver.invalid/payments/${header.id}");
+        props.put("request.body", template(0));
+        props.put("event.id.from", "header.id");
+        props.put("event.id.type", "text");
+        props.put("response.rules", "reject:422");
+        props.put("max.in.flight.requests", Integer.toString(inFlight));
+        props.put("http.request.timeout.ms", Long.toString(TIMEOUT.toMillis()));
+        props.put("retry.backoff.max.ms", "2000");
+        props.put("behavior.on.too.old", "reject");
+        if (hasKeys()) {
+            props.put("idempotency.key.header", Receiver.KEY_HEADER);
+            props.put("key.window.ms", Integer.toString(window * 1_000));
+        }
+        if (hasTable()) {
+            props.put("delivery.table", "deliveries");
+            props.put("delivery.connection.url", "jdbc:postgresql:simulated");
+            props.put("delivery.resend.rejected", Boolean.toString(resendsRejected));
+            props.put("behavior.on.unknown", onUnknown.name().toLowerCase(Locale.ROOT));
+        }
+        if (onUnknown == OnUnknown.RECONCILE) {
+            props.put("reconcile.url", "http://receiver.invalid/payments/${header.id}");
+            props.put("reconcile.settle.ms", Long.toString(SETTLING_TIME.toMillis()));
+        }
+        return props;
+    }
+
+    static String template(int version) {
+        return "{\"template\": " + version + "}";
+    }
+}
