@@ -143,6 +143,7 @@ class TestCommandTest {
     void theTargetAndADeliveryTablesDatabaseMustBeGiven() throws IOException {
         Run.of("test", "sink.json", "--records=records.jsonl").exits(2).prints("--target");
         test(PAID, "--set=delivery.table=deliveries").exits(2).prints("--delivery-table");
+        test(PAID, "--set=http.api.url=${env:SERVICE_URL}").exits(2).prints("use --target");
     }
 
     /** This fails for a new option with an address or a secret, until the sink's provider redirects or removes it. */

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.apache.kafka.connect.storage.SimpleHeaderConverter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -35,6 +36,7 @@ import picocli.CommandLine.Parameters;
         })
 final class TestCommand extends ReportingCommand {
     private static final String PASSWORD = "EFFECTIVELY_ONCE_TARGET_PASSWORD";
+    private static final Pattern ADDRESS_OPTION = Pattern.compile(".*(connection|http|http\\.api|reconcile)\\.url");
 
     @Parameters(paramLabel = "CONFIG", description = "The connector's .json or .properties file.")
     Path config;
@@ -90,6 +92,7 @@ final class TestCommand extends ReportingCommand {
 
     @Override
     int run(Report report) {
+        showWarningsOfTheSink();
         try (Cluster cluster = new Cluster(ClusterOptions.withoutServers(workerConfig, pluginPath), report)) {
             Sink configured = cluster.requireSink(new Connector(ConfigFiles.connector(config), Optional.empty()));
             Sink sink = cluster.requireSink(new Connector(testOptions(configured), Optional.empty()));
@@ -98,7 +101,17 @@ final class TestCommand extends ReportingCommand {
         }
     }
 
+    /** Only a warning shows a misspelt type in when.in, or why a record waits. Rejections are in the table already. */
+    private static void showWarningsOfTheSink() {
+        String level = "org.slf4j.simpleLogger.log.io.effectivelyonce";
+        System.setProperty(level, "warn");
+        System.setProperty(level + ".sink.DeadLetterReporter", "off");
+    }
+
     private Map<String, String> testOptions(Sink configured) {
+        if (changedOptions.keySet().stream().anyMatch(ADDRESS_OPTION.asMatchPredicate())) {
+            throw CommandException.usage("--set can't change where the test writes; use --target or --delivery-table");
+        }
         Optional<String> password = passwordFile
                 .map(ConfigFiles::password)
                 .or(() -> Optional.ofNullable(System.getenv(PASSWORD)))

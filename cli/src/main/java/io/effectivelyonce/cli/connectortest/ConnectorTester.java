@@ -12,6 +12,7 @@ import io.effectivelyonce.sink.task.DetachedTask.Result;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -67,16 +68,20 @@ public final class ConnectorTester {
                             .map(problem ->
                                     new Row().cell("option", problem.getKey()).below("why", problem.getValue()))
                             .toList());
-            report.note("The configuration is not valid for this target, so no record was delivered.");
+            report.note("The configuration is not valid for this target, so no record was delivered."
+                    + " Its address and login are those of --target, --delivery-table, --user and the password.");
         }
         return problems.isEmpty();
     }
 
     private void deliverAll(DetachedTask task, List<TestRecord> records) {
+        Map<String, TestRecord> firstOfId = new HashMap<>();
         for (TestRecord record : records) {
             report.progress("delivering records", results.size(), records.size());
-            results.add(new RecordResult(
-                    record, sink.events().id(record.record()), deliver(task, record, record.record())));
+            RecordResult result =
+                    new RecordResult(record, sink.events().id(record.record()), deliver(task, record, record.record()));
+            result.id().map(id -> firstOfId.putIfAbsent(id, record)).ifPresent(result::sharesIdWith);
+            results.add(result);
         }
     }
 

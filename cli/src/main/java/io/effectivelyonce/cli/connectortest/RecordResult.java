@@ -5,6 +5,7 @@ import io.effectivelyonce.cli.output.Row;
 import io.effectivelyonce.cli.sink.Repetition;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.task.DetachedTask.Result;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -13,6 +14,7 @@ final class RecordResult {
     private final TestRecord record;
     private final Optional<String> id;
     private final Result first;
+    private Optional<Integer> conflictingLine = Optional.empty();
     private Optional<Result> retry = Optional.empty();
     private Optional<Repetition> repetition = Optional.empty();
 
@@ -24,6 +26,18 @@ final class RecordResult {
 
     TestRecord record() {
         return record;
+    }
+
+    Optional<String> id() {
+        return id;
+    }
+
+    /** A duplicate with another value than the first record of its id is probably a different event, which is lost. */
+    void sharesIdWith(TestRecord earlier) {
+        if (first.outcome() == Outcome.DUPLICATE
+                && !Arrays.equals(earlier.record().value(), record.record().value())) {
+            conflictingLine = Optional.of(earlier.line());
+        }
     }
 
     /**
@@ -38,9 +52,11 @@ final class RecordResult {
         }
     }
 
-    /** A line that states no outcome expects any except a rejection. */
+    /** A line that states no outcome expects any in which its event isn't lost. */
     boolean isAsExpected() {
-        return record.expected().map(first.outcome()::equals).orElse(first.outcome() != Outcome.REJECTED);
+        return record.expected()
+                .map(first.outcome()::equals)
+                .orElse(first.outcome() != Outcome.REJECTED && conflictingLine.isEmpty());
     }
 
     /** Whether the retry has had a second effect, or has become a dead letter. */
@@ -65,6 +81,10 @@ final class RecordResult {
     }
 
     private String why() {
+        if (conflictingLine.isPresent() && !isAsExpected()) {
+            return "it has the event id of line " + conflictingLine.get()
+                    + " but another value, so it was dropped; set event.id.from to an id that each event has for itself";
+        }
         boolean known = first.outcome() == Outcome.DUPLICATE || first.outcome() == Outcome.STALE;
         return known && !isAsExpected()
                 ? "the target already has this event or a newer one, from an earlier line or an earlier test; start each test with an empty target"

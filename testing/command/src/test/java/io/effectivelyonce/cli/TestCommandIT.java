@@ -1,5 +1,6 @@
 package io.effectivelyonce.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -53,6 +54,28 @@ class TestCommandIT extends AbstractCommandIT {
         test(payment, database("--target") + " --set dedupe.consumer=NAME-2")
                 .exits(1)
                 .prints("unique violation", "the event id comes from the offset");
+    }
+
+    @Test
+    void anEventThatIsDroppedForItsIdFailsAndAMisspeltTypeIsWarnedOf() throws Exception {
+        jdbcSink();
+        set("event.id.from=key", "event.id.type=text", "statements=pay,invoice");
+        set("statements.invoice.sql=insert into NAME values (0)", "statements.invoice.when.in=OrderPayed");
+        String records = stack.file("""
+                {"key": "order-1", "headers": {"eventType": "OrderPaid"}, "value": {"amount": 5}}
+                {"key": "order-1", "headers": {"eventType": "OrderPaid"}, "value": {"amount": 6}}
+                """);
+
+        // The warning is logged, so only a process of its own shows it.
+        ProcessBuilder cli =
+                stack.unpacked("test " + configFile() + " --records " + records + " " + database("--target"));
+        cli.command().removeIf(argument -> argument.startsWith("--connect"));
+        Process process = cli.redirectErrorStream(true).start();
+        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+
+        new Run(process.waitFor(), output, "")
+                .exits(1)
+                .prints("the event id of line 1 but another value", "'OrderPayed'", "similar type 'OrderPaid'");
     }
 
     @Test
