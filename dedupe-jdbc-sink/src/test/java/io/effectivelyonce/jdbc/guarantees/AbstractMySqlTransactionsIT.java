@@ -55,8 +55,13 @@ abstract class AbstractMySqlTransactionsIT extends SuitePart {
         eachAppliedOnceInOrder(5);
     }
 
+    /** The update has a guard, because sums are sorted by their key and would not deadlock. */
     @ParameterizedTest
-    @ValueSource(strings = {"UPDATE accounts SET balance = balance + 1 WHERE id = :account", "CALL pay(:account)"})
+    @ValueSource(
+            strings = {
+                "UPDATE accounts SET balance = balance + 1 WHERE id = :account AND balance >= 0",
+                "CALL pay(:account)"
+            })
     void nothingRunsOnAfterADeadlockHasUndoneTheClaims(String sql) throws SQLException {
         db.run("CREATE PROCEDURE pay(account int) UPDATE accounts SET balance = balance + 1 WHERE id = account");
         try (SinkTaskHarness task = server.statement(sql).start()) {
