@@ -93,6 +93,9 @@ final class TableStatementParser {
         expect(keyword);
         Map<String, Expression> assignments = new LinkedHashMap<>();
         do {
+            refuseIf(
+                    rest.has(0, "("),
+                    "it assigns a list of columns, as in SET (a, b) = ..., and not each column by itself");
             String column = name().name();
             expect("=");
             assignments.put(column, until(",", "WHERE", "FROM"));

@@ -1,6 +1,7 @@
 package io.effectivelyonce.jdbc.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.effectivelyonce.database.IdentifierSyntax;
 import java.util.Map;
@@ -39,6 +40,12 @@ class TableStatementTest {
             })
     void otherFormsAreRefused(String sql) {
         assertThat(of(sql)).isEmpty();
+    }
+
+    @Test
+    void anAssignmentToAListOfColumnsIsNamedAsTheReason() {
+        assertThatThrownBy(() -> TableStatement.of(parse("UPDATE t SET (a, b) = (:a, :b)")))
+                .hasMessageContaining("it assigns a list of columns");
     }
 
     @Test
