@@ -80,6 +80,24 @@ abstract class AbstractMySqlParametersIT extends SuitePart {
             SET n = json_value(ids, '$.d') = :v                                  | 1.5   | n | 1
             SET n = json_value(ids, '$.n') > :v                                  | 9     | n | 1
             SET n = json_extract(ids, '$.n') = :v                                | 10    | n | 1
+            SET n = json_extract(ids, '$.text') = :v                             | 7     | n | 0
+            SET n = json_extract(ids, '$.text') = :v                             | "007" | n | 1
+            SET n = json_extract(ids, '$.text') <> :v                            | 0     | n | 1
+            SET n = json_extract(ids, '$.text') IN (:v)                          | 7     | n | 0
+            SET n = json_extract(ids, '$.text') IN (:v, :v)                      | 7     | n | 0
+            SET n = json_extract(ids, '$.n') IN (:v, :v)                         | 10    | n | 1
+            SET n = json_extract(ids, '$.d') = :v                                | 1.5   | n | 1
+            SET n = json_extract(ids, '$.n') > :v                                | 9     | n | 1
+            SET n = json_value(ids, '$.text') BETWEEN :v AND :v                  | 7     | n | 0
+            SET n = json_value(ids, '$.n') BETWEEN :v AND 11                     | 9     | n | 1
+            SET n = json_value(ids, '$.big') > :v                                | 1772611200000001 | n | 1
+            SET n = cast(json_value(ids, '$.big') AS decimal(65, 0)) > :v        | 9007199254740992 | n | 1
+            SET n = floor(big) > :v                                              | "9007199254740992" | n | 1
+            SET n = nullif(json_value(ids, '$.text'), :v) IS NULL                | 7     | n | 0
+            SET n = nullif(json_value(ids, '$.n'), :v) IS NULL                   | 10    | n | 1
+            SET n = nullif(:v, json_value(ids, '$.text'))                        | 7     | n | 7
+            SET n = nullif(:v, sku)                                              | 7     | n | 7
+            SET n = (SELECT count(*) FROM (SELECT :v AS c) a JOIN (SELECT '007' AS c) b USING (c)) | 7     | n | 0
             SET n = convert(sku USING utf8mb4) COLLATE utf8mb4_bin = :v          | 7     | n | 0
             SET n = sku = :v COLLATE utf8mb4_bin                                 | 7     | n | 0
             SET n = BINARY sku <=> :v                                            | 7     | n | 0
@@ -109,8 +127,19 @@ abstract class AbstractMySqlParametersIT extends SuitePart {
             INSERT INTO t (id, n) WITH s (a, b) AS (SELECT -:id, :v) SELECT a, b FROM s | 1.5 | n | !cast(:name as decimal(30, 10))
             INSERT INTO t (id, d) WITH s (a, b) AS (SELECT -:id, cast(:v AS decimal(30, 10))) SELECT a, b FROM s | 1.5 | d | 1.50""";
 
+    /** The manual warns that the server converts the results of functions, and that a range of numbers reads a text as a number. */
+    private static final String CONVERTED = """
+            SET n = json_value(:v, '$.a')                     | "{"a": 1.5}" | n | 2
+            SET n = json_value(ids, '$.text') BETWEEN 6 AND :v | 8           | n | 1""";
+
+    /** MariaDB compares a whole number with a text exactly. */
+    private static final String ONLY_MARIADB = """
+            SET n = json_value(ids, '$.big') > :v              | 9007199254740992 | n | 1
+            SET n = json_value(ids, '$.big') BETWEEN 0 AND :v  | 9007199254740992 | n | 0""";
+
     /** MariaDB lacks the arrows. */
-    private static final String ARROWS = """
+    private static final String ONLY_MYSQL = """
+            SET n = ids->>'$.big' > :v  | 9007199254740992 | n | !as decimal(65, 0)) around the other side
             SET n = ids->>'$.text' = :v | 7                | n | 0
             SET n = ids->>'$.big' = :v  | 9007199254740992 | n | 0
             SET n = ids->>'$.big' = :v  | 9007199254740993 | n | 1
@@ -174,7 +203,12 @@ abstract class AbstractMySqlParametersIT extends SuitePart {
 
     @Test
     void aValueOfUnknownTypeIsNeitherRoundedNorMatchesAnotherRow() {
-        check(UNTYPED + (db.rows("SELECT version()").get(0).contains("MariaDB") ? "" : "\n" + ARROWS));
+        check(UNTYPED + "\n" + (db.rows("SELECT version()").get(0).contains("MariaDB") ? ONLY_MARIADB : ONLY_MYSQL));
+    }
+
+    @Test
+    void theServerConvertsTheResultsOfFunctions() {
+        check(CONVERTED);
     }
 
     @Test

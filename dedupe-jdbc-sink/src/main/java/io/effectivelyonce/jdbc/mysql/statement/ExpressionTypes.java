@@ -65,6 +65,18 @@ final class ExpressionTypes {
         return new MySqlParameter(MySqlType.UNKNOWN, Use.EQUALS);
     }
 
+    /**
+     * For a parameter that is itself an operand of a test of order. A number stays a number even if the other side is a text, because the
+     * text 10 is less than the text 9.
+     */
+    MySqlParameter ordered(List<Expression> operands) throws SQLException {
+        MySqlParameter equal = equal(operands);
+        if (equal.use() != Use.EQUALS || equal.type().isNumber()) {
+            return equal;
+        }
+        return catalog.comparesTextsAsDoubles() ? MySqlParameter.AS_DOUBLE : MySqlParameter.UNKNOWN;
+    }
+
     /** An operand that is made only of parameters, literals and functions gets its type from the record. */
     private static boolean hasOwnType(Expression operand) {
         return operand.tokens().stream().noneMatch(Token::isParameter)

@@ -76,8 +76,12 @@ final class MySqlSyntax {
                 .toList();
     }
 
-    /** Whether a comparison tests only for equality or inequality. */
+    /** Whether a comparison tests only for equality or inequality, as BETWEEN does if its limits are the same. */
     static boolean isEquality(Expression all) {
+        List<Expression> operands = compared(all);
+        if (operands.size() == 3 && operands.get(1).sameAs(operands.get(2))) {
+            return true;
+        }
         StringBuilder signs = new StringBuilder();
         for (int at = 0; at < all.size(); at = after(all, at)) {
             signs.append(compares(all, at) ? all.tokens().get(at).source() : "");

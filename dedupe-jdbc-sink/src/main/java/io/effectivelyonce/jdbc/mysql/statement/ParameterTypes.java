@@ -176,7 +176,7 @@ final class ParameterTypes {
                     visit(tail(part, equals + 1), new MySqlParameter(column, Use.DIRECT));
                 } else if (clause.has(0, "USING")) {
                     for (Expression name : ExpressionTypes.columns(part)) {
-                        visit(name, types.compared(List.of(name)));
+                        visit(name, types.equal(List.of(name)));
                     }
                 } else if (clause.has(0, "FROM", "JOIN")) {
                     visit(part, untraced);
@@ -251,7 +251,10 @@ final class ParameterTypes {
                 .max()
                 .orElse(1);
         if (width == 1) {
-            visitAll(operands, equality ? types.equal(operands) : types.compared(operands));
+            MySqlParameter expected = equality ? types.equal(operands) : types.compared(operands);
+            for (Expression operand : operands) {
+                visit(operand, !equality && operand.bareParameter().isPresent() ? types.ordered(operands) : expected);
+            }
             return;
         }
         List<MySqlParameter> columns = new ArrayList<>();
@@ -344,11 +347,7 @@ final class ParameterTypes {
             case "coalesce", "ifnull", "nvl" ->
                 visitAll(arguments, types.oneOf(arguments, expected).through(Use.PASSED));
             case "greatest", "least", "abs" -> visitAll(arguments, types.extreme(arguments, expected));
-            case "nullif" -> {
-                MySqlParameter kept = types.oneOf(arguments, expected).through(Use.PASSED);
-                visit(first, last.isLiteral() ? kept.except(last.tokens().get(0).source()) : kept);
-                visit(last, types.compared(arguments));
-            }
+            case "nullif" -> nullIf(first, last, expected);
             case "if" -> {
                 List<Expression> results = arguments.subList(1, arguments.size());
                 visit(first, UNKNOWN);
@@ -370,6 +369,20 @@ final class ParameterTypes {
             default ->
                 routine(call, false, HarmlessFunctions.computes(call.name()) ? UNKNOWN : expected.throughUnknownForm());
         }
+    }
+
+    /** NULLIF tests its arguments for equality, and passes the first one on. */
+    private void nullIf(Expression first, Expression last, MySqlParameter expected) throws SQLException {
+        MySqlParameter equal = types.equal(List.of(first, last));
+        MySqlParameter kept = types.oneOf(List.of(first, last), expected).through(Use.PASSED);
+        if (last.isLiteral()) {
+            kept = kept.except(last.tokens().get(0).source());
+        } else if (equal.type().family() == MySqlType.Family.TEXT && kept.use() != Use.TOWARDS_JSON) {
+            // as beside a literal text, a number is sent as its digits
+            kept = kept.except("''");
+        }
+        visit(first, kept);
+        visit(last, equal);
     }
 
     /** @param otherwise what is expected of an argument whose type is neither known nor declared */

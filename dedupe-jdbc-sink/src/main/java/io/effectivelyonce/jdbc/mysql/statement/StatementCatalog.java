@@ -10,6 +10,7 @@ import io.effectivelyonce.jdbc.mysql.value.MySqlType;
 import io.effectivelyonce.jdbc.sql.Expression;
 import io.effectivelyonce.jdbc.sql.Token;
 import io.effectivelyonce.mysql.MySqlCatalog;
+import io.effectivelyonce.mysql.MySqlSessions;
 import java.sql.Connection;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
@@ -127,10 +128,16 @@ final class StatementCatalog {
                 .orElse("");
     }
 
+    /** Whether the server compares a whole number with a text as two doubles. MariaDB compares them as decimals. */
+    boolean comparesTextsAsDoubles() throws SQLException {
+        return !MySqlSessions.isMariaDb(connection);
+    }
+
     /** Any type that is neither a number nor a string is called json here. Values are compared with it as they are. */
-    private static MySqlType kindOf(ResultSetMetaData result) throws SQLException {
+    private MySqlType kindOf(ResultSetMetaData result) throws SQLException {
         String name = result.getColumnTypeName(1);
-        if (name.matches(".*(CHAR|TEXT|BINARY|BLOB)")) {
+        // MariaDB's JSON is a text under another name, and is converted like one when it meets a number
+        if (name.matches(".*(CHAR|TEXT|BINARY|BLOB)") || (name.equals("JSON") && MySqlSessions.isMariaDb(connection))) {
             return MySqlFunctions.TEXT;
         }
         return name.matches("(\\w*INT\\w*|DECIMAL|FLOAT|DOUBLE).*") && !name.endsWith("POINT")

@@ -23,6 +23,8 @@ public record MySqlParameter(MySqlType type, Use use, String placeholder) {
 
     public static final MySqlParameter TOWARDS_INTEGER = new MySqlParameter(MySqlType.UNKNOWN, Use.TOWARDS_INTEGER);
 
+    public static final MySqlParameter AS_DOUBLE = new MySqlParameter(MySqlType.UNKNOWN, Use.AS_DOUBLE);
+
     private static final MySqlType JSON = MySqlType.of("json");
     private static final MySqlType DATETIME = MySqlType.of("datetime(6)");
 
@@ -45,6 +47,8 @@ public record MySqlParameter(MySqlType type, Use use, String placeholder) {
         TOWARDS_JSON,
         /** It is tested for equality with an expression that is no column. The type is that of the expression, if the server told it. */
         EQUALS,
+        /** It is tested for order with what may be a text. If it is a number, the server turns both into doubles. */
+        AS_DOUBLE,
         /** It may become an integer in a way that the sink can't follow. */
         TOWARDS_INTEGER
     }
@@ -67,7 +71,7 @@ public record MySqlParameter(MySqlType type, Use use, String placeholder) {
                 type,
                 switch (use) {
                     case DIRECT, PASSED -> way;
-                    case BRANCH, TIME, EQUALS, TOWARDS_INTEGER -> use;
+                    case BRANCH, TIME, EQUALS, AS_DOUBLE, TOWARDS_INTEGER -> use;
                     case JSON_VALUE, TOWARDS_JSON -> Use.TOWARDS_JSON;
                 },
                 placeholder);
@@ -116,7 +120,7 @@ public record MySqlParameter(MySqlType type, Use use, String placeholder) {
                             + " directly, or as in json_extract(coalesce(cast(:name as char), 'false'), '$')")
                     .withContext(name.get());
         }
-        if (use == Use.EQUALS || use == Use.TOWARDS_INTEGER) {
+        if (use == Use.EQUALS || use == Use.AS_DOUBLE || use == Use.TOWARDS_INTEGER) {
             return untyped(value, MySqlValues.of(value, MySqlType.UNKNOWN, encoder, name), name);
         }
         try {
@@ -136,7 +140,11 @@ public record MySqlParameter(MySqlType type, Use use, String placeholder) {
             if (value.value() instanceof Boolean) {
                 return bound;
             }
-            return use == Use.EQUALS ? UntypedValues.comparedWith(type, bound) : UntypedValues.whole(bound);
+            return switch (use) {
+                case EQUALS -> UntypedValues.comparedWith(type, bound);
+                case AS_DOUBLE -> UntypedValues.exactAsDouble(bound);
+                default -> UntypedValues.whole(bound);
+            };
         } catch (RecordException e) {
             throw e.withContext(name.get());
         }

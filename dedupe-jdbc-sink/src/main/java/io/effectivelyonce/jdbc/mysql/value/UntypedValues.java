@@ -9,6 +9,9 @@ final class UntypedValues {
     /** The server compares a number and a text as doubles, which keep this many digits. */
     private static final int DIGITS_OF_DOUBLE = 15;
 
+    /** From here on, neighbouring whole numbers become the same double. */
+    private static final double INEXACT_INTEGERS = 0x1p53;
+
     private static final Pattern PLAIN_NUMBER = Pattern.compile("-?(0|[1-9]\\d{0,64})(\\.\\d{1,30})?");
     private static final Pattern ANY_NUMBER =
             Pattern.compile("[+-]?(\\d{1,99}\\.?\\d{0,99}|\\.\\d{1,99})([eE][+-]?\\d{1,3})?");
@@ -37,6 +40,16 @@ final class UntypedValues {
                             + " wrong choice would match other rows; write cast(:name as char) or cast(:name as decimal(65, 0))");
         }
         return value instanceof Number && (isLong || number.scale() <= 0) ? number.toPlainString() : value;
+    }
+
+    /** The value for a test of order in which the server may turn both sides into doubles. */
+    static Object exactAsDouble(Object value) {
+        if (value instanceof Number number && Math.abs(number.doubleValue()) >= INEXACT_INTEGERS) {
+            throw new RecordException(
+                    "the server would round this long number if the other side of its comparison is a text, and so match"
+                            + " other rows; write cast(... as decimal(65, 0)) around the other side");
+        }
+        return value;
     }
 
     /** The value for a place from which it may get into a column of integers unchanged. */
