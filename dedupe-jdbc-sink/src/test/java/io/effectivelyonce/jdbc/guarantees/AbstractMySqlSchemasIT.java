@@ -232,7 +232,7 @@ abstract class AbstractMySqlSchemasIT extends TableModePart {
             }
         });
         String blind = logOfAStart.get();
-        assertThat(blind).contains("can't see whether [orders] have triggers");
+        assertThat(blind).contains("shows no triggers of [orders], but it may hide them");
         db.run(blind.replaceFirst("(?s).*(GRANT TRIGGER [^\\n]*).*", "$1"));
         assertThat(logOfAStart.get()).doesNotContain("trigger");
         db.run("CREATE TRIGGER stamps BEFORE UPDATE ON orders FOR EACH ROW SET NEW.n = 0");
@@ -241,7 +241,7 @@ abstract class AbstractMySqlSchemasIT extends TableModePart {
                 + db.name());
         assertThat(logOfAStart.get())
                 .as("the grant on the exact name hides the one on the pattern")
-                .contains("can't see whether");
+                .contains("may hide them");
         db.run("REVOKE ALL ON * FROM " + db.name() + "; GRANT ALL ON `te%`.* TO " + db.name());
         assertThat(logOfAStart.get()).doesNotContain("trigger");
     }

@@ -96,6 +96,17 @@ abstract class AbstractMySqlStatementsIT extends SuitePart {
     }
 
     @Test
+    void updatesBesideALimitAreSummedOnlyIfTheServerHasTestedEveryRow() {
+        db.run("ALTER TABLE accounts ADD CHECK (balance >= 0)");
+        int before = executed("update");
+        write(server.statement("UPDATE accounts SET balance = balance + :v WHERE id = 1"), 1, 2, 3);
+
+        assertThat(db.rows("SELECT balance FROM accounts WHERE id = 1")).containsExactly("6");
+        assertThat(executed("update") - before)
+                .isEqualTo(db.rows("SELECT version()").get(0).contains("MariaDB") ? 3 : 1);
+    }
+
+    @Test
     void aHiddenTriggerNeverSeesTwoEventsWithOneTimeOfTheStatement() {
         db.run("CREATE TABLE t (id int PRIMARY KEY, at datetime(6)); CREATE TABLE history (at datetime(6) PRIMARY KEY);"
                 + " CREATE TRIGGER keeps BEFORE INSERT ON t FOR EACH ROW REPLACE INTO history VALUES (NEW.at)");

@@ -25,7 +25,10 @@ abstract class AbstractOneByOneIT extends TableModePart {
 
     @TestFactory
     Stream<DynamicTest> knownCasesHaveTheResultOfTheEventsOneByOne() {
-        return compared(Case.in(server.pick("/one-by-one-postgres.txt", "/one-by-one-mysql.txt")));
+        boolean mariaDb = db.rows("SELECT version()").get(0).contains("MariaDB");
+        return compared(Stream.concat(
+                Case.in(server.pick("/one-by-one-postgres.txt", "/one-by-one-mysql.txt")),
+                mariaDb ? Case.in("/one-by-one-mariadb.txt") : Stream.empty()));
     }
 
     @TestFactory

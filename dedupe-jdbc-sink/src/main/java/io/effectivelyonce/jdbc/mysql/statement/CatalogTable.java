@@ -42,6 +42,12 @@ public record CatalogTable(
 
     private static final String TYPE = "SELECT TABLE_TYPE FROM information_schema.TABLES" + MySqlCatalog.OF_TABLE;
     private static final Pattern COLUMN = Pattern.compile("  `((?:[^`]|``)+)` ");
+    private static final Pattern QUOTED = Pattern.compile("`[^`]*+`|'(?:[^'\\\\]|\\\\.)*+'");
+
+    /** In the definition of a column, a check follows the default. */
+    private static final Pattern DEFAULT = Pattern.compile(" default (.*?)(?: check \\(|$)", Pattern.DOTALL);
+
+    private static final Pattern CALL_OR_VARIABLE = Pattern.compile("\\w++(?=\\()|@");
     private static final Pattern PARENT = Pattern.compile("references (?:`(?:[^`]|``)+`\\.)?`((?:[^`]|``)+)`");
 
     /** Empty if there is no such table, as for the name of a subquery. */
@@ -73,8 +79,19 @@ public record CatalogTable(
         if (!type.equals("BASE TABLE")) {
             found.add(ownStatements(name + " is no plain table"));
         }
+        for (String column : columns(line -> !hasHarmlessDefault(line))) {
+            found.add(ownStatements("the default of column " + column + " of " + name + " isn't known to be harmless"));
+        }
         keyedTime(timedColumns()).ifPresent(found::add);
         return found.stream();
+    }
+
+    /** A default is judged like a statement. The server prints each use of a sequence as a call. */
+    private static boolean hasHarmlessDefault(String line) {
+        return DEFAULT.matcher(QUOTED.matcher(line).replaceAll("''"))
+                .results()
+                .flatMap(value -> CALL_OR_VARIABLE.matcher(value.group(1)).results())
+                .allMatch(word -> HarmlessFunctions.contains(word.group()));
     }
 
     /** Whether the catalog proves that a write does nothing but change the table's rows and follow its foreign keys. */

@@ -28,9 +28,10 @@ public final class HiddenTriggers {
         if (!hidden.isEmpty()) {
             String user = DatabaseKind.MYSQL.database().grantee(connection);
             LOG.warn(
-                    "The sink can't see whether {} have triggers. It sends the inserts of several events in one statement, which a trigger"
+                    "The catalog shows no triggers of {}, but it may hide them from a user without the grant TRIGGER."
+                            + " The sink sends the inserts of several events in one statement, which a hidden trigger"
                             + " could notice, and it sums no updates. In a copy, a trigger would also fire a second time."
-                            + " Let the sink look, and restart the task: {}",
+                            + " Give the grant, and restart the task: {}",
                     hidden,
                     hidden.stream()
                             .map(table -> "GRANT TRIGGER ON " + table.sql() + " TO " + user)

@@ -51,7 +51,8 @@ final class MySqlStatement {
             } else if (footprint.plain().filter(SummedUpdate::adds).isPresent()) {
                 update = Optional.of(new SummedUpdate(connection, footprint));
             } else {
-                throw new NotCombinableException("it neither inserts a row nor adds to a column");
+                throw new NotCombinableException(
+                        "it is no INSERT, and has no assignment of exactly the form n = n + :amount or n = n - :amount");
             }
         } catch (NotCombinableException e) {
             limits = List.of("Its executions can't be combined, because " + e.getMessage() + ".");

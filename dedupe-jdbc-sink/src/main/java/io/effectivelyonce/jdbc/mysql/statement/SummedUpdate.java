@@ -11,6 +11,7 @@ import io.effectivelyonce.jdbc.sql.TableStatement;
 import io.effectivelyonce.jdbc.sql.Token;
 import io.effectivelyonce.jdbc.statement.IncrementSums;
 import io.effectivelyonce.jdbc.statement.KeySort;
+import io.effectivelyonce.mysql.MySqlSessions;
 import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -40,6 +41,9 @@ final class SummedUpdate {
     private final Map<String, MySqlType> columns;
     private final Set<String> changed;
 
+    /** MariaDB can add a check without testing the rows, so a sum might lift a row over a limit that its first amounts don't reach. */
+    private final boolean rowsFulfilChecks;
+
     /** For each parameter the decimal places that an amount may have; -1 if it is no amount. */
     private final int[] scales;
 
@@ -55,10 +59,11 @@ final class SummedUpdate {
         this.table = footprint
                 .plainTable()
                 .orElseThrow(() -> new NotCombinableException(
-                        "the sink can't see whether its table has triggers without the grant TRIGGER"));
+                        "the sink can't be sure that its table has no triggers without the grant TRIGGER"));
         this.columns = MySqlColumns.read(connection, table.name());
         this.changed =
                 statement.assignments().keySet().stream().map(Footprint::folded).collect(Collectors.toSet());
+        this.rowsFulfilChecks = !MySqlSessions.isMariaDb(connection);
         this.scales = new int[footprint.config().sql().parameters().size()];
         Arrays.fill(scales, -1);
         checkForm();
@@ -122,7 +127,8 @@ final class SummedUpdate {
     }
 
     private boolean onlyLimits(String check) {
-        return LIMITS.matcher(check.replaceAll("[()]", "")).matches()
+        return rowsFulfilChecks
+                && LIMITS.matcher(check.replaceAll("[()]", "")).matches()
                 && changed.stream()
                                 .filter(column -> CatalogTable.uses(check, column))
                                 .count()
