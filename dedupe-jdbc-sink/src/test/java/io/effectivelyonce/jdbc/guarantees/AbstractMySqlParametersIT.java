@@ -129,7 +129,7 @@ abstract class AbstractMySqlParametersIT extends SuitePart {
 
     /** The manual warns that the server converts the results of functions, and that a range of numbers reads a text as a number. */
     private static final String CONVERTED = """
-            SET n = json_value(:v, '$.a')                     | "{"a": 1.5}" | n | 2
+            SET n = json_unquote(json_extract(:v, '$.a'))      | "{"a": 1.5}" | n | 2
             SET n = json_value(ids, '$.text') BETWEEN 6 AND :v | 8           | n | 1""";
 
     /** MariaDB compares a whole number with a text exactly. */
