@@ -115,7 +115,7 @@ final class Marking {
     private void refuse(Outbox outbox, List<List<String>> stillPending) {
         if (!stillPending.isEmpty()) {
             throw new ConnectException("Published rows of " + outbox.table().name() + " still wait after "
-                    + (config.deletesAtOnce()
+                    + (outbox.table().deletesAtOnce(config)
                             ? "their DELETE"
                             : "SET " + outbox.table().rows().marking())
                     + ", and would be published again and again; the first has key " + stillPending.get(0)

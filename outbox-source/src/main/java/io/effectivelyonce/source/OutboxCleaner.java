@@ -8,8 +8,10 @@ import io.effectivelyonce.source.config.SourceConfig;
 import io.effectivelyonce.source.table.Dialect;
 import io.effectivelyonce.source.table.Grants;
 import io.effectivelyonce.source.table.Outbox;
+import io.effectivelyonce.source.table.Retention;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,6 +25,7 @@ final class OutboxCleaner {
     private final ConnectionFactory connections;
     private final TaskThread thread;
     private boolean started;
+    private Optional<String> obstacle = Optional.empty();
 
     OutboxCleaner(SourceConfig config, ConnectionFactory connections) {
         this.config = config;
@@ -61,6 +64,11 @@ final class OutboxCleaner {
         Dialect dialect = Dialects.of(config);
         try {
             Outbox outbox = dialect.describe(connection, config);
+            Optional<String> found = new Retention(outbox.table(), config).obstacle();
+            if (!found.equals(obstacle)) {
+                obstacle = found;
+                found.ifPresent(LOG::warn);
+            }
             int deleted;
             do {
                 dialect.begin(connection);

@@ -1,12 +1,16 @@
 package io.effectivelyonce.source;
 
+import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.Sql;
+import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.source.config.SourceConfig;
 import io.effectivelyonce.source.table.Advice;
+import io.effectivelyonce.source.table.Column;
 import io.effectivelyonce.source.table.Dialect;
 import io.effectivelyonce.source.table.Grants;
 import io.effectivelyonce.source.table.Outbox;
 import io.effectivelyonce.source.table.ReadRows;
+import io.effectivelyonce.source.table.Retention;
 import io.effectivelyonce.source.table.Row;
 import io.effectivelyonce.source.table.StateTables;
 import io.effectivelyonce.source.table.StateTables.Note;
@@ -61,7 +65,31 @@ final class OutboxSession implements AutoCloseable {
         dialect.begin(connection);
         boolean first = state.own(connection);
         connection.commit();
+        Optional<? extends Column> mark = outbox.table().rows().mark().filter(Column::isTimestamp);
+        if (mark.isPresent()) {
+            noteTakeover(mark.get());
+        }
         return first;
+    }
+
+    /** Without this time the retention deletes fewer rows, so a search that takes too long must not keep the task from publishing. */
+    private void noteTakeover(Column mark) throws SQLException {
+        dialect.begin(connection);
+        try {
+            state.noteTakeover(
+                    connection, mark, !mark.isInstant() && new Retention(outbox.table(), config).needsTakeover());
+            connection.commit();
+        } catch (SQLException e) {
+            if (SqlStateClassifier.causeOf(config.connection().kind(), e) != FailureCause.STATEMENT_TIMEOUT) {
+                throw e;
+            }
+            connection.rollback();
+            LOG.warn(
+                    "The search for the last mark in {} took too long, so a retention deletes none of the rows that this task marks."
+                            + " Create an index on column {}, and restart the task.",
+                    outbox.table().name(),
+                    mark.name());
+        }
     }
 
     /** Marks the rows that an earlier task has published but not marked, and logs what this one will do. */

@@ -12,6 +12,7 @@ import io.effectivelyonce.localstack.DatabaseExtension;
 import io.effectivelyonce.localstack.proxy.TcpProxy;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.source.config.SourceConfig;
+import io.effectivelyonce.source.table.Retention;
 import io.effectivelyonce.source.table.RowState;
 import io.eventuate.tram.messaging.producer.MessageBuilder;
 import io.eventuate.tram.messaging.producer.MessageProducer;
@@ -72,6 +73,9 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
 
     /** The clause of ALTER TABLE that drops the primary key with this name. */
     abstract String dropPrimaryKey(String name);
+
+    /** A trigger that gives each new row of the outbox an old mark. */
+    abstract String triggerThatMarksNewRows();
 
     interface Work {
         void run() throws Exception;
@@ -439,13 +443,19 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
             status = 'pending'                  | status = 'sent'                          | sent,sent late
             status = 'pending' and attempts < 5 | status = 'sent', attempts = attempts + 1 | sent,sent late
             status is null                      | status = 'sent'                          | sent,sent late
-            status <> 'sent'                    | status = concat('se', 'nt')              | sent,sent late
+            status <> 'sent'                    | status = concat('se', 'nt')              | ""
             ""                                  | status = 'sent'                          | sent,sent late
-            status in ('pending', 'sent')       | ""                                       | pending,sent,sent late
-            status = 'sent' and attempts < 5    | ""                                       | sent
+            status in ('pending', 'sent')       | ""                                       | ""
+            status = 'pending'                  | ""                                       | ""
+            status <> 'sent'                    | ""                                       | ""
+            status = 'pending'                  | status = coalesce(nullif(status, 'pending'), 'sent') | ""
+            attempts < 5                        | attempts = attempts + 1, status = null   | ""
+            attempts < 5                        | attempts = 0                             | ""
+            attempts = 1                        | attempts = 7                             | sent late
+            status = 'sent' and attempts < 5    | ""                                       | ""
             """)
-    void theRetentionDeletesOnlyRowsThatLookAsTheSourceWouldLeaveThem(String condition, String marking, String deleted)
-            throws Exception {
+    void ofAnotherRelaysRowsTheRetentionDeletesOnlyThoseWithTheConstantStatus(
+            String condition, String marking, String deleted) throws Exception {
         run("""
                 create table outbox_event (id {serial} primary key, type text, status varchar(20), attempts int, processed_at {time});
                 insert into outbox_event (type, status, attempts, processed_at) values ('sent', 'sent', 0, '2020-01-01'),
@@ -468,7 +478,7 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
     }
 
     /** Runs one cleanup with a retention of a minute. */
-    private void cleanUp(String... options) throws SQLException {
+    final void cleanUp(String... options) throws SQLException {
         SourceConfig config =
                 SourceConfig.of(SourceHarness.config(database, with(options, "published.retention.ms", "60000")));
         try (OutboxConnection outbox =
@@ -486,7 +496,86 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
         cleanUp("order.column", "id");
 
         assertThat(database.count("outbox_event")).isOne();
-        assertThat(notes("order.column", "id")).anyMatch(note -> note.contains("itself sets the mark published_at"));
+        assertThat(notes("order.column", "id")).anyMatch(note -> note.contains("may set the mark published_at"));
+
+        run("alter table outbox_event alter published_at set default null");
+        database.run(triggerThatMarksNewRows());
+        run("insert into outbox_event (type) values ('marked by the trigger')");
+        cleanUp("order.column", "id");
+
+        assertThat(database.count("outbox_event where published_at is not null"))
+                .isEqualTo(2);
+        assertThat(notes("order.column", "id", "published.retention.ms", "1"))
+                .anyMatch(note -> note.contains("deletes no row") && note.contains("a trigger"));
+    }
+
+    @Test
+    void marksThatNoRelayHasWrittenAreNamed() {
+        run("""
+                create table outbox_event (id {serial} primary key, published_at {time}, sent boolean default true, done boolean default false);
+                insert into outbox_event (published_at) values ('9999-12-31'), (now())""");
+
+        assertThat(notes("order.column", "id"))
+                .anyMatch(note -> note.matches("Neither waiting nor published .*: 1 row\\..*"));
+        assertThat(notes("order.column", "id", "published.column", "sent"))
+                .anyMatch(note -> note.contains("may set the mark sent"));
+        assertThat(notes("order.column", "id", "published.column", "done"))
+                .noneMatch(note -> note.contains("may set the mark"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-2", "0", "2"})
+    void withoutAStatusTheRetentionDeletesOnlyWhatWasMarkedAfterTheTakeover(String hoursAhead) throws Exception {
+        run("""
+                create table outbox_event (id {serial} primary key, type text, error text, published_at {time});
+                insert into outbox_event (type, error, published_at) values ('failed', 'broker down', now() + interval '%s' hour - interval '1' second),
+                  ('new', null, null)""".formatted(hoursAhead));
+        String[] options = {"order.column", "id", "published.retention.ms", "60000"};
+        assertThat(notes(options)).anyMatch(note -> note.startsWith("1 row of") && note.contains("a failure in error"));
+        try (SourceHarness source = start("order.column", "id")) {
+            assertThat(source.drain()).containsExactly("new");
+        }
+        // The mark of a row that the source publishes nearly a day later. A task that starts then must keep the time of
+        // the takeover.
+        run("update outbox_event set published_at = now() + interval '23' hour where type = 'new'");
+        try (SourceHarness source = start("order.column", "id")) {
+            assertThat(source.drain()).isEmpty();
+        }
+
+        SourceConfig config = SourceConfig.of(SourceHarness.config(database, options));
+        try (OutboxConnection outbox =
+                new OutboxConnection(config, () -> ConnectionFactory.connect(config.connection()))) {
+            String expired = outbox.run((connection, table) ->
+                    new Retention(table.table(), config).expired(connection, table.state(), "'2999-01-01'"));
+            assertThat(database.rows("select type from outbox_event where " + expired))
+                    .containsExactly("new");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"outbox_event", "reminders"})
+    void noRowIsDeletedIfAForeignKeyWouldTakeOthersWithIt(String parent) throws Exception {
+        run("""
+                create table outbox_event (id {serial} primary key, type text, event_id bigint, published_at {time});
+                create table reminders (id bigint primary key, foreign key (id) references outbox_event (id) on delete cascade);
+                insert into outbox_event (type, published_at) values ('old', '2020-01-01'), ('first', null), ('second', null);
+                insert into reminders values (1), (2), (3)""");
+        String[] options = {"order.column", "id", "batch.size", "1", "published.retention.ms", "0"};
+        assertThat(notes(options)).noneMatch(note -> note.contains("deletes no row"));
+        run("update outbox_event set event_id = id - 1 where id > 1; alter table outbox_event add constraint cause"
+                + " foreign key (event_id) references " + parent + " (id) on delete cascade");
+
+        cleanUp(options);
+        try (SourceHarness source = start(options)) {
+            assertThat(source.drain()).containsExactly("first", "second");
+        }
+
+        assertThat(database.count("outbox_event where published_at is not null"))
+                .isEqualTo(3);
+        assertThat(notes(options))
+                .anyMatch(note -> note.contains("deletes no row") && note.contains("foreign key cause"));
+        assertThat(problems(with(options, "published.column", "")).get("published.retention.ms"))
+                .contains("foreign key cause");
     }
 
     @Test
@@ -660,7 +749,7 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
 
         String file = fileOf("outbox_event");
         String index = adviceOn("Each poll", "order.column", "seq");
-        assertThat(index).containsPattern("CONCURRENTLY|lock_wait_timeout = 1; .*LOCK=NONE");
+        assertThat(index).endsWith(";").containsPattern("CONCURRENTLY|lock_wait_timeout = 1; .*LOCK=NONE");
         database.run(index);
         assertThat(fileOf("outbox_event")).isEqualTo(file);
     }
@@ -674,6 +763,7 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
     }
 
     private void followOnALiveTable(String advice) throws Exception {
+        assertThat(advice).endsWith(";");
         String file = fileOf("outbox_event");
         int backfill = advice.indexOf("UPDATE ");
         try (Connection application = database.connection();

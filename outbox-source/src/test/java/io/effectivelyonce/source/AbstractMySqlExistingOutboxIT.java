@@ -41,6 +41,11 @@ abstract class AbstractMySqlExistingOutboxIT extends AbstractExistingOutboxIT {
     }
 
     @Override
+    String triggerThatMarksNewRows() {
+        return "create trigger stamp before insert on outbox_event for each row set new.published_at = '2020-01-01'";
+    }
+
+    @Override
     String dropPrimaryKey(String name) {
         return "drop primary key";
     }

@@ -2,6 +2,7 @@ package io.effectivelyonce.source;
 
 import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.sink.testing.LogCapture;
@@ -42,6 +43,13 @@ class PostgresExistingOutboxIT extends AbstractExistingOutboxIT {
     }
 
     @Override
+    String triggerThatMarksNewRows() {
+        return """
+                create function stamp() returns trigger language plpgsql as $$ begin new.published_at = '2020-01-01'; return new; end $$;
+                create trigger stamp before insert on outbox_event for each row execute function stamp()""";
+    }
+
+    @Override
     String dropPrimaryKey(String name) {
         return "drop constraint " + name;
     }
@@ -55,6 +63,51 @@ class PostgresExistingOutboxIT extends AbstractExistingOutboxIT {
         return Long.parseLong(postgres.rows(
                         "select seq_tup_read + idx_tup_fetch from pg_stat_user_tables where relname = '" + table + "'")
                 .get(0));
+    }
+
+    @Test
+    void aMarkFromTheDefaultOfADomainDeletesNothing() throws Exception {
+        run("""
+                create domain stamp as timestamptz default '2020-01-01';
+                create table outbox_event (id bigserial primary key, type text, published_at stamp);
+                insert into outbox_event (type) values ('never sent')""");
+
+        cleanUp("order.column", "id");
+
+        assertThat(postgres.count("outbox_event")).isOne();
+    }
+
+    @Test
+    void aRowOfAnInheritingTableIsNotDeletedForAnotherWithTheSameKey() throws Exception {
+        run("""
+                create table outbox_event (id bigint primary key, type text, published_at timestamptz);
+                create table one () inherits (outbox_event); create table other () inherits (outbox_event);
+                insert into one values (1, 'old', '2020-01-01'), (2, 'new', null);
+                insert into other values (1, 'held', null), (2, 'held', null)""");
+        String[] options = {"order.column", "id", "pending.condition", "type <> 'held'", "published.retention.ms", "0"};
+
+        cleanUp(options);
+        try (SourceHarness source = start(options)) {
+            assertThat(source.drain()).containsExactly("new");
+        }
+
+        assertThat(postgres.rows("select type from outbox_event")).containsExactly("held", "held");
+    }
+
+    @Test
+    void anIndexWhoseBuildHasFailedIsNamedUntilItIsDropped() {
+        run("""
+                create table outbox_event (id bigserial primary key, type text, published_at timestamptz);
+                create index on outbox_event (id) where published_at is null; insert into outbox_event (type) values ('a'), ('a')""");
+        assertThatThrownBy(() -> run("create unique index concurrently broken on outbox_event (type)"))
+                .rootCause()
+                .hasMessageContaining("broken");
+
+        assertThat(advice("order.column", "id"))
+                .containsExactly("DROP INDEX CONCURRENTLY public.broken;")
+                .allSatisfy(postgres::run);
+
+        assertThat(advice("order.column", "id")).isEmpty();
     }
 
     @Test
@@ -98,7 +151,7 @@ class PostgresExistingOutboxIT extends AbstractExistingOutboxIT {
         run("create table outbox_event (id bigserial primary key, status text, created_at timestamptz);"
                 + " create index on outbox_event (created_at) where status = 'failed'");
         String[] options = {"pending.condition", "status = 'new'", "published.assignments", "status = 'sent'"};
-        assertThat(advice(options)).singleElement().asString().endsWith("(\"created_at\") WHERE (status = 'new')");
+        assertThat(advice(options)).singleElement().asString().endsWith("(\"created_at\") WHERE (status = 'new');");
 
         run("create index on outbox_event (status, created_at)");
         assertThat(advice(options)).isEmpty();

@@ -118,9 +118,10 @@ public final class SourceOptions extends ConnectorOptions {
                 -1L,
                 ConfigDef.Range.between(-1, HUNDRED_YEARS),
                 Importance.MEDIUM,
-                "How long a published row stays after the time in its mark, in milliseconds, whoever has marked it. If "
-                        + ASSIGNMENTS + " sets a status, only rows with that status are deleted. -1 keeps rows"
-                        + " forever, and 0 deletes a row instead of marking it.");
+                "How long a published row stays after the time in its mark, in milliseconds. A row is deleted only if it is proven"
+                        + " to be published, for example by a constant status in " + ASSIGNMENTS
+                        + "; validation names the rows that"
+                        + " stay. -1 keeps rows forever, and 0 deletes a row instead of marking it.");
     }
 
     private static void definePolling(OptionGroup group) {

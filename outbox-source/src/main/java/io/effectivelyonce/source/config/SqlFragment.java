@@ -93,6 +93,11 @@ public record SqlFragment(String text) {
                 .map(one -> new SqlFragment(one.text.split("=", 2)[1].strip()));
     }
 
+    /** Whether the expression is one text, whole number or boolean, perhaps with a cast. */
+    public boolean isConstant() {
+        return text.matches("(?i)((?:'[^']*+')++|-?\\d++|true|false)(::[\\w.\"]++)?");
+    }
+
     /** Whether the condition says only that the column is null. */
     public boolean isNullTestOf(String column) {
         return shape(column).equals("Cisnull");

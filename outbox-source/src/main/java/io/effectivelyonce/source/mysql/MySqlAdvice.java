@@ -73,6 +73,6 @@ record MySqlAdvice(OutboxTable<MySqlColumn> table, Indexes indexes, boolean dele
 
     private String addIndex(String columns) {
         return table.name() + ". " + REPEAT + " Run: " + BRIEFLY + "ALTER TABLE "
-                + table.name().sql() + " ADD INDEX " + columns + ", ALGORITHM=INPLACE, LOCK=NONE";
+                + table.name().sql() + " ADD INDEX " + columns + ", ALGORITHM=INPLACE, LOCK=NONE;";
     }
 }

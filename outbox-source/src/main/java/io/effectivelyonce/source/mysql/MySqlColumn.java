@@ -29,7 +29,7 @@ record MySqlColumn(
         boolean nullable,
         boolean inKey,
         boolean isSerial,
-        boolean hasDefault,
+        boolean isSetByDatabase,
         boolean virtual)
         implements Column {
     private static final LocalDateTime EPOCH = LocalDate.EPOCH.atStartOfDay();

@@ -17,9 +17,12 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Outboxes in MySQL and MariaDB. */
 public final class MySqlDialect implements Dialect {
@@ -33,6 +36,13 @@ public final class MySqlDialect implements Dialect {
     private static final String NAME = """
             SELECT if(@@lower_case_table_names, lower(s), s), if(@@lower_case_table_names, lower(t), t)
             FROM (SELECT coalesce(?, database()) AS s, ? AS t) configured""";
+
+    /** The server shows the code of a trigger, and MySQL the trigger itself, only to a user with the privilege TRIGGER. */
+    private static final String TRIGGERS = "SELECT action_statement FROM information_schema.triggers"
+            + " WHERE event_object_schema = ? AND event_object_table = ? AND action_timing = 'BEFORE' AND event_manipulation <> 'DELETE'";
+
+    private static final String CASCADES = "SELECT constraint_name, unique_constraint_schema, referenced_table_name"
+            + " FROM information_schema.referential_constraints WHERE constraint_schema = ? AND table_name = ? AND delete_rule = 'CASCADE'";
 
     /** Every connection is at READ COMMITTED, which takes no gap locks. */
     @Override
@@ -68,9 +78,17 @@ public final class MySqlDialect implements Dialect {
         boolean mariaDb = MySqlSessions.isMariaDb(connection);
         Indexes indexes = Indexes.read(connection, config.table(), mariaDb);
         TableName name = fullName(connection, config.table());
+        List<Optional<String>> triggers = Sql.query(
+                connection,
+                TRIGGERS,
+                row -> Optional.ofNullable(row.getString(1)),
+                name.parts().toArray());
         List<MySqlColumn> columns =
-                Sql.query(connection, "SHOW COLUMNS FROM " + name.sql(), row -> column(row, indexes));
-        OutboxTable<MySqlColumn> table = OutboxTable.of(name, columns, config);
+                Sql.query(connection, "SHOW COLUMNS FROM " + name.sql(), row -> column(row, indexes, triggers));
+        Optional<String> cascade = config.retentionMs() < 0
+                ? Optional.empty()
+                : cascade(connection, name.parts(), name.parts(), new HashSet<>());
+        OutboxTable<MySqlColumn> table = OutboxTable.of(name, columns, cascade, config);
         Optional<String> problem = MySqlCatalog.engineProblem(connection, name)
                 .map(
                         text -> text
@@ -92,7 +110,35 @@ public final class MySqlDialect implements Dialect {
                 .get(0);
     }
 
-    private static MySqlColumn column(ResultSet row, Indexes indexes) throws SQLException {
+    /** A foreign key of a table that cascades from the outbox, directly or through other tables. */
+    private static Optional<String> cascade(
+            Connection connection, List<String> table, List<String> outbox, Set<List<String>> seen)
+            throws SQLException {
+        List<Map.Entry<String, List<String>>> keys = Sql.query(
+                connection,
+                CASCADES,
+                row -> Map.entry(row.getString(1), List.of(row.getString(2), row.getString(3))),
+                table.toArray());
+        for (Map.Entry<String, List<String>> key : keys) {
+            List<String> parent = key.getValue();
+            if (parent.equals(outbox)
+                    || (seen.add(parent)
+                            && cascade(connection, parent, outbox, seen).isPresent())) {
+                return Optional.of(key.getKey());
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** A trigger can set only a column that its code names. If the code is hidden, that may be any column. */
+    private static boolean maySet(Optional<String> trigger, String column) {
+        return trigger.map(code ->
+                        code.isEmpty() || code.toLowerCase(Locale.ROOT).contains(column.toLowerCase(Locale.ROOT)))
+                .orElse(true);
+    }
+
+    private static MySqlColumn column(ResultSet row, Indexes indexes, List<Optional<String>> triggers)
+            throws SQLException {
         String name = row.getString("Field");
         String declared = new String(row.getBytes("Type"), UTF_8);
         byte[] given = row.getBytes("Default");
@@ -104,7 +150,9 @@ public final class MySqlDialect implements Dialect {
                 row.getString("Null").equals("YES"),
                 indexes.primaryKey().contains(name),
                 row.getString("Extra").contains("auto_increment") || preset.contains("uuid_short()"),
-                !preset.isEmpty() || row.getString("Extra").contains("on update"),
+                !preset.matches("|0|b'0'")
+                        || row.getString("Extra").contains("on update")
+                        || triggers.stream().anyMatch(trigger -> maySet(trigger, name)),
                 row.getString("Extra").contains("VIRTUAL"));
     }
 

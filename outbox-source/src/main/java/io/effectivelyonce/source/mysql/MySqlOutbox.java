@@ -5,6 +5,7 @@ import io.effectivelyonce.source.config.SourceConfig;
 import io.effectivelyonce.source.table.Column;
 import io.effectivelyonce.source.table.Outbox;
 import io.effectivelyonce.source.table.OutboxTable;
+import io.effectivelyonce.source.table.Retention;
 import io.effectivelyonce.source.table.Row;
 import io.effectivelyonce.source.table.RowMarker;
 import io.effectivelyonce.source.table.StateTables;
@@ -64,21 +65,23 @@ final class MySqlOutbox implements Outbox {
 
     @Override
     public RowMarker marker() {
-        return new MySqlMarker(table, config.deletesAtOnce());
+        return new MySqlMarker(table, table.deletesAtOnce(config));
     }
 
     @Override
-    public String expired() {
-        return table.published().before("now(6) - INTERVAL " + config.retentionMs() * 1000 + " MICROSECOND");
+    public String expired(Connection connection) throws SQLException {
+        return new Retention(table, config)
+                .expired(connection, state(), "now(6) - INTERVAL " + config.retentionMs() * 1000 + " MICROSECOND");
     }
 
     @Override
     public int deleteExpired(Connection connection, int limit) throws SQLException {
+        String expired = expired(connection);
         String query =
-                "SELECT " + table.keySelected() + " FROM " + table.name().sql() + " WHERE " + expired() + " LIMIT ?";
+                "SELECT " + table.keySelected() + " FROM " + table.name().sql() + " WHERE " + expired + " LIMIT ?";
         return PrimaryKey.change(
                 connection,
-                key.delete() + " WHERE " + expired() + " AND ",
+                key.delete() + " WHERE " + expired + " AND ",
                 key.conditions(Sql.query(connection, query, table::readKey, limit)));
     }
 

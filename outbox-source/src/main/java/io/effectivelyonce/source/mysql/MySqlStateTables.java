@@ -35,12 +35,12 @@ final class MySqlStateTables extends StateTables {
     }
 
     @Override
-    protected int insertOwner(Connection connection) throws SQLException {
+    protected int insertOwner(Connection connection, String key, String value) throws SQLException {
         // of two connectors that start at the same time one gets a duplicate key, and finds the other at its next
         // attempt
         String insert =
                 "INSERT INTO %1$s (outbox, connector) SELECT ?, ? FROM DUAL WHERE NOT EXISTS (SELECT 1 FROM %1$s WHERE outbox = ?)";
-        return Sql.execute(connection, insert.formatted(owners.sql()), outbox, connector, outbox);
+        return Sql.execute(connection, insert.formatted(owners.sql()), key, value, key);
     }
 
     @Override

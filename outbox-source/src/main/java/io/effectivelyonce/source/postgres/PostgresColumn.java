@@ -31,7 +31,7 @@ record PostgresColumn(
         boolean nullable,
         boolean inKey,
         boolean isSerial,
-        boolean hasDefault)
+        boolean isSetByDatabase)
         implements Column {
     @Override
     public String sql() {

@@ -40,12 +40,34 @@ public final class PostgresDialect implements Dialect {
               AND coalesce(lower(nspname) = lower(?::text), nspname = ANY (current_schemas(false)))""";
     private static final String READ_ONLY =
             "SELECT pg_is_in_recovery() OR current_setting('transaction_read_only')::boolean";
-    private static final String COLUMNS = """
+
+    /** The outbox with its partitions and the tables that inherit from it. */
+    static final String FAMILY = """
+            WITH RECURSIVE family (oid) AS (
+              SELECT ?::text::regclass::oid UNION SELECT inhrelid FROM pg_inherits JOIN family ON inhparent = family.oid)
+            """;
+
+    /** A foreign key of the outbox that cascades from the outbox itself, directly or through other tables. */
+    private static final String CASCADE = FAMILY + """
+            , causes (own_key, parent) AS (
+              SELECT conname, confrelid FROM pg_constraint WHERE confdeltype = 'c' AND conrelid IN (TABLE family)
+              UNION SELECT own_key, confrelid FROM pg_constraint JOIN causes ON conrelid = parent WHERE confdeltype = 'c')
+            SELECT own_key::text FROM causes WHERE parent IN (TABLE family) ORDER BY 1 LIMIT 1""";
+
+    private static final String INHERITED =
+            "SELECT EXISTS (SELECT FROM pg_inherits JOIN pg_class c ON c.oid = inhparent"
+                    + " WHERE inhparent = ?::text::regclass AND relkind = 'r')";
+
+    /** A trigger may set any column if it runs before each inserted row (type 7), and otherwise those that its code or arguments name. */
+    private static final String COLUMNS = FAMILY + """
             SELECT attname, coalesce(base.typname, t.typname), format_type(atttypid, atttypmod),
               greatest(atttypmod, t.typtypmod), NOT attnotnull,
               EXISTS (SELECT FROM pg_constraint WHERE conrelid = attrelid AND contype = 'p' AND attnum = ANY (conkey)),
               attidentity <> '' OR coalesce(pg_get_expr(adbin, adrelid), '') LIKE 'nextval(%',
-              coalesce(pg_get_expr(adbin, adrelid), 'NULL') NOT LIKE 'NULL%'
+              coalesce(pg_get_expr(adbin, adrelid), t.typdefault, 'NULL') !~ '^(NULL|false)' OR EXISTS (
+                SELECT FROM pg_trigger JOIN pg_proc p ON p.oid = tgfoid
+                WHERE tgrelid IN (TABLE family) AND NOT tgisinternal AND tgenabled <> 'D'
+                  AND (tgtype & 7 = 7 OR strpos(lower(prosrc || encode(tgargs, 'escape')), lower(attname::text)) > 0))
             FROM pg_attribute JOIN pg_type t ON t.oid = atttypid LEFT JOIN pg_type base ON base.oid = t.typbasetype
               LEFT JOIN pg_attrdef ON adrelid = attrelid AND adnum = attnum
             WHERE attrelid = ?::text::regclass AND attnum > 0 AND NOT attisdropped ORDER BY attnum""";
@@ -106,8 +128,15 @@ public final class PostgresDialect implements Dialect {
                         row.getBoolean(6),
                         row.getBoolean(7),
                         row.getBoolean(8)),
+                name.sql(),
                 name.sql());
-        return new PostgresOutbox(connection.getCatalog(), OutboxTable.of(name, columns, config), config);
+        Optional<String> cascade =
+                config.retentionMs() < 0 ? Optional.empty() : Sql.text(connection, CASCADE, name.sql());
+        return new PostgresOutbox(
+                connection.getCatalog(),
+                OutboxTable.of(name, columns, cascade, config),
+                Catalog.isTrue(connection, INHERITED, name.sql()),
+                config);
     }
 
     @Override

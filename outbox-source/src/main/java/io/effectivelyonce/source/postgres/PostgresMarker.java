@@ -15,16 +15,19 @@ import java.util.stream.Stream;
 /** Finds rows by their primary keys. CASE and coalesce hide other conditions from the planner, which would scan the index of the backlog. */
 final class PostgresMarker implements RowMarker {
     private static final String AS_READ =
-            "CASE WHEN xmin::text IN (SELECT unnest(?::text[])) THEN true ELSE NOT %s AND %s IN (SELECT unnest(?::text[])) END";
+            "CASE WHEN %s AND xmin::text IN (SELECT unnest(?::text[])) THEN true ELSE NOT %s AND %s IN (SELECT unnest(?::text[])) END";
 
     private final OutboxTable<PostgresColumn> table;
+    private final boolean inherited;
     private final String change;
     private final String selectKeys;
     private final String hasKey;
 
-    PostgresMarker(OutboxTable<PostgresColumn> table, boolean deletes) {
+    /** If other tables inherit from the outbox, one transaction can write a key twice, so only the digest identifies a row. */
+    PostgresMarker(OutboxTable<PostgresColumn> table, boolean inherited, boolean deletes) {
         String name = table.name().sql();
         this.table = table;
+        this.inherited = inherited;
         this.change = deletes
                 ? "DELETE FROM " + name
                 : "UPDATE " + name + " SET " + table.rows().marking();
@@ -73,6 +76,7 @@ final class PostgresMarker implements RowMarker {
             return isPending();
         }
         return AS_READ.formatted(
+                !inherited,
                 table.published().condition(),
                 table.columns(rows.columns())
                         .map(columns -> digest(

@@ -5,6 +5,7 @@ import io.effectivelyonce.postgres.Catalog;
 import io.effectivelyonce.source.config.SourceConfig;
 import io.effectivelyonce.source.table.Outbox;
 import io.effectivelyonce.source.table.OutboxTable;
+import io.effectivelyonce.source.table.Retention;
 import io.effectivelyonce.source.table.Row;
 import io.effectivelyonce.source.table.RowMarker;
 import io.effectivelyonce.source.table.StateTables;
@@ -17,8 +18,10 @@ import org.apache.kafka.connect.data.Schema;
 
 /** An outbox in PostgreSQL. */
 final class PostgresOutbox implements Outbox {
+    /** Tables that inherit from the outbox may have the same key, so each row is tested again. The CASE hides that from the planner. */
     private static final String DELETE =
-            "DELETE FROM %1$s WHERE (%2$s) IN" + " (SELECT %2$s FROM %1$s WHERE %3$s LIMIT ? FOR UPDATE SKIP LOCKED)";
+            "DELETE FROM %1$s WHERE (%2$s) IN (SELECT %2$s FROM %1$s WHERE %3$s LIMIT ? FOR UPDATE SKIP LOCKED)"
+                    + " AND CASE WHEN %3$s THEN true ELSE false END";
 
     private final String database;
     private final OutboxTable<PostgresColumn> table;
@@ -26,12 +29,12 @@ final class PostgresOutbox implements Outbox {
     private final PostgresReader reader;
     private final PostgresMarker marker;
 
-    PostgresOutbox(String database, OutboxTable<PostgresColumn> table, SourceConfig config) {
+    PostgresOutbox(String database, OutboxTable<PostgresColumn> table, boolean inherited, SourceConfig config) {
         this.database = database;
         this.table = table;
         this.config = config;
         this.reader = new PostgresReader(table, table.compared(config.router()), config.batchBytes());
-        this.marker = new PostgresMarker(table, config.deletesAtOnce());
+        this.marker = new PostgresMarker(table, inherited, table.deletesAtOnce(config));
     }
 
     @Override
@@ -67,13 +70,15 @@ final class PostgresOutbox implements Outbox {
     }
 
     @Override
-    public String expired() {
-        return table.published().before("now() - " + config.retentionMs() + " * interval '1 millisecond'");
+    public String expired(Connection connection) throws SQLException {
+        return new Retention(table, config)
+                .expired(connection, state(), "now() - " + config.retentionMs() + " * interval '1 millisecond'");
     }
 
     @Override
     public int deleteExpired(Connection connection, int limit) throws SQLException {
-        return Sql.execute(connection, DELETE.formatted(table.name().sql(), table.keySql(), expired()), limit);
+        return Sql.execute(
+                connection, DELETE.formatted(table.name().sql(), table.keySql(), expired(connection)), limit);
     }
 
     @Override

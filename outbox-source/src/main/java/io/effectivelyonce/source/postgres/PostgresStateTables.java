@@ -53,12 +53,12 @@ final class PostgresStateTables extends StateTables {
     }
 
     @Override
-    protected int insertOwner(Connection connection) throws SQLException {
+    protected int insertOwner(Connection connection, String key, String value) throws SQLException {
         return Sql.execute(
                 connection,
                 "INSERT INTO " + owners.sql() + " (outbox, connector) VALUES (?, ?) ON CONFLICT DO NOTHING",
-                outbox,
-                connector);
+                key,
+                value);
     }
 
     @Override

@@ -21,17 +21,19 @@ import java.util.stream.Stream;
 public final class Advice {
     private static final long COUNTED = 1_000_000;
 
-    /** The time for each of up to five counts. A table that is too large to count must not make validation time out. */
+    /** The time for each of up to six counts. A table that is too large to count must not make validation time out. */
     private static final Duration COUNTING = Duration.ofSeconds(1);
 
     private final Outbox outbox;
     private final OutboxTable<?> table;
+    private final Retention retention;
     private final Dialect dialect;
     private final SourceConfig config;
 
     public Advice(Outbox outbox, Dialect dialect, SourceConfig config) {
         this.outbox = outbox;
         this.table = outbox.table();
+        this.retention = new Retention(table, config);
         this.dialect = dialect;
         this.config = config;
     }
@@ -41,7 +43,12 @@ public final class Advice {
         List<String> warnings = new ArrayList<>();
         LibraryOutbox.of(table, config).map(LibraryOutbox::warning).ifPresent(warnings::add);
         warnings.addAll(UnconfiguredColumns.warnings(table, config));
-        table.published().unreliableMark().map(this::onDefaultOfMark).ifPresent(warnings::add);
+        table.rows()
+                .mark()
+                .filter(Column::isSetByDatabase)
+                .map(Advice::onDefaultOfMark)
+                .ifPresent(warnings::add);
+        retention.obstacle().ifPresent(warnings::add);
         config.router().flatMap(this::onEventId).ifPresent(warnings::add);
         onOrder().ifPresent(warnings::add);
         warnings.addAll(outbox.advice().onSpeedAndOrder(connection));
@@ -52,6 +59,7 @@ public final class Advice {
     public List<String> firstWarnings(Connection connection) throws SQLException {
         List<String> warnings = new ArrayList<>();
         leftAlone(connection).map(LeftAlone::text).ifPresent(warnings::add);
+        unproven(connection).ifPresent(warnings::add);
         table.columns().stream()
                 .filter(this::isComparedWithUtc)
                 .map(Advice::onTimeZone)
@@ -84,11 +92,32 @@ public final class Advice {
                 + column.isDueInLocalTime();
     }
 
-    private String onDefaultOfMark(Column mark) {
-        return "The database itself sets the mark " + mark.name()
-                + ", and a row that gets it that way is never published."
-                + (config.deletesLater() ? " So " + SourceOptions.RETENTION + " deletes no row." : "")
-                + " Remove the column's default and any ON UPDATE";
+    private static String onDefaultOfMark(Column mark) {
+        return "A default or a trigger may set the mark " + mark.name()
+                + ", and a row that gets it that way is never published. Make sure that new rows have no mark:"
+                + " remove the column's default, any ON UPDATE, and what a trigger writes into it";
+    }
+
+    /** The rows that look published, but that the retention keeps. */
+    private Optional<String> unproven(Connection connection) throws SQLException {
+        if (!config.deletesLater() || retention.obstacle().isPresent()) {
+            return Optional.empty();
+        }
+        String condition = retention.unproven(connection, outbox.state());
+        OptionalLong rows = number(connection, condition);
+        if (rows.equals(OptionalLong.of(0))) {
+            return Optional.empty();
+        }
+        return Optional.of(inWords(rows) + " of " + table.name() + " with a mark will stay despite "
+                + SourceOptions.RETENTION
+                + ", because nothing proves that they were published"
+                + (retention.needsTakeover()
+                        ? ": their marks are from before this source noted that it took the table over, and a relay may have"
+                                + " recorded a failure in " + String.join(", ", retention.otherColumns())
+                        : "")
+                + ". Delete those that were sent yourself, or set a constant status in " + SourceOptions.ASSIGNMENTS
+                + ", such as status = 'sent'. This lists them: SELECT * FROM "
+                + table.name().sql() + " WHERE " + condition + ";");
     }
 
     private Optional<String> onEventId(RouterOptions router) {
@@ -115,7 +144,7 @@ public final class Advice {
 
     private static String change(String statements, String option) {
         return "Add a column with the following SQL, then set " + option
-                + ". If the connector runs already, stop it first. " + TableAdvice.REPEAT + " Run: " + statements;
+                + ". If the connector runs already, stop it first. " + TableAdvice.REPEAT + " Run: " + statements + ";";
     }
 
     /** How many rows will be published, and what will become of them. Empty for a table without rows. */
@@ -126,7 +155,7 @@ public final class Advice {
         }
         PendingRows<?> rows = table.rows();
         String plan = count(connection, rows.waiting()) + " of " + table.name() + " will be published now, and then "
-                + (config.deletesAtOnce() ? "deleted" : "marked with " + rows.marking()) + ". That is every row"
+                + (table.deletesAtOnce(config) ? "deleted" : "marked with " + rows.marking()) + ". That is every row"
                 + (rows.waiting().equals("true") ? "" : " with " + rows.waiting());
         if (rows.due().isPresent()) {
             plan += ". "
@@ -135,8 +164,8 @@ public final class Advice {
                             rows.pending() + " AND NOT " + rows.due().get().isDue()) + " will follow when due";
         }
         if (config.deletesLater()) {
-            plan += ". " + count(connection, outbox.expired()) + " with a mark older than " + SourceOptions.RETENTION
-                    + " will be deleted now";
+            plan += ". " + count(connection, outbox.expired(connection)) + " with a mark older than "
+                    + SourceOptions.RETENTION + " will be deleted now";
         }
         return Optional.of(plan);
     }
@@ -157,7 +186,7 @@ public final class Advice {
                 + (held == 0 ? "" : ", " + held + " of them pending but with a mark")
                 + ". The source doesn't send or delete such rows. To send one, make it meet "
                 + table.rows().pending() + ". This lists them: SELECT * FROM "
-                + table.name().sql() + " WHERE " + published.leftAlone();
+                + table.name().sql() + " WHERE " + published.leftAlone() + ";";
         return Optional.of(new LeftAlone(rows, held, text));
     }
 

@@ -34,8 +34,8 @@ public interface Column {
     /** Whether the database fills it with rising numbers. */
     boolean isSerial();
 
-    /** Whether the database gives it a value other than null, at an insert or an update that doesn't name it. */
-    boolean hasDefault();
+    /** Whether a default or a trigger may give it a value other than null or false, in a statement that doesn't name it. */
+    boolean isSetByDatabase();
 
     Schema schema();
 

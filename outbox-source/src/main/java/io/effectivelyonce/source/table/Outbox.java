@@ -30,8 +30,8 @@ public interface Outbox {
     /** The columns of which {@link #read} makes a row's digest. */
     List<String> digestColumns();
 
-    /** The condition for published rows whose retention is over. */
-    String expired();
+    /** The condition for the rows that are proven to be published and whose retention is over. */
+    String expired(Connection connection) throws SQLException;
 
     /** Deletes such rows, and returns their number. It fails without the grant, also for a limit of 0. */
     int deleteExpired(Connection connection, int limit) throws SQLException;

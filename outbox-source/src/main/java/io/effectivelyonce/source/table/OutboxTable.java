@@ -21,16 +21,32 @@ import org.apache.kafka.connect.data.Struct;
  * The definition of the outbox.
  *
  * @param name its name with the schema
+ * @param cascade a foreign key by which the deletion of a row would delete others of this table; empty without a retention
  */
-public record OutboxTable<C extends Column>(TableName name, List<C> columns, C order, PendingRows<C> rows) {
+public record OutboxTable<C extends Column>(
+        TableName name, List<C> columns, C order, PendingRows<C> rows, Optional<String> cascade) {
     /** Throws {@link OptionException} if the table doesn't fit the configuration. */
-    public static <C extends Column> OutboxTable<C> of(TableName name, List<C> columns, SourceConfig config) {
+    public static <C extends Column> OutboxTable<C> of(
+            TableName name, List<C> columns, Optional<String> cascade, SourceConfig config) {
         if (columns.stream().noneMatch(Column::inKey)) {
             throw new OptionException(
                     SourceOptions.TABLE, name + " has no primary key, by which its rows could be marked; add one");
         }
         PendingRows<C> rows = PendingRows.of(columns, config);
-        return new OutboxTable<>(name, columns, find(columns, SourceOptions.ORDER, config.orderColumn()), rows);
+        if (config.deletesAtOnce() && cascade.isPresent() && rows.mark().isEmpty()) {
+            throw new OptionException(
+                    SourceOptions.RETENTION,
+                    "foreign key " + cascade.get() + " would delete rows that wait together with a published one."
+                            + " Remove its ON DELETE CASCADE, or name a column for a mark in "
+                            + SourceOptions.PUBLISHED);
+        }
+        return new OutboxTable<>(
+                name, columns, find(columns, SourceOptions.ORDER, config.orderColumn()), rows, cascade);
+    }
+
+    /** Whether a published row is deleted instead of marked. */
+    public boolean deletesAtOnce(SourceConfig config) {
+        return config.deletesAtOnce() && cascade.isEmpty();
     }
 
     /** The column that an option names. */

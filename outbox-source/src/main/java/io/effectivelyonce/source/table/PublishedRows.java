@@ -9,12 +9,15 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Which rows are published, in SQL: those that look as the source would leave them. That a row isn't pending proves nothing, because it
- * may have failed. Nor does a time in the mark, which other relays also write at a failure.
+ * Which rows count as published, in SQL: those that look as the source would leave them. A row that isn't pending may also have failed.
+ * To delete a row, {@link Retention} asks for more.
  */
 public final class PublishedRows {
     /** Mappers and MySQL write the year 0, 1 or 1970 for a time that isn't set. */
     private static final String AFTER_PLACEHOLDERS = " > '1971-01-01'";
+
+    /** A later mark is a placeholder too, such as the year 9999. No time zone is a day ahead. */
+    static final String BEFORE_TOMORROW = " < current_timestamp + interval '1' day";
 
     private final PendingRows<?> rows;
     private final List<? extends Column> columns;
@@ -62,8 +65,9 @@ public final class PublishedRows {
         return status.orElseGet(() -> {
             List<String> parts = new ArrayList<>();
             rows.mark()
-                    .map(mark ->
-                            mark.isTimestamp() ? mark.sql() + AFTER_PLACEHOLDERS : "NOT (" + mark.isUnmarked() + ")")
+                    .map(mark -> mark.isTimestamp()
+                            ? mark.sql() + AFTER_PLACEHOLDERS + " AND " + mark.sql() + BEFORE_TOMORROW
+                            : "NOT (" + mark.isUnmarked() + ")")
                     .ifPresent(parts::add);
             columns.stream().filter(this::isFilled).forEach(column -> parts.add(column.sql() + " IS NOT NULL"));
             rows.conjuncts().stream().filter(this::outlastsTheMark).forEach(part -> parts.add("(" + part.text() + ")"));
@@ -103,16 +107,9 @@ public final class PublishedRows {
         return status.isPresent() || rows.condition().isPresent();
     }
 
-    /** The mark, if the database sets it too, so that it doesn't show whether a row was published, and no status does. */
-    Optional<? extends Column> unreliableMark() {
-        return rows.mark().filter(mark -> mark.isTimestamp() && mark.hasDefault() && status.isEmpty());
-    }
-
-    /** The condition for rows that were published before this time. */
-    public String before(String time) {
+    /** The condition for rows that look as if they were published before this time. */
+    String before(String time) {
         String mark = rows.mark().orElseThrow().sql();
-        return unreliableMark().isPresent()
-                ? "false"
-                : mark + " < " + time + " AND " + mark + AFTER_PLACEHOLDERS + " AND (" + evidence() + ") IS TRUE";
+        return mark + " < " + time + " AND " + mark + AFTER_PLACEHOLDERS + " AND (" + evidence() + ") IS TRUE";
     }
 }

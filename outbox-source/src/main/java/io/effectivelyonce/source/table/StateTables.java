@@ -25,7 +25,8 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * The source's two tables in the schema of the outbox. One names the connector that owns each outbox. The other has the keys of each batch
+ * The source's two tables in the schema of the outbox. One names the connector that owns each outbox, and in a row of its own the
+ * time of the {@link #takeover}. The other has the keys of each batch
  * from before it is sent until it is marked, so that the offset in Kafka tells the next task which rows to mark. Each batch has its own
  * row, so a task that was replaced can't disturb its successor. Further rows there are the task's {@link Note}s.
  */
@@ -42,11 +43,13 @@ public abstract class StateTables extends OwnTable {
     protected final String connector;
     protected final TableName owners;
     protected final TableName batches;
+    private final TableName outboxTable;
     private final int keyColumns;
 
     protected StateTables(OutboxTable<?> table, SourceConfig config) {
         super(config.connection().database(), "table", beside(table, "outbox_source_owners"), Optional.empty());
         this.outbox = table.simpleName();
+        this.outboxTable = table.name();
         this.keyColumns = table.key().size();
         this.connector = config.name();
         this.owners = name;
@@ -62,8 +65,8 @@ public abstract class StateTables extends OwnTable {
         return List.of(owners, batches);
     }
 
-    /** Names this connector as the owner, unless the outbox has one, and returns the number of new rows. */
-    protected abstract int insertOwner(Connection connection) throws SQLException;
+    /** Adds a row to the owners, unless there is one with this key, and returns the number of new rows. */
+    protected abstract int insertOwner(Connection connection, String key, String value) throws SQLException;
 
     /** A text as a constant in SQL. */
     protected abstract String literal(Connection connection, String text) throws SQLException;
@@ -115,12 +118,55 @@ public abstract class StateTables extends OwnTable {
 
     /** Becomes the owner of an outbox that has none, and returns whether it had none. Throws {@link OptionException} if it has another. */
     public boolean own(Connection connection) throws SQLException {
-        boolean first = insertOwner(connection) > 0;
+        boolean first = insertOwner(connection, outbox, connector) > 0;
         Optional<String> other = otherOwner(connection);
         if (other.isPresent()) {
             throw new OptionException(SourceOptions.TABLE, other.get());
         }
+        if (first) {
+            // Another relay may have marked rows while the outbox had no owner.
+            forgetTakeover(connection);
+        }
         return first;
+    }
+
+    /** The time after which the marks in this column are the source's own, as a constant in SQL; empty before the first task has run. */
+    public Optional<String> takeover(Connection connection, Column mark) throws SQLException {
+        if (!isOwner(connection)) {
+            return Optional.empty();
+        }
+        String prefix = mark.name() + "=";
+        Optional<String> time = Sql.text(
+                        connection, "SELECT connector FROM " + owners.sql() + " WHERE outbox = ?", takeoverKey())
+                .filter(stored -> stored.startsWith(prefix))
+                .map(stored -> stored.substring(prefix.length()));
+        return time.isEmpty() ? time : Optional.of(literal(connection, time.get()));
+    }
+
+    /**
+     * Stores the present time as that of the takeover, unless one is stored.
+     *
+     * @param localTimes whether to look for marks that another relay has written in a time zone ahead of UTC, and to take the last of them
+     */
+    public void noteTakeover(Connection connection, Column mark, boolean localTimes) throws SQLException {
+        if (takeover(connection, mark).isPresent()) {
+            return;
+        }
+        String time = localTimes
+                ? "coalesce((SELECT max(%1$s) FROM %2$s WHERE %1$s > current_timestamp(6) AND %1$s%3$s), current_timestamp(6))"
+                        .formatted(mark.sql(), outboxTable.sql(), PublishedRows.BEFORE_TOMORROW)
+                : "current_timestamp(6)";
+        String text = Sql.text(connection, "SELECT concat(" + time + ")").orElseThrow();
+        forgetTakeover(connection);
+        insertOwner(connection, takeoverKey(), mark.name() + "=" + text);
+    }
+
+    private void forgetTakeover(Connection connection) throws SQLException {
+        Sql.execute(connection, "DELETE FROM " + owners.sql() + " WHERE outbox = ?", takeoverKey());
+    }
+
+    private String takeoverKey() {
+        return "(takeover) " + outbox;
     }
 
     private Optional<String> otherOwner(Connection connection) throws SQLException {

@@ -7,7 +7,7 @@ import java.util.List;
 /**
  * The advice whose SQL depends on the database. Each statement must be right while rows wait and the application writes. None rewrites
  * the table or holds up inserts while it works. One that needs a lock for a moment waits at most a second for it, because inserts queue
- * behind it.
+ * behind it. Advice ends with a semicolon, so that several pieces can be pasted together.
  */
 public interface TableAdvice {
     /** What to do about that limit. */

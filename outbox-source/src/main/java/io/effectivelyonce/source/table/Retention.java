@@ -1,0 +1,137 @@
+package io.effectivelyonce.source.table;
+
+import static java.util.stream.Collectors.joining;
+
+import io.effectivelyonce.source.config.SourceConfig;
+import io.effectivelyonce.source.config.SourceOptions;
+import io.effectivelyonce.source.config.SqlFragment;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Which rows the retention may delete. A row that looks published may be one that another relay gave up, so it also needs one of three
+ * proofs: it has the constant status that the source assigns, its mark was written after the source took the table over, or the table has
+ * no column in which a relay could have noted a failure. The last two count only if the database doesn't set the mark itself.
+ */
+public final class Retention {
+    /** The usual names of columns that describe an event, and so say nothing of its delivery. */
+    private static final Pattern OF_THE_EVENT = Pattern.compile(
+            "(?i)(aggregate|event|message)?_?(id|key|type|version|payload)|headers|topic|(created|occurred)_?(at|on)");
+
+    private final OutboxTable<?> table;
+    private final PendingRows<?> rows;
+    private final SourceConfig config;
+
+    public Retention(OutboxTable<?> table, SourceConfig config) {
+        this.table = table;
+        this.rows = table.rows();
+        this.config = config;
+    }
+
+    /** The condition for the rows that may be deleted, among those that were marked before this time. */
+    public String expired(Connection connection, StateTables state, String time) throws SQLException {
+        return obstacle().isPresent() ? "false" : table.published().before(time) + " AND " + proof(connection, state);
+    }
+
+    /** The condition for rows that look published, but that will never be deleted because they have no proof. */
+    String unproven(Connection connection, StateTables state) throws SQLException {
+        return table.published().condition() + " AND (" + proof(connection, state) + ") IS NOT TRUE";
+    }
+
+    private String proof(Connection connection, StateTables state) throws SQLException {
+        if (!needsTakeover()) {
+            return status().orElse("true");
+        }
+        Column mark = rows.mark().orElseThrow();
+        return state.takeover(connection, mark)
+                .map(time -> mark.sql() + " > " + time)
+                .orElse("false");
+    }
+
+    /** Whether only the time of a mark can show that this source has written it. */
+    public boolean needsTakeover() {
+        return status().isEmpty() && !otherColumns().isEmpty();
+    }
+
+    /** The columns in which another relay may have noted a failure. */
+    List<String> otherColumns() {
+        return table.columns().stream()
+                .filter(column -> !column.inKey() && !column.isSerial() && !column.equals(table.order()))
+                .filter(column -> !isMark(column) && !rows.due().equals(Optional.of(column)))
+                .map(Column::name)
+                .filter(name -> !OF_THE_EVENT.matcher(name).matches())
+                .filter(name ->
+                        config.router().filter(router -> router.mayRead(name)).isEmpty())
+                .toList();
+    }
+
+    /**
+     * The condition that a row has the published status. That is a constant which the source assigns to a column called status or state,
+     * or which by itself ends the row's waiting. Other constants, such as one that releases a lock, are also found in failed rows.
+     */
+    private Optional<String> status() {
+        List<? extends Column> assigned = table.columns().stream()
+                .filter(column -> !column.isTimestamp() && constantOf(column).isPresent())
+                .toList();
+        Optional<? extends Column> named = assigned.stream()
+                .filter(column -> column.name().matches("(?i)status|state"))
+                .findFirst();
+        if (named.isPresent()) {
+            return named.map(this::hasConstant);
+        }
+        return Optional.of(rows.conjuncts().stream()
+                        .flatMap(part -> assigned.stream()
+                                .filter(column -> testsOnly(part, column))
+                                .map(column -> hasConstant(column) + " AND (" + part.text() + ") IS NOT TRUE"))
+                        .collect(joining(" OR ")))
+                .filter(any -> !any.isEmpty())
+                .map(any -> "(" + any + ")");
+    }
+
+    private boolean testsOnly(SqlFragment part, Column column) {
+        List<String> only = List.of(column.name());
+        return part.dependsOnlyOn(only)
+                && table.names().stream().filter(part::mentions).toList().equals(only);
+    }
+
+    private Optional<SqlFragment> constantOf(Column column) {
+        return rows.assignments().flatMap(all -> all.valueOf(column.name())).filter(SqlFragment::isConstant);
+    }
+
+    private String hasConstant(Column column) {
+        return column.sql() + " = " + constantOf(column).orElseThrow().text();
+    }
+
+    private boolean isMark(Column column) {
+        return rows.mark().equals(Optional.of(column));
+    }
+
+    /** Why no row at all is deleted although a retention is set, and the remedy. */
+    public Optional<String> obstacle() {
+        return table.cascade()
+                .map(key ->
+                        "foreign key " + key + " would delete other rows of the outbox with it, also those that wait."
+                                + " Remove its ON DELETE CASCADE")
+                .or(() -> config.deletesLater() && status().isEmpty() ? doubtAboutMark() : Optional.empty())
+                .map(reason -> SourceOptions.RETENTION + " deletes no row of " + table.name() + ", because " + reason);
+    }
+
+    private Optional<String> doubtAboutMark() {
+        String remedy = ", or set a constant status in " + SourceOptions.ASSIGNMENTS + ", such as status = 'sent'";
+        if (rows.mark().filter(Column::isSetByDatabase).isPresent()) {
+            return Optional.of(
+                    "a default or a trigger may set the mark of a row that was never sent. Remove it" + remedy);
+        }
+        return table.columns().stream()
+                .filter(column -> !isMark(column) && rows.tests(column))
+                .filter(column -> rows.assignments()
+                        .filter(all -> all.mentions(column.name()))
+                        .isPresent())
+                .findFirst()
+                .map(column -> "column " + column.name() + " decides which rows wait, and the value that it gets"
+                        + " doesn't tell a published row from a failed one. Leave it out of the assignments" + remedy);
+    }
+}
