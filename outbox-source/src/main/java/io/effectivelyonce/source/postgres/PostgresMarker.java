@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** Finds rows by their primary keys. CASE and coalesce hide other conditions from the planner, which would scan the index of the backlog. */
 final class PostgresMarker implements RowMarker {
     private static final String AS_READ =
-            "CASE WHEN %s AND xmin::text IN (SELECT unnest(?::text[])) THEN true ELSE NOT %s AND %s IN (SELECT unnest(?::text[])) END";
+            "CASE WHEN %s AND xmin::text IN (SELECT unnest(?::text[])) THEN true ELSE %s AND %s IN (SELECT unnest(?::text[])) END";
 
     private final OutboxTable<PostgresColumn> table;
     private final boolean inherited;
@@ -23,7 +23,7 @@ final class PostgresMarker implements RowMarker {
     private final String selectKeys;
     private final String hasKey;
 
-    /** If other tables inherit from the outbox, one transaction can write a key twice, so only the digest identifies a row. */
+    /** If other tables inherit from the outbox, one transaction can write a key twice, so a row must have its digest and still wait. */
     PostgresMarker(OutboxTable<PostgresColumn> table, boolean inherited, boolean deletes) {
         String name = table.name().sql();
         this.table = table;
@@ -77,7 +77,9 @@ final class PostgresMarker implements RowMarker {
         }
         return AS_READ.formatted(
                 !inherited,
-                table.published().condition(),
+                inherited
+                        ? "coalesce(" + table.rows().waiting() + ", false)"
+                        : "NOT " + table.published().condition(),
                 table.columns(rows.columns())
                         .map(columns -> digest(
                                 columns.stream().map(PostgresColumn::selected).toList()))
