@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests {@code effectively-once test} against real targets. The connectors' own addresses are references that have no value. */
-class TestCommandIT extends AbstractCommandIT {
+class ConnectorTesterIT extends AbstractCommandIT {
     private static final String UNSET = "${env:PRODUCTION_URL}";
     private static final String PAYMENTS = """
             {"key": "a", "headers": {"id": "1"}, "value": {"amount": 5}, "expect": "applied"}
