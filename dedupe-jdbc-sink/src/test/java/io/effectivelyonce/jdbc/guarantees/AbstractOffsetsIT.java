@@ -146,6 +146,7 @@ abstract class AbstractOffsetsIT extends SuitePart {
                 worker.poll();
                 return worker.rewinds() == 1;
             });
+            worker.poll(); // Connect carries out the rewind, and the consumer jumps to the end
             cluster.append(payments(25, 27));
             worker.awaitOutcomes();
             assertThat(worker.rewinds()).isEqualTo(2);
