@@ -33,6 +33,7 @@ class ConnectorTesterIT extends AbstractCommandIT {
     void theJdbcSinkWritesEachEventOnceAndNamesTheConstraintThatRejectsARecord() throws Exception {
         jdbcSink();
         set("connection.url=" + UNSET, "event.id.from=header.id", "event.id.type=text");
+        set("dedupe.table.name=NAME_claims");
 
         JsonNode report =
                 test(PAYMENTS, database("--target") + " --json").exits(0).json();
@@ -60,6 +61,7 @@ class ConnectorTesterIT extends AbstractCommandIT {
     void anEventThatIsDroppedForItsIdFailsAndAMisspeltTypeIsWarnedOf() throws Exception {
         jdbcSink();
         set("event.id.from=key", "event.id.type=text", "statements=pay,invoice");
+        set("dedupe.table.name=NAME_claims");
         set("statements.invoice.sql=insert into NAME values (0)", "statements.invoice.when.in=OrderPayed");
         String records = stack.file("""
                 {"key": "order-1", "headers": {"eventType": "OrderPaid"}, "value": {"amount": 5}}

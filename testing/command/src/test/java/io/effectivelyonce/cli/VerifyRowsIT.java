@@ -115,7 +115,9 @@ class VerifyRowsIT extends AbstractVerifyIT {
                 () -> verify("NAME --rows", 0, "equal=20"),
                 "update NAME set count = count + 1",
                 "select pg_sleep(0.1)");
+        awaitStatus("idle");
         sql("alter publication NAME drop table NAME");
+        awaitEqual(20);
         sql("delete from NAME_copy where id > 10");
         whileWriting(
                 () -> verify("NAME --rows", 1, "missing=10 different=10"),

@@ -58,7 +58,7 @@ class ScriptsIT {
         assertThat(run(Map.of(), checkout.root().resolve("bin/stack").toString(), "--help"))
                 .first()
                 .asString()
-                .contains("stack [-h] (up | down | status)");
+                .contains("stack [-h] (up | down | status | env)");
     }
 
     @Test
