@@ -8,6 +8,7 @@ import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.config.BatchOrder;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.StatementConfig;
+import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
 import io.effectivelyonce.jdbc.sharing.SharedState;
 import io.effectivelyonce.jdbc.sharing.TransactionPerEvent;
 import io.effectivelyonce.jdbc.sql.Expression;
@@ -41,10 +42,34 @@ public final class PreparedStatements implements Statements {
                 AND (pg_table_is_visible(oid) OR relnamespace::regnamespace::text = ANY (?::text[]))
                 AND has_schema_privilege(relnamespace, 'USAGE')""";
 
+    /** Returns true if a name is that of a function or procedure that is not built in, and that a migration can therefore replace. */
+    private static final String NAMES_ROUTINE =
+            "SELECT EXISTS (SELECT FROM pg_proc WHERE proname = ANY (?::text[]::name[]) AND oid >= 16384)";
+
+    /** These types keep a value or refuse it. Others can drop a part of it without an error, as a date drops the time of day. */
+    private static final Set<String> LOSSLESS_TYPES = Set.of(
+            "bool",
+            "int2",
+            "int4",
+            "int8",
+            "numeric",
+            "text",
+            "varchar",
+            "bpchar",
+            "uuid",
+            "timestamptz",
+            "json",
+            "jsonb",
+            "bytea");
+
     private final Connection connection;
     private final List<StatementExecutor> byPosition = new ArrayList<>();
     private final StatementGroups groups;
     private final CatalogVersion version;
+
+    /** Whether a single event pays a round trip to compare the version, because outdated types might cause no error. */
+    private final boolean checksSingleEvents;
+
     private final Optional<SharedState> shared;
     private Optional<ServerLoop> loop = Optional.empty();
     private Optional<String> withoutLoop = Optional.empty();
@@ -60,6 +85,13 @@ public final class PreparedStatements implements Statements {
                 byPosition.add(new StatementExecutor(connection, statement));
             }
             doing = "looking at the tables of the statements";
+            this.checksSingleEvents = !byPosition.stream()
+                            .flatMap(each -> each.encoder().types().stream())
+                            .map(PostgresType::name)
+                            .allMatch(LOSSLESS_TYPES::contains)
+                    || (!version.functions().isEmpty()
+                            && Catalog.isTrue(
+                                    connection, NAMES_ROUTINE, Catalog.array(connection, version.functions())));
             Optional<String> obstacle = SharingProof.obstacle(connection, config.statements());
             doing = "preparing the loop of statements";
             prepareLoop(obstacle.isPresent());
@@ -97,6 +129,10 @@ public final class PreparedStatements implements Statements {
                 tables.addAll(Sql.texts(connection, TABLES, names, names));
             }
             functions.addAll(plain.map(CalledFunctions::of).orElseGet(all::calls));
+        }
+        if (tables.isEmpty() && !functions.isEmpty()) {
+            // Functions are part of the digest of each table, so a statement that only calls one needs a table too.
+            tables.add("pg_catalog.pg_proc");
         }
         return CatalogVersion.read(connection, tables, List.copyOf(functions));
     }
@@ -201,6 +237,13 @@ public final class PreparedStatements implements Statements {
 
     @Override
     public void run(List<StatementRun> inEventOrder, BatchOrder order, boolean alone) throws DatabaseException {
+        // The check comes first and not at the commit, because the event itself may alter a table, as by adding a
+        // partition.
+        if (alone && checksSingleEvents && !inEventOrder.isEmpty() && !isCurrent()) {
+            // the next session describes the statements again
+            Sql.closeQuietly(connection);
+            throw DatabaseException.conflict("a table or a function of the statements has been altered");
+        }
         new StatementBatcher(this, shared.isPresent() ? BatchOrder.EVENT : order, alone).run(inEventOrder);
     }
 
