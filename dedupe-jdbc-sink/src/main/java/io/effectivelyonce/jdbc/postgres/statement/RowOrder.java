@@ -12,7 +12,7 @@ public final class RowOrder {
 
     /**
      * Why the order may have an effect, as a sentence without its subject.
-     * Null if the table and its partitions are ordinary tables without triggers, rules and row security. They
+     * Null if the table and its partitions are ordinary tables without enabled triggers, rules and row security. They
      * have no foreign key to each other, which would be checked at the end of each statement. No default, check or domain uses a
      * user-defined function or operator, which could read other rows; those of some common extensions don't.
      */
@@ -21,7 +21,7 @@ public final class RowOrder {
                     THEN 'is a view or a foreign table'
                 WHEN EXISTS (SELECT FROM pg_class m WHERE m.oid = ANY (family) AND (m.relrowsecurity OR m.relhasrules))
                     THEN 'has a rule or row security'
-                WHEN EXISTS (SELECT FROM pg_trigger WHERE tgrelid = ANY (family) AND NOT tgisinternal)
+                WHEN EXISTS (SELECT FROM pg_trigger WHERE tgrelid = ANY (family) AND NOT tgisinternal AND tgenabled <> 'D')
                     THEN 'has a trigger'
                 WHEN EXISTS (SELECT FROM pg_constraint WHERE conrelid = ANY (family) AND confrelid = ANY (family))
                     THEN 'has a foreign key to itself'

@@ -39,7 +39,8 @@ public final class CopyRules {
                                       UNION SELECT child, confrelid FROM paths JOIN keys ON root = parent AND contype = 'f')
             SELECT cascades, format('ALTER TABLE %s DROP CONSTRAINT %I', conrelid::regclass, conname)
                 || CASE WHEN together THEN '' ELSE format(', ADD CONSTRAINT %I %s', conname,
-                    regexp_replace(pg_get_constraintdef(oid), ' ON (UPDATE|DELETE) .*', '')) END
+                    regexp_replace(pg_get_constraintdef(oid), ' ON (UPDATE|DELETE) .*', '')) END,
+                format('CONSTRAINT %I ON %s', conname, conrelid::regclass)
             FROM keys, LATERAL (SELECT
                 confdeltype IN ('c', 'n', 'd') OR confupdtype IN ('c', 'n', 'd')
                     AND conindid NOT IN (SELECT indexrelid FROM pg_index WHERE indisprimary) AS cascades,
@@ -49,11 +50,14 @@ public final class CopyRules {
                                      GROUP BY id HAVING count(*) > 1) AS together) AS kinds
             WHERE cascades OR together
             UNION ALL
-            SELECT false, format('ALTER TABLE %s DISABLE TRIGGER %I', tgrelid::regclass, tgname) FROM pg_trigger JOIN own ON id = tgrelid
+            SELECT false, format('ALTER TABLE %s DISABLE TRIGGER %I', tgrelid::regclass, tgname),
+                format('TRIGGER %I ON %s', tgname, tgrelid::regclass)
+            FROM pg_trigger JOIN own ON id = tgrelid
             WHERE NOT tgisinternal AND tgenabled::text IN ('A', CASE WHEN ? THEN 'R' ELSE 'O' END)
             ORDER BY 2""";
 
     private final TableConfig config;
+    private final List<String> names = new ArrayList<>();
     private final List<String> remedies = new ArrayList<>();
     private boolean switchesOff;
     private boolean off;
@@ -100,6 +104,7 @@ public final class CopyRules {
         Sql.RowUser add = row -> {
             cascades |= row.getBoolean(1);
             remedies.add(row.getString(2));
+            names.add(row.getString(3));
         };
         Sql.forEach(connection, ACTIVE, add, Catalog.array(connection, tables), off, off);
     }
@@ -118,14 +123,22 @@ public final class CopyRules {
         if (remedies.isEmpty()) {
             return Optional.empty();
         }
-        String switchOff = config.replica()
-                ? "Let the sink switch them off with GRANT SET ON PARAMETER session_replication_role TO " + role
+        String found = "Cascades, triggers, or keys that can block each other act on the tables";
+        if (!config.replica()) {
+            // These tables may be no copy, so the warning has no SQL that would remove what they need.
+            return Optional.of(found + ": " + String.join(", ", names)
+                    + ". If the tables are not a copy, change nothing. A copy can lose rows or differ from its source, so for a copy set "
+                    + TableModeOptions.REPLICATION_ROLE
+                    + "=replica. The sink's writes then fire no ordinary trigger, not even one that keeps a history");
+        }
+        String switchOff =
+                "Let the sink switch them off with GRANT SET ON PARAMETER session_replication_role TO " + role
                         + " (before PostgreSQL 15: ALTER ROLE " + login
-                        + " SET session_replication_role = replica) and restart it"
-                : "If the tables are a copy, set " + TableModeOptions.REPLICATION_ROLE + "=replica";
-        return Optional.of(
-                "Cascades, triggers, or keys that can block each other act on the tables, so a copy can lose rows or differ from its source. "
-                        + (off ? "" : switchOff + ", or remove them. ") + "For all tables, run: "
-                        + String.join("; ", remedies));
+                        + " SET session_replication_role = replica) and restart it, or remove them. ";
+        String keepTriggers =
+                "Don't switch off a trigger that is meant to act on the copy, such as one that keeps its history. ";
+        return Optional.of(found + ", so a copy can lose rows or differ from its source. " + (off ? "" : switchOff)
+                + (names.stream().anyMatch(name -> name.startsWith("TRIGGER")) ? keepTriggers : "")
+                + "For all tables, run: " + String.join("; ", remedies));
     }
 }
