@@ -6,12 +6,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Adjacent tokens of a statement that the server has accepted. Only simple forms are recognised; of the rest only the names are known. */
 public record Expression(List<Token> tokens) {
     static final Expression NONE = new Expression(List.of());
+
+    private static final Pattern RELATIVE_TIME =
+            Pattern.compile("(?i)(?<![a-z_])(now|today|tomorrow|yesterday)(?![a-z_])");
 
     public boolean isEmpty() {
         return tokens.isEmpty();
@@ -101,6 +105,14 @@ public record Expression(List<Token> tokens) {
     public boolean isLiteral() {
         return size() == 1
                 && (tokens.get(0).isInteger() || tokens.get(0).source().startsWith("'"));
+    }
+
+    /** Whether a string has a word such as 'now', which PostgreSQL may replace with the time of the transaction that parses it. */
+    public boolean hasRelativeTime() {
+        return tokens.stream()
+                .anyMatch(token -> !token.isName()
+                        && !token.isParameter()
+                        && RELATIVE_TIME.matcher(token.source()).find());
     }
 
     /** The names and keywords, without those that only qualify another name. */

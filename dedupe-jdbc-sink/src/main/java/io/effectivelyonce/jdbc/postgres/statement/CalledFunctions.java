@@ -116,6 +116,9 @@ final class CalledFunctions {
     private static void refuseUnlisted(
             Connection connection, TableStatement statement, Set<String> functions, List<String> known)
             throws SQLException, NotCombinableException {
+        NotCombinableException.refuseIf(
+                statement.expressions().stream().anyMatch(Expression::hasRelativeTime),
+                "a string in it has a word such as 'now' or 'today', which may stand for now()");
         Optional<String> obstacle = Sql.text(
                 connection,
                 OBSTACLE,

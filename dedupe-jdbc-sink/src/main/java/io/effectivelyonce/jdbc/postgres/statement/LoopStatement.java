@@ -4,6 +4,7 @@ import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.config.StatementConfig.ExpectedRows;
 import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
 import io.effectivelyonce.jdbc.postgres.encoding.ValueEncoder;
+import io.effectivelyonce.jdbc.sql.Expression;
 import io.effectivelyonce.jdbc.sql.Token;
 import java.util.Collections;
 import java.util.List;
@@ -58,16 +59,21 @@ public final class LoopStatement {
 
     /** @param types the types of the parameters as the driver names them */
     static LoopStatement of(StatementConfig statement, List<String> types, boolean returnsRows) {
-        boolean calls = statement.sql().verb().equals("CALL");
+        // Through EXECUTE a procedure may not commit, just as in an ordinary transaction. Otherwise it could commit
+        // half of an event. EXECUTE also parses its statement each time, so that 'now' doesn't stay the time of the
+        // first event.
+        boolean dynamic = statement.sql().verb().equals("CALL")
+                || new Expression(statement.sql().tokens()).hasRelativeTime();
         StringBuilder text = new StringBuilder();
         for (Token token : statement.sql().tokens()) {
             int index = token.parameter();
             text.append(token.gap())
-                    .append(!token.isParameter() ? token.source() : calls ? " $" + (index + 1) + " " : variable(index));
+                    .append(
+                            !token.isParameter()
+                                    ? token.source()
+                                    : dynamic ? " $" + (index + 1) + " " : variable(index));
         }
-        // Through EXECUTE a procedure may not commit, just as in an ordinary transaction. Otherwise it could commit
-        // half of an event.
-        String command = calls
+        String command = dynamic
                 ? "EXECUTE " + quoted(text.toString()) + (types.isEmpty() ? "" : " USING ")
                         + SqlFragments.listed(types.size(), LoopStatement::variable)
                 : text.toString();

@@ -65,10 +65,15 @@ public final class SharingProof {
                     FROM reached JOIN pg_partitioned_table ON partrelid IN (id, pg_partition_root(id)))
             """.formatted(FIRES, CASCADES);
 
-    /** A regular expression, as SQL, for the transaction's time in a parsed expression. */
+    /**
+     * A regular expression, as SQL, for the transaction's time in a parsed expression. A cast from text to a time, a range or an array
+     * counts too, because the text may be 'now'.
+     */
     private static final String TIME_IN_TREE =
             "concat('[{]SQLVALUEFUNCTION :op [0-8] |:funcid (', 'pg_catalog.now'::regproc::oid, '|',"
-                    + " 'pg_catalog.transaction_timestamp'::regproc::oid, ') ')";
+                    + " 'pg_catalog.transaction_timestamp'::regproc::oid, ') |:resulttype (',"
+                    + " (SELECT string_agg(oid::text, '|') FROM pg_type WHERE oid < 16384 AND typcategory IN ('D', 'R', 'A')),"
+                    + " ') :resultcollid [0-9]+ :coerceformat ')";
 
     /** All that keeps the tables from being plain, each as a clause. */
     private static final String OBSTACLES = REACHED + """

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.postgresql.PGStatement;
 
 /** A configured statement on one connection, as the server described it. */
 public final class StatementExecutor {
@@ -39,6 +40,10 @@ public final class StatementExecutor {
         this.sql = statement.sql().bareDriverText();
         this.prepared = connection.prepareStatement(sql);
         prepared.setFetchSize(ConnectionFactory.ALL_ROWS);
+        if (new Expression(statement.sql().tokens()).hasRelativeTime()) {
+            // In a statement that stays prepared on the server, 'now' would stay the time at which it was parsed.
+            prepared.unwrap(PGStatement.class).setPrepareThreshold(0);
+        }
         this.types = types(prepared, statement);
         this.encoder = new ArgumentEncoder(statement, PostgresType.named(connection, types));
         this.returnsRows = returnsRows(connection, sql);
