@@ -51,6 +51,11 @@ public record Assessment(Event event, Optional<byte[]> correction, RecordEvidenc
         return facts.shows(Finding.APPLIED) && facts.consumer().isPresent();
     }
 
+    /** Whether it is superseded by nothing but the version of its document. */
+    public boolean hasNewerDocument() {
+        return facts.shows(Finding.SUPERSEDED) && state() == State.SUPERSEDED;
+    }
+
     /** Why the sink can't read {@link #corrected}. */
     public Optional<String> invalid() {
         return Optional.of(facts.target().reason()).filter(reason -> facts.shows(Finding.INVALID));

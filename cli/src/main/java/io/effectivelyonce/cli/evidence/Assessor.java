@@ -30,7 +30,7 @@ public final class Assessor {
     private static final int SLICE = 50_000;
 
     private static final Set<Finding> UNWRITTEN =
-            Set.of(Finding.NOT_APPLIED, Finding.ABSENT, Finding.ABSENT_OR_DELETED);
+            Set.of(Finding.NOT_APPLIED, Finding.UNCOVERED, Finding.ABSENT, Finding.ABSENT_OR_DELETED);
 
     private final Records records;
     private final Snapshot snapshot;
@@ -273,13 +273,24 @@ public final class Assessor {
                 Optional.ofNullable(snapshot.failures().get(event.place()))
                         .or(() -> event.unreadable().filter(why -> snapshot.failedBeforeTheSink())),
                 Optional.empty(),
-                UNWRITTEN.contains(event.evidence().finding()) && records.wasFiltered(event.raw())
-                        ? Context.FILTERED_EARLIER
-                        : Context.NONE);
+                byConfigurations(event));
         return new Assessment(
                 new Event(event.raw(), id, event.evidence(), event.unreadable(), corrected.content()),
                 correction,
                 facts,
                 false);
+    }
+
+    private Context byConfigurations(Event event) {
+        Finding finding = event.evidence().finding();
+        if (UNWRITTEN.contains(finding) && records.wasFiltered(event.raw())) {
+            return Context.FILTERED_EARLIER;
+        }
+        // a sink that begins at the end of its topics passes the records that arrive while it starts
+        return finding == Finding.UNCOVERED
+                        && positions().reset().equals(Positions.EARLIEST)
+                        && records.hadDeliveryTable(event.raw())
+                ? Context.HAD_DELIVERY_TABLE
+                : Context.NONE;
     }
 }

@@ -102,6 +102,11 @@ public record Judgement(State state, String why, Gap gap) {
         if (facts.context() == Context.FILTERED_EARLIER) {
             return new Judgement(State.FILTERED, "the configuration of its time excluded it", Gap.NONE);
         }
+        if (facts.context() == Context.HAD_DELIVERY_TABLE) {
+            String why =
+                    shown + ", but the sink had the table by then; it was passed without an effect, or rows were lost";
+            return new Judgement(State.CANNOT_KNOW, why, Gap.MISSING);
+        }
         if (facts.shows(Finding.ABSENT_OR_DELETED)
                 && facts.later().flatMap(RecordEvidence.Later::place).isPresent()) {
             return new Judgement(
@@ -115,7 +120,7 @@ public record Judgement(State state, String why, Gap gap) {
                 new Judgement(
                         State.CANNOT_KNOW,
                         shown
-                                + "; it was passed without an effect, or applied under another id, or its claim was deleted",
+                                + "; it was passed without an effect, or applied under another id, or the record of its effect was deleted",
                         Gap.MISSING);
             case INVALID ->
                 new Judgement(

@@ -44,7 +44,9 @@ public record RecordEvidence(
         REPEATS_OTHER,
         DIFFERS_FROM_OTHER,
         REPAIRED_BY_OTHER,
-        FILTERED_EARLIER
+        FILTERED_EARLIER,
+        /** It is older than the rows of the delivery table, but not than the table's use. */
+        HAD_DELIVERY_TABLE
     }
 
     /** How far the database's clock may be from the operator's before a claim is certainly no dismissal's. */

@@ -25,6 +25,11 @@ interface Records {
         return false;
     }
 
+    /** Whether the connector has had today's delivery table ever since the record's time. */
+    default boolean hadDeliveryTable(ConsumerRecord<byte[], byte[]> record) {
+        return false;
+    }
+
     /** All that a topic has now. */
     List<OffsetRange> ranges(String topic);
 

@@ -111,6 +111,11 @@ public final class SinkEvidence {
         }
 
         @Override
+        public boolean hadDeliveryTable(ConsumerRecord<byte[], byte[]> record) {
+            return earlier.hadDeliveryTable(record);
+        }
+
+        @Override
         public List<Event> lookUp(List<ConsumerRecord<byte[], byte[]>> records) {
             return sink.events().lookUp(records);
         }

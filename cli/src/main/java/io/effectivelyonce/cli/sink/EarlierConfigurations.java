@@ -1,6 +1,5 @@
 package io.effectivelyonce.cli.sink;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.effectivelyonce.cli.connect.ConfigFiles;
 import io.effectivelyonce.cli.connect.Connector;
@@ -8,6 +7,7 @@ import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.sink.RecordException;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,11 +19,17 @@ import org.apache.kafka.common.KafkaException;
 
 /**
  * The configurations that a sink had before its present one, as far as the workers' config topic still has them. They are the only evidence
- * that a record without a claim was filtered. Without them it stays unexplained, so a topic that can't be read is no failure.
+ * that a record without a claim was filtered, or that a delivery table is older than its rows. Without them the record stays unexplained, so
+ * a topic that can't be read is no failure.
  */
 public final class EarlierConfigurations {
+    /** How long tasks may go on with a configuration that was replaced. */
+    private static final Duration RESTART = Duration.ofMinutes(10);
+
     /** By the time at which each was replaced. */
     private final NavigableMap<Long, Sink> replaced = new TreeMap<>();
+
+    private long deliveryTableSince = Long.MAX_VALUE;
 
     public EarlierConfigurations(Sink sink) {
         List<ConsumerRecord<byte[], byte[]>> stored = new ArrayList<>();
@@ -36,17 +42,31 @@ public final class EarlierConfigurations {
                                     .filter(record -> ("connector-" + sink.name()).equals(Texts.of(record.key()))
                                             && record.value() != null)
                                     .forEach(stored::add));
-            for (int i = 1; i < stored.size(); i++) {
-                long end = stored.get(i).timestamp();
-                JsonNode options =
-                        new ObjectMapper().readTree(stored.get(i - 1).value()).path("properties");
-                sink.cluster()
-                        .asSink(new Connector(ConfigFiles.options(options), Optional.empty()))
-                        .ifPresent(earlier -> replaced.put(end, earlier));
+            Map<String, String> today =
+                    ConfigFiles.under("delivery.", sink.connector().config());
+            for (int i = 0; i < stored.size(); i++) {
+                Map<String, String> options = ConfigFiles.options(
+                        new ObjectMapper().readTree(stored.get(i).value()).path("properties"));
+                long inForce = stored.get(i).timestamp() + (i == 0 ? 0 : RESTART.toMillis());
+                deliveryTableSince = ConfigFiles.under("delivery.", options).equals(today)
+                        ? Math.min(deliveryTableSince, inForce)
+                        : Long.MAX_VALUE;
+                if (i + 1 < stored.size()) {
+                    long end = stored.get(i + 1).timestamp();
+                    sink.cluster()
+                            .asSink(new Connector(options, Optional.empty()))
+                            .ifPresent(earlier -> replaced.put(end, earlier));
+                }
             }
         } catch (IOException | CommandException | KafkaException e) {
             replaced.clear();
+            deliveryTableSince = Long.MAX_VALUE;
         }
+    }
+
+    /** Whether the sink has had today's delivery table ever since the record's time. */
+    public boolean hadDeliveryTable(ConsumerRecord<byte[], byte[]> raw) {
+        return raw.timestamp() > deliveryTableSince;
     }
 
     /** Whether the configuration that was in force at the record's time excludes it. */

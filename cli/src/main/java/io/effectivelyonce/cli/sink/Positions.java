@@ -14,7 +14,7 @@ import org.apache.kafka.common.TopicPartition;
  */
 public record Positions(Map<TopicPartition, Long> committed, String reset, boolean running) {
 
-    static final String EARLIEST = "earliest";
+    public static final String EARLIEST = "earliest";
 
     /** Where a record lies. */
     public enum Position {

@@ -14,6 +14,11 @@ interface Copy extends AutoCloseable {
     /** How this column of the source is compared; empty if it can't be. */
     Optional<ValueKind> comparison(SqlTable.Column column);
 
+    /** Whether it can't store a column of this name. */
+    default boolean lacks(String column) {
+        return false;
+    }
+
     Map<List<String>, CopiedRow> find(List<SqlTable.Column> columns, Collection<List<String>> keys);
 
     /** Passes on all its keys, in pages. */

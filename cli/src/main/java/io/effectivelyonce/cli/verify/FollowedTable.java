@@ -40,30 +40,34 @@ record FollowedTable(
         Pattern pattern = Pattern.compile(sink.option("topics.regex"));
         for (Connector source :
                 connectors.stream().filter(FollowedTable::followsTables).toList()) {
-            String prefix = prefix(source, sink.cluster());
-            Matcher beginning = pattern.matcher(prefix);
+            Matcher beginning = pattern.matcher(prefix(source, sink.cluster()));
             if (beginning.matches() || beginning.hitEnd()) {
-                ConnectionConfig login = DebeziumLogin.of(
-                                source.className(), sink.worker().resolve(source.config()))
-                        .orElseThrow(() -> refusal(source + " reads neither PostgreSQL, MySQL nor MariaDB"));
-                try (OnDemandConnection database = new OnDemandConnection(login)) {
-                    SqlTable.names(database, login.database()).stream()
-                            .filter(table -> passes(source.config(), "table", table)
-                                    && Stream.of("schema", "database")
-                                            .allMatch(kind -> passes(
-                                                    source.config(),
-                                                    kind,
-                                                    table.parts().get(0))))
-                            .map(table -> prefix + table)
-                            .filter(pattern.asMatchPredicate())
-                            .forEach(topics::add);
-                }
+                captured(source, sink.cluster()).stream()
+                        .filter(pattern.asMatchPredicate())
+                        .forEach(topics::add);
             }
         }
         return topics;
     }
 
-    private static boolean followsTables(Connector connector) {
+    /** The topics of the tables that Debezium captures, before any transform renames them. */
+    static List<String> captured(Connector source, Cluster cluster) {
+        ConnectionConfig login = DebeziumLogin.of(
+                        source.className(), cluster.worker().resolve(source.config()))
+                .orElseThrow(() -> refusal(source + " reads neither PostgreSQL, MySQL nor MariaDB"));
+        String prefix = prefix(source, cluster);
+        try (OnDemandConnection database = new OnDemandConnection(login)) {
+            return SqlTable.names(database, login.database()).stream()
+                    .filter(table -> passes(source.config(), "table", table)
+                            && Stream.of("schema", "database")
+                                    .allMatch(kind -> passes(
+                                            source.config(), kind, table.parts().get(0))))
+                    .map(table -> prefix + table)
+                    .toList();
+        }
+    }
+
+    static boolean followsTables(Connector connector) {
         return connector.className().startsWith("io.debezium.") && !OutboxCheck.isFor(connector);
     }
 
@@ -151,7 +155,7 @@ record FollowedTable(
     }
 
     /** The topic after the connector's transforms, none of which may do more than unwrap or rename. */
-    private static String routed(Connector connector, String topic) {
+    static String routed(Connector connector, String topic) {
         String routed = topic;
         for (String name : OptionText.list(connector.config(), "transforms")) {
             Map<String, String> options = ConfigFiles.under("transforms." + name + ".", connector.config());

@@ -4,6 +4,7 @@ import io.effectivelyonce.cli.connect.ConfigFiles;
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.DebeziumLogin;
 import io.effectivelyonce.cli.kafka.KafkaAdmin;
+import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.Retention;
 import io.effectivelyonce.cli.kafka.TopicReader;
 import io.effectivelyonce.cli.outbox.OutboxTopics;
@@ -24,7 +25,6 @@ import io.effectivelyonce.source.config.SourceConfig;
 import io.effectivelyonce.source.table.RowState;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -32,12 +32,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /** Checks that each row of a period in an outbox is in its topic, is in the quarantine, or waits. */
 final class OutboxCheck {
     /** The rows that are held in memory for one search of the topics. */
     private static final int CHUNK = 200_000;
+
+    /** @param until the time of the newest record that Kafka may have removed from the beginning of a partition, in milliseconds */
+    private record Removal(boolean compacts, long until) {}
 
     private final Verification run;
     private final Connector connector;
@@ -46,8 +51,8 @@ final class OutboxCheck {
     private final Tally tally;
     private final boolean polled;
     private final Map<String, OutboxEvent> chunk = new LinkedHashMap<>();
-    /** Another relay may have sent the rows before, so the source is known to have run only since the oldest row that is in Kafka. */
-    private Instant oldestFound = Instant.MAX;
+    /** A topic may have been recreated, and another relay may have sent earlier rows, so each topic is known only since its oldest row. */
+    private final Map<String, Instant> oldestFound = new TreeMap<>();
 
     private boolean sourceLags;
 
@@ -147,6 +152,10 @@ final class OutboxCheck {
         if (polled) {
             countUnpublished(since);
         }
+        oldestFound.keySet().stream()
+                .filter(topic ->
+                        !run.hasReader(topic) && !topic.equals(topics.router().get("quarantine.topic")))
+                .forEach(topic -> tally.leaveOut("the effects of the topic " + topic + ", which no known sink reads"));
         if (!firstIds.isEmpty() && (!hasOlderRows || tally.total() == 0)) {
             tally.fail(
                     "the rows that were deleted",
@@ -178,20 +187,19 @@ final class OutboxCheck {
         if (chunk.isEmpty()) {
             return;
         }
-        TopicSearch search = new TopicSearch(run, topics, chunk, rows.tolerance(), tally);
+        TopicSearch search = new TopicSearch(run, topics, chunk, oldestFound, rows.tolerance(), tally);
         if (search.searchNew() && polled) {
             keepMarked();
         } else if (!chunk.isEmpty() && !sourceLags) {
             sourceLags = !new ChangeLog(run, connector, database).awaitPassing(search.topics, search::searchNew);
         }
         search.searchLast(!sourceLags);
-        oldestFound = Collections.min(List.of(oldestFound, search.oldestFound));
         if (sourceLags && !run.mayRun(connector)) {
             tally.add(TopicSearch.WAITING, chunk.size());
         } else {
-            Map<String, Optional<Retention>> forgetful = new HashMap<>();
+            Map<String, Removal> removals = new HashMap<>();
             chunk.values()
-                    .forEach(event -> absent(rows, event, forgetful.computeIfAbsent(event.topic(), this::removing)));
+                    .forEach(event -> absent(rows, event, removals.computeIfAbsent(event.topic(), this::removal)));
         }
         chunk.clear();
     }
@@ -240,27 +248,30 @@ final class OutboxCheck {
     }
 
     /** That Kafka lacks a row doesn't show that its event had no effect, so sending it again is never advised without a look at the target. */
-    private void absent(OutboxRows rows, OutboxEvent event, Optional<Retention> removing) {
+    private void absent(OutboxRows rows, OutboxEvent event, Removal removal) {
         String absent = "it is not in " + event.topic();
+        Instant time = event.time().orElse(Instant.EPOCH);
         if (sourceLags) {
             cannotKnow(
                     rows, event, absent + ", and the source hasn't caught up", "effectively-once status " + connector);
-        } else if (removing.filter(Retention::compacts).isPresent()) {
+        } else if (removal.compacts()) {
             tally.add(new Outcome(Standing.UNCHECKABLE, RowOutcome.CANNOT_KNOW, "cannot-know"), 1);
             tally.leaveOut("rows whose records compaction may have removed");
-        } else if (removing.filter(retention -> !retention.reaches(event.time().orElse(Instant.EPOCH)))
-                .isPresent()) {
+        } else if (time.minus(rows.tolerance()).minus(TopicSearch.CLOCK_SKEW).toEpochMilli() <= removal.until()) {
             cannotKnow(
                     rows,
                     event,
-                    absent + ", which may have removed it",
-                    event.time().isPresent() ? "begin later with --since" : "give the outbox a column created_at");
-        } else if (event.time().orElse(Instant.MIN).isBefore(oldestFound)) {
+                    absent + ", from which Kafka has removed records that may be of its time",
+                    event.time().isPresent()
+                            ? "look for its effect in the target, or begin later with --since"
+                            : "give the outbox a column created_at");
+        } else if (time.isBefore(oldestFound.getOrDefault(event.topic(), Instant.MAX))) {
             cannotKnow(
                     rows,
                     event,
-                    absent + ", nor is an older row, so an earlier relay may have sent it",
-                    "look for its effect in the target. If you have replaced a relay, let --since begin after the switch");
+                    absent
+                            + ", nor is an older row, so Kafka may have removed it with an earlier topic of that name, or an earlier relay may have sent it",
+                    "look for its effect in the target. If you have recreated the topic or replaced a relay, let --since begin after that");
         } else {
             tally.add(
                     new Outcome(Standing.WRONG, polled ? RowOutcome.MARKED : RowOutcome.MISSING, "missing"),
@@ -290,15 +301,24 @@ final class OutboxCheck {
                 () -> new Tally.Example(rows.table.toString(), id, why, Optional.empty(), remedy, Map.of()));
     }
 
-    /** The retention of a topic that may have removed records. One that can't be read counts as reaching nowhere. */
-    private Optional<Retention> removing(String topic) {
+    /** The topic's first records are asked, not its retention, because that may have been shorter and an operator can delete records too. */
+    private Removal removal(String topic) {
         KafkaAdmin admin = run.cluster.admin(connector);
         if (!admin.topics().contains(topic)) {
-            return Optional.empty();
+            return new Removal(false, Long.MIN_VALUE);
         }
-        boolean trimmed =
-                run.cluster.reader(true).ranges(List.of(topic)).stream().anyMatch(range -> range.from() > 0);
-        return Optional.of(Retention.of(topic, admin).orElse(new Retention(Optional.empty(), true, false)))
-                .filter(retention -> trimmed || retention.compacts());
+        TopicReader reader = run.cluster.reader(true);
+        List<OffsetRange> trimmed = reader.ranges(List.of(topic)).stream()
+                .filter(range -> range.from() > 0)
+                .toList();
+        List<ConsumerRecord<byte[], byte[]>> first = reader.firstOfEach(trimmed);
+        return new Removal(
+                Retention.of(topic, admin).filter(Retention::compacts).isPresent(),
+                first.size() < trimmed.size()
+                        ? Long.MAX_VALUE
+                        : first.stream()
+                                .mapToLong(ConsumerRecord::timestamp)
+                                .max()
+                                .orElse(Long.MIN_VALUE));
     }
 }

@@ -310,6 +310,12 @@ final class RowCheck {
                         + " too; --values shows its key"
                 : "make sure that every reader of the topics of " + followed.debezium() + " can take all rows again";
         String remedy = extra ? "only if the source has deleted it, delete it from " + copy : followed.snapshotAdvice();
+        String lacking = found.differing().stream().filter(copy::lacks).collect(Collectors.joining(", "));
+        if (!lacking.isEmpty()) {
+            why = "the copy lacks the column " + lacking + "; " + why;
+            precaution = "add " + lacking + " to " + copy + " with the source's default, and run verify again."
+                    + " Go on only if rows still differ, and then " + precaution;
+        }
         return new Tally.Example(
                 copy.toString(),
                 Optional.empty(),

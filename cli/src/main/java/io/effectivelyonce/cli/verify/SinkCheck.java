@@ -18,7 +18,6 @@ import io.effectivelyonce.cli.verify.Tally.Outcome;
 import io.effectivelyonce.cli.verify.Tally.Standing;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +39,8 @@ final class SinkCheck {
     private final Sink sink;
     private final Tally tally;
     private final Instant since;
-    private final Map<String, FollowedTable> followed = new HashMap<>();
+    private final SupersededRecords superseded;
+    private final Map<String, FollowedTable> followed = new TreeMap<>();
     private final Map<String, Set<String>> changedKeys = new TreeMap<>();
 
     SinkCheck(Verification run, Sink sink, Tally tally, Instant since) {
@@ -48,6 +48,7 @@ final class SinkCheck {
         this.sink = sink;
         this.tally = tally;
         this.since = since;
+        this.superseded = new SupersededRecords(sink, tally);
     }
 
     /** Returns whether the sink's topics have ever had a record. */
@@ -92,6 +93,7 @@ final class SinkCheck {
                         .ifPresentOrElse(
                                 record -> assessor.assess(List.of(record)).forEach(this::count),
                                 () -> lost(skipped.range(), "after it was skipped")));
+        superseded.settle(ranges);
         if (sink.inspector().requestsInDoubt().stream()
                 .flatMap(requests -> requests.list().stream())
                 .anyMatch(request -> request.since().isBefore(since))) {
@@ -99,6 +101,10 @@ final class SinkCheck {
                     "older requests in doubt",
                     "Requests are in doubt; see: effectively-once unknown list " + sink.name());
         }
+        followed.values().stream()
+                .filter(table -> !changedKeys.containsKey(table.topic()))
+                .forEach(table -> tally.leaveOut("the table " + table.source()
+                        + ", whose rows without a record in the period only --rows compares"));
         changedKeys.forEach((topic, keys) -> {
             tally.leaveOut("the records of " + topic + ", whose rows were compared instead");
             run.compare(followed.get(topic), Optional.of(keys).filter(few -> few.size() < MOST_KEYS));
@@ -156,6 +162,14 @@ final class SinkCheck {
                 keys.add(sink.events().key(raw).orElse(""));
             }
             return;
+        }
+        if (superseded.take(record)) {
+            return;
+        }
+        if (judgement.gap() == Judgement.Gap.UNRECORDED
+                && record.facts().isPassed()
+                && record.facts().consumer().isPresent()) {
+            tally.leaveOut("records from before the rows of its table, which began later or has lost its older rows");
         }
         Outcome outcome = outcome(record, judgement);
         if (outcome.standing() == Standing.WRONG

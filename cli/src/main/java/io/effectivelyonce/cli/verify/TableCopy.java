@@ -88,6 +88,11 @@ final class TableCopy implements Copy {
     }
 
     @Override
+    public boolean lacks(String column) {
+        return table.column(column).isEmpty();
+    }
+
+    @Override
     public Map<List<String>, CopiedRow> find(List<SqlTable.Column> columns, Collection<List<String>> keys) {
         Map<String, SqlTable.Column> own = new LinkedHashMap<>();
         columns.forEach(column -> table.column(column.name()).ifPresent(found -> own.put(column.name(), found)));

@@ -48,13 +48,16 @@ final class Tally {
 
     final String name;
 
+    private final String connector;
     private final Map<Outcome, Long> counts = new LinkedHashMap<>();
     private final Map<Outcome, List<Example>> examples = new LinkedHashMap<>();
     private final Set<String> leftOut = new LinkedHashSet<>();
     private final Set<String> problems = new LinkedHashSet<>();
 
-    Tally(String name) {
+    /** @param connector the same as the name, or the sink that follows the table */
+    Tally(String name, String connector) {
         this.name = name;
+        this.connector = connector;
     }
 
     void add(Outcome outcome, long count) {
@@ -132,7 +135,7 @@ final class Tally {
         return examples.keySet().stream()
                 .flatMap(outcome -> examples.get(outcome).stream().map(example -> {
                     Row row = new Row()
-                            .cell(heading, name)
+                            .cell(heading, heading.equals("connector") ? connector : name)
                             .cell("outcome", outcome.word())
                             .field("outcome", outcome.column())
                             .field("state", outcome.word())

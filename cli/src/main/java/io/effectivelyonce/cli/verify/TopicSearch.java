@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,25 +31,32 @@ final class TopicSearch {
     private static final Outcome QUARANTINED = new Outcome(Standing.CORRECT, RowOutcome.QUARANTINED, "rejected");
 
     /** A record has the time of another clock than its row. */
-    private static final Duration CLOCK_SKEW = Duration.ofMinutes(10);
+    static final Duration CLOCK_SKEW = Duration.ofMinutes(10);
+
+    private static final BinaryOperator<Instant> EARLIER = BinaryOperator.minBy(Comparator.naturalOrder());
 
     final Set<String> topics;
-    /** The time of the oldest row that was found. */
-    Instant oldestFound = Instant.MAX;
 
     private final Map<String, OutboxEvent> sought;
+    private final Map<String, Instant> oldestFound;
     private final Verification run;
     private final OutboxTopics outbox;
     private final Tally tally;
     private final Map<TopicPartition, Long> starts = new HashMap<>();
     private final Map<TopicPartition, Long> ends = new HashMap<>();
 
-    /** The search begins at the time of the oldest row. */
+    /** The search begins at the time of the oldest row. It notes in {@code oldestFound} the time of the oldest that each topic has. */
     TopicSearch(
-            Verification run, OutboxTopics outbox, Map<String, OutboxEvent> sought, Duration tolerance, Tally tally) {
+            Verification run,
+            OutboxTopics outbox,
+            Map<String, OutboxEvent> sought,
+            Map<String, Instant> oldestFound,
+            Duration tolerance,
+            Tally tally) {
         this.run = run;
         this.outbox = outbox;
         this.sought = sought;
+        this.oldestFound = oldestFound;
         this.tally = tally;
         this.topics = Stream.concat(
                         sought.values().stream().map(OutboxEvent::topic),
@@ -98,7 +106,7 @@ final class TopicSearch {
     }
 
     private void count(OutboxEvent event, ConsumerRecord<byte[], byte[]> record, boolean committed) {
-        oldestFound = event.time().filter(oldestFound::isAfter).orElse(oldestFound);
+        oldestFound.merge(record.topic(), event.time().orElse(Instant.MAX), EARLIER);
         if (committed && OutboxTopics.faultOf(record).isPresent()) {
             tally.add(
                     QUARANTINED,

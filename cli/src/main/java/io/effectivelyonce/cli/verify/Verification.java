@@ -7,6 +7,7 @@ import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.cli.verify.Tally.Standing;
+import io.effectivelyonce.core.config.OptionText;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -34,6 +35,7 @@ public final class Verification {
 
     private final boolean values;
     private final List<Tally> tables = new ArrayList<>();
+    private final List<Connector> pipeline = new ArrayList<>();
 
     public Verification(Cluster cluster, Report report, Optional<Integer> perSecond, boolean values) {
         this.cluster = cluster;
@@ -48,8 +50,8 @@ public final class Verification {
         List<Connector> others = cluster.deployed().stream()
                 .filter(other -> chosen.stream().noneMatch(each -> each.name().equals(other.name())))
                 .toList();
-        List<Connector> pipeline =
-                Stream.concat(chosen.stream(), others.stream()).toList();
+        pipeline.addAll(chosen);
+        pipeline.addAll(others);
         List<String> leftOut = new ArrayList<>();
         others.forEach(other -> leftOut.add(other + " (not named)"));
         List<Tally> tallies = new ArrayList<>();
@@ -59,7 +61,7 @@ public final class Verification {
                 .toList()) {
             Optional<Sink> sink = cluster.asSink(connector);
             if (sink.isPresent() || OutboxCheck.isFor(connector)) {
-                tallies.add(tally(connector.name(), tally -> {
+                tallies.add(tally(connector.name(), connector.name(), tally -> {
                     if (!connector.failures().isEmpty()) {
                         tally.fail(
                                 "what waits behind its failure",
@@ -71,7 +73,7 @@ public final class Verification {
                     everUsed.compareAndSet(false, used);
                 }));
             } else if (names.isEmpty()) {
-                leftOut.add(connector + " (neither an outbox nor a sink of Effectively Once)");
+                leftOut.add(connector + " (" + omitted(connector) + ")");
             } else {
                 throw CommandException.usage(connector + " is neither a sink of Effectively Once nor the source of an"
                         + " outbox; to check a followed table, name its sink and add --rows");
@@ -86,6 +88,39 @@ public final class Verification {
                 || (names.isEmpty() ? isBlind(tallies) : tallies.stream().anyMatch(each -> isBlind(List.of(each))));
         String period = since.equals(Instant.EPOCH) ? "" : " since " + since.truncatedTo(ChronoUnit.SECONDS);
         return conclude(tallies, leftOut, blind, period, "Everything is accounted for.");
+    }
+
+    /** What is left out of a connector that is neither an outbox nor one of our sinks. */
+    private String omitted(Connector connector) {
+        if (!FollowedTable.followsTables(connector)) {
+            return "neither an outbox nor a sink of Effectively Once";
+        }
+        String changes = "changes that never reached Kafka";
+        try {
+            return FollowedTable.captured(connector, cluster).stream()
+                    .filter(topic -> !hasReader(FollowedTable.routed(connector, topic)))
+                    .map(topic -> ", the table of " + topic + ", which no known sink reads")
+                    .reduce(changes, String::concat);
+        } catch (CommandException | KafkaException e) {
+            return changes + ", any table that no sink reads";
+        }
+    }
+
+    /** Whether any connector of the pipeline subscribes to the topic. */
+    boolean hasReader(String topic) {
+        return pipeline.stream().anyMatch(connector -> subscribes(connector, topic));
+    }
+
+    private boolean subscribes(Connector connector, String topic) {
+        try {
+            Map<String, String> options = cluster.worker()
+                    .resolve(Map.of(
+                            "topics", OptionText.text(connector.config(), "topics"),
+                            "topics.regex", OptionText.text(connector.config(), "topics.regex")));
+            return OptionText.list(options, "topics").contains(topic) || topic.matches(options.get("topics.regex"));
+        } catch (CommandException | KafkaException e) {
+            return false; // the topic is then named as left out
+        }
     }
 
     /** Compares a sink's tables or indices with their sources, and returns whether the run is green. Further names are those of sources. */
@@ -106,7 +141,8 @@ public final class Verification {
 
     /** Compares the rows with these keys, or all rows. */
     void compare(FollowedTable table, Optional<Set<String>> keys) {
-        tables.add(tally(table.source().toString(), tally -> RowCheck.run(this, table, keys, tally)));
+        tables.add(
+                tally(table.source().toString(), table.sink().name(), tally -> RowCheck.run(this, table, keys, tally)));
     }
 
     /** False if Connect says that it doesn't run now. Of a file nothing is known. */
@@ -116,8 +152,8 @@ public final class Verification {
     }
 
     /** What can't be asked about one connector must not hide the others. */
-    private static Tally tally(String name, Consumer<Tally> check) {
-        Tally tally = new Tally(name);
+    private static Tally tally(String name, String connector, Consumer<Tally> check) {
+        Tally tally = new Tally(name, connector);
         try {
             check.accept(tally);
         } catch (CommandException | KafkaException e) {

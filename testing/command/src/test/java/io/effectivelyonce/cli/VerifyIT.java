@@ -12,6 +12,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
 
@@ -104,6 +106,92 @@ class VerifyIT extends AbstractVerifyIT {
     }
 
     @Test
+    void aNewerDocumentIsCorrectOnlyIfANewerRecordExplainsIt() throws Exception {
+        searchSink();
+        set("version.from=offset");
+        send("a", "{\"v\":1}");
+        send("a", "{\"v\":2}");
+        deploy();
+        awaitOffset(2);
+        verify("NAME", 0, "applied=1 superseded=1").prints("Everything");
+
+        inIndex("POST", "/_update/a", "{\"doc\":{\"v\":77}}");
+
+        run("verify NAME").exits(1).prints("1 correct, 1 wrong", name + ":0:1", "the document was edited");
+    }
+
+    @Test
+    void aLateEventIsCorrectIfTheNewerOneIsInThePeriodAndOtherwiseNotChecked() throws Exception {
+        searchSink();
+        set("behavior.on.null.values=ignore");
+        stack.producer
+                .send(new ProducerRecord<>(name, 0, System.currentTimeMillis() - 7_200_000, "a", "{\"v\":2}"))
+                .get();
+        send("a", "{\"v\":1}");
+        deploy();
+        awaitOffset(2);
+
+        run("verify NAME").exits(0).prints("2 correct, 0 wrong, 0 not checked");
+        run("verify NAME --since 1h").exits(0).prints("0 correct, 0 wrong, 1 not checked", "a late event or an edit");
+    }
+
+    @Test
+    void lostDeliveryRowsAreWrongIfTheSinkHadItsTableAndAreNamedOtherwise() throws Exception {
+        try (Service service = new Service(200)) {
+            httpSink(service);
+            pay(1);
+            deploy();
+            awaitOffset(1);
+            pay(2);
+            awaitOffset(2);
+            verify("NAME", 0, "applied=2");
+
+            sql("delete from deliveries where consumer = 'NAME'");
+            pay(3);
+            awaitOffset(3);
+
+            Run found = verify("NAME", 1, "applied=1 missing=1 cannot-know=1")
+                    .prints("rows were lost", "has lost its older rows")
+                    .hides("claim");
+            follow(found, "", 1);
+            assertThat(service.received).hasSize(3);
+        }
+    }
+
+    @Test
+    void rowsThatKafkaHasRemovedAreNotCalledMissingAndATopicWithoutASinkIsNamed() throws Exception {
+        outbox();
+        String other = name + "b";
+        stack.servers.kafka().createTopic(other, 1);
+        connect().put(source(), pollingSource());
+        for (String topic : List.of(name, other, other, other, name)) {
+            sql("insert into NAME (aggregateid, aggregatetype) values ('a', '" + topic + "')");
+            await().atMost(LIMIT).until(this::unmarked, List::isEmpty);
+        }
+        assertThat(lastLine(run("verify " + source()).exits(0)))
+                .contains("the topic " + other + ", which no known sink reads");
+
+        removeBefore(other, 2);
+        verify(source(), 1, "applied=3 cannot-know=2")
+                .prints("Kafka has removed")
+                .hides("clear the row's mark");
+
+        connect().stop(source());
+        try (Admin admin = stack.servers.kafka().admin()) {
+            admin.deleteTopics(List.of(other)).all().get();
+            await().atMost(LIMIT)
+                    .ignoreExceptions()
+                    .untilAsserted(() -> admin.createTopics(List.of(new NewTopic(other, 1, (short) 1)))
+                            .all()
+                            .get());
+        }
+        await().atMost(LIMIT)
+                .untilAsserted(() -> verify(source(), 1, "applied=2 cannot-know=3")
+                        .prints("an earlier topic of that name")
+                        .hides("clear the row's mark"));
+    }
+
+    @Test
     void whatLeavesNoEvidenceAndAnEmptyRangeAreNotGreen() throws Exception {
         jdbcSink();
         set("dedupe.mode=none");
@@ -124,29 +212,12 @@ class VerifyIT extends AbstractVerifyIT {
     @Test
     void aMarkedRowThatNeverReachedKafkaIsMissingUnlessAnEarlierRelayMayHaveMarkedIt() throws Exception {
         outbox();
-        Map<String, String> source = router(new HashMap<>(Map.of(
-                "connector.class",
-                "PollingOutboxSourceConnector",
-                "connection.url",
-                stack.database.jdbcUrl(),
-                "connection.user",
-                stack.servers.postgres().user(),
-                "connection.password",
-                stack.secret("database"),
-                "table.name",
-                name,
-                "order.column",
-                "created_at",
-                "errors.retry.timeout",
-                "-1",
-                "poll.interval.ms",
-                "50")));
         sql("insert into NAME (aggregateid) select 'a' from generate_series(1, 1500)");
         sql(
                 "insert into NAME (aggregateid, published_at, created_at) values ('relayed', now() - interval '2 hours', now() - interval '2 hours')");
         sql(
                 "insert into NAME (aggregateid, published_at, created_at) values ('old', now() - interval '2 days', now() - interval '2 days')");
-        connect().put(source(), source);
+        connect().put(source(), pollingSource());
         await().atMost(LIMIT).until(this::unmarked, List::isEmpty);
         connect().stop(source());
         sql("insert into NAME (aggregateid) values ('new')");
@@ -354,6 +425,26 @@ class VerifyIT extends AbstractVerifyIT {
         sql("create table NAME (id uuid primary key default gen_random_uuid(), aggregatetype text default 'NAME',"
                 + " aggregateid text, type text default 'Paid', payload jsonb default '{}',"
                 + " created_at timestamptz not null default clock_timestamp(), published_at timestamptz)");
+    }
+
+    private Map<String, String> pollingSource() {
+        return router(new HashMap<>(Map.of(
+                "connector.class",
+                "PollingOutboxSourceConnector",
+                "connection.url",
+                stack.database.jdbcUrl(),
+                "connection.user",
+                stack.servers.postgres().user(),
+                "connection.password",
+                stack.secret("database"),
+                "table.name",
+                name,
+                "order.column",
+                "created_at",
+                "errors.retry.timeout",
+                "-1",
+                "poll.interval.ms",
+                "50")));
     }
 
     private static Map<String, String> router(Map<String, String> source) {

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -110,6 +111,17 @@ class VerifyRowsIT extends AbstractVerifyIT {
         assertThat(nightlyScript()).isEqualTo("exit 0");
         assertThat(lastLine(run("verify NAME --rows").exits(0)))
                 .isEqualTo("20 correct, 0 wrong, 0 not checked. The copy equals its source.");
+        assertThat(lastLine(run("verify --since " + Instant.now()).exits(0)))
+                .contains("the table public." + name + ", whose rows without a record in the period")
+                .doesNotContain("no known sink");
+
+        sql("alter table NAME add region text default 'eu'");
+        assertThat(run("verify").exits(1).out())
+                .contains("why: the copy lacks the column region", "first: add region to " + name + "_copy")
+                .containsPattern("(?m)^" + name + " +different");
+        sql("alter table NAME_copy add region text default 'eu'");
+        verify("NAME --rows", 0, "equal=20");
+        sql("alter table NAME drop region; alter table NAME_copy drop region");
 
         whileWriting(
                 () -> verify("NAME --rows", 0, "equal=20"),
@@ -169,6 +181,10 @@ class VerifyRowsIT extends AbstractVerifyIT {
         source.put("table.include.list", "public." + name + "_(types|unseen)");
         connect().put(source(), source);
         run("verify NAME --rows").exits(1).prints("public." + name + "_unseen");
+        set("topics.regex=NAME_types[.]public[.]NAME_types");
+        deploy();
+        assertThat(lastLine(run("verify --since " + Instant.now())))
+                .contains(name + "_unseen, which no known sink reads");
     }
 
     /** Runs the manual's script where two versions of the command are unpacked, and returns its output and exit code. */
