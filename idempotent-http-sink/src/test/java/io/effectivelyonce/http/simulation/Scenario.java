@@ -66,10 +66,11 @@ record Scenario(long schedule, Setup setup, List<Event> events, List<Fault> faul
             return List.of(new Fault(random.nextInt(2, 8), delay, 14));
         }
         if (choice <= 2 && setup.hasTable() && !setup.synchronous()) {
-            // The table forgets requests that are in doubt.
+            // The table forgets requests that are in doubt, and their next attempts are certainly not done.
             return List.of(
                     new Fault(0, Fault.Kind.LOST_RESPONSES, random.nextInt(8, 13)),
-                    new Fault(random.nextInt(8, 40), Fault.Kind.FAILOVER, 12));
+                    new Fault(random.nextInt(8, 40), Fault.Kind.FAILOVER, 12),
+                    new Fault(0, Fault.Kind.BUSY, random.nextInt(10)));
         }
         if (choice == 3 && setup.hasKeys()) {
             // A request in doubt is repeated by a task with another template.

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(WithoutLog.class)
 class SimulationTest {
-    private static final long USUAL_SEED = 1;
+    private static final long USUAL_SEED = 22;
     private static final long SEEDS_APART = 1_000_000;
     static final long FIRST_OF_BUILD = USUAL_SEED * SEEDS_APART;
     static final int RUNS = 250;
