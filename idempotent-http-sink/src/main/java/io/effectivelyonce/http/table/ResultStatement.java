@@ -12,13 +12,13 @@ import java.util.function.Function;
 
 /** Records the results of requests in PostgreSQL. What was or may have been processed is recorded even if its claim is no longer in the table. */
 final class ResultStatement {
-    /** A row that had to be inserted has attempt 0. */
+    /** Only a row that had to be inserted, because the database had lost its claim, has attempt 0. */
     private static final String SQL = """
             INSERT INTO %s AS known (consumer, event_id, status, attempt, claim, lease_until, in_doubt_since%s)
             SELECT ?::text, id, status, 0, claim::uuid, now(), CASE WHEN status = 'unknown' THEN now() END%s
             FROM unnest(?::text[], ?::text[], ?::text[], ?::text[]) AS results (id, claim, status, response) ORDER BY id
             ON CONFLICT (consumer, event_id) DO UPDATE SET status = excluded.status, updated_at = now(),
-              attempt = known.attempt - (known.status = 'sending' AND known.claim = ANY (?::text[]::uuid[]))::int,
+              attempt = known.attempt - (known.status = 'sending' AND known.attempt > 1 AND known.claim = ANY (?::text[]::uuid[]))::int,
               in_doubt_since = CASE WHEN excluded.status = 'unknown' THEN coalesce(known.in_doubt_since, known.updated_at) END,
               request = CASE WHEN excluded.status NOT IN ('sent', 'rejected') THEN known.request END%s
             WHERE known.claim = excluded.claim AND known.status IN ('sending', excluded.status)
