@@ -22,6 +22,7 @@ abstract class AbstractMySqlParametersIT extends SuitePart {
             CREATE PROCEDURE whole(i int, v int) UPDATE t SET n = v WHERE id = i;
             CREATE PROCEDURE moment(i int, v datetime) UPDATE t SET at = v WHERE id = i;
             CREATE PROCEDURE raw(i int, v blob) UPDATE t SET sku = v WHERE id = i;
+            CREATE TABLE calls (n int);
             CREATE FUNCTION twice(v int) RETURNS int DETERMINISTIC RETURN 2 * v""";
 
     /** Row {@code :id} is updated; an INSERT adds row {@code -:id}. An expected error begins with an exclamation mark. */
@@ -106,8 +107,18 @@ abstract class AbstractMySqlParametersIT extends SuitePart {
             SET n = :v = '007'                                                   | 7     | n | 0
             SET n = sku = ANY (SELECT :v)                                        | 7     | n | 0
             SET n = :v = ANY (SELECT '007')                                      | 7     | n | 0
-            SET n = :v = ANY (SELECT '007')                                      | 9007199254740992 | n | !cast(:name as char)
-            SET n = cast(:v AS char) = ANY (SELECT '9007199254740993')           | 9007199254740992 | n | 0
+            SET n = :v = ANY (SELECT '9007199254740993')                         | 9007199254740992 | n | 0
+            SET n = :v = ANY (SELECT 9007199254740993)                           | 9007199254740993 | n | 1
+            SET n = EXISTS (SELECT '9007199254740993' AS k HAVING k = :v)        | 9007199254740992 | n | !cast(:name as char)
+            SET n = EXISTS (SELECT '9007199254740993' AS k HAVING k = cast(:v AS char)) | 9007199254740992 | n | 0
+            SET n = EXISTS (SELECT 1772611200000001 AS k HAVING k = :v)          | 1772611200000001 | n | 1
+            SET n = json_value(ids, '$.d') = :v                                  | 1.500000000000000000 | n | 1
+            SET n = strcmp(:v, sku)                                              | "1.5" | n | 1
+            SET n = interval(:v, 1, 2)                                           | 1.5   | n | 1
+            SET n = elt(:v, 1, 2)                                                | 1.5   | n | !fraction
+            SET n = elt(1, nullif(:v, ''))                                       | 0     | n | 0
+            SET n = EXISTS (SELECT :v)                                           | 1.5   | n | 1
+            SET d = sqrt((SELECT :v))                                            | 2.25  | d | 1.50
             SET n = floor(big) = :v                                              | "9007199254740992" | n | 0
             SET n = floor(big) = :v                                              | 9007199254740993 | n | 1
             SET n = (SELECT count(*) FROM (SELECT :v AS trail) s JOIN accounts USING (trail)) | 0 | n | 0
@@ -127,6 +138,44 @@ abstract class AbstractMySqlParametersIT extends SuitePart {
             INSERT INTO t (id, n) WITH s (a, b) AS (SELECT -:id, :v) SELECT a, b FROM s | 1.5 | n | !cast(:name as decimal(30, 10))
             INSERT INTO t (id, d) WITH s (a, b) AS (SELECT -:id, cast(:v AS decimal(30, 10))) SELECT a, b FROM s | 1.5 | d | 1.50""";
 
+    /** Forms in which a parameter passes through a column of a subquery. The function audited adds a row to the table calls. */
+    private static final String DERIVED = """
+            INSERT INTO t (id, d) WITH s (a, b) AS (SELECT -:id, :v) SELECT a, b FROM s | 1.5 | d | 1.50
+            INSERT INTO t (id, n, d) WITH s (a, b) AS (SELECT :id, :v FROM dual) SELECT -a, a, b FROM s | 1.5 | d | 1.50
+            INSERT INTO t (id, n) WITH s (a, b) AS (SELECT :id, :v) SELECT -a, twice(b) FROM s | 1.5 | n | !fraction
+            INSERT INTO t (id, n) WITH s (a, b) AS (SELECT :id, :v) SELECT -a, 1 ^ b FROM s | 1.5 | n | !fraction
+            INSERT INTO t (id, n) WITH s (a, b) AS (SELECT :id, elt(1, :v)) SELECT -a, b FROM s | 1.5 | n | !fraction
+            INSERT INTO t (id, n) WITH s (a, b) AS (SELECT :id, :v) SELECT -a, b > 1.25 FROM s | 1.5 | n | 1
+            INSERT INTO t (id, d) WITH s (a, b) AS (SELECT :id, :v), u (x, y) AS (SELECT b, a FROM s) SELECT -y, x FROM u | 1.5 | d | 1.50
+            INSERT INTO t (id, n) WITH s (a, b) AS (SELECT :id, :v), u (x, y) AS (SELECT b, a FROM s) SELECT -y, x FROM u | 1.5 | n | !fraction
+            INSERT INTO t (id, d) WITH s (a, b, c) AS (SELECT :id, :v, audited()) SELECT -a * c, b FROM s | 1.5 | concat(d, '/', (SELECT count(*) FROM calls)) | 1.50/1
+            INSERT INTO t (id, d) SELECT -a, b FROM (SELECT 0 a, 0 b UNION SELECT :id, :v) s WHERE a > 0 | 1.5 | d | 1.50
+            INSERT INTO t (id, n) SELECT -a, b FROM (SELECT 0 a, 0 b UNION SELECT :id, :v) s WHERE a > 0 | 1.5 | n | !fraction
+            INSERT INTO t (id, d) SELECT -:id, 2 FROM (SELECT :v) s | 1.5 | d | 2.00
+            INSERT INTO t (id, d, n) SELECT s.*, 5 FROM (SELECT -:id a, :v b) s | 1.5 | d | 1.50
+            INSERT INTO t (id, n, d) SELECT s.*, 5 FROM (SELECT -:id a, :v b) s | 1.5 | n | !fraction
+            INSERT INTO t (id, n, d) SELECT s.*, :v FROM (SELECT -:id a, 5 b) s | 1.5 | d | 1.50
+            INSERT INTO t (id, d) WITH s AS (SELECT :v p, -:id q), u AS (SELECT q, p FROM s) SELECT * FROM u | 1.5 | d | 1.50
+            INSERT INTO t (id, d) SELECT * FROM (SELECT :id a, :v b) s ON DUPLICATE KEY UPDATE d = b | 1.5 | d | 1.50
+            INSERT INTO t (id, d) SELECT * FROM (SELECT :id a, :v b) s ON DUPLICATE KEY UPDATE n = b | 1.5 | n | !fraction
+            INSERT INTO t (id, n, d) SELECT * FROM (SELECT -:id a, json_value('[3]', '$[0]') b, :v c) s | 1.5 | d | 1.50
+            INSERT INTO t (id, n) SELECT -a, b FROM (SELECT 0 a, 0e0 b UNION SELECT :id, :v) s WHERE a > 0 | 1.5 | n | !fraction
+            INSERT INTO t (id, kind) SELECT * FROM (SELECT -:id a, :v b) s | 1 | kind | 1
+            INSERT INTO t (id, at) SELECT * FROM (SELECT -:id a, :v b) s | "2026-03-04T23:59:59.7Z" | concat(at) | 2026-03-04 23:59:59
+            INSERT INTO t (id, day) SELECT * FROM (SELECT -:id a, :v b) s | 20260304 | day | 2026-03-04
+            UPDATE t JOIN (SELECT 0 a, 0 b UNION SELECT :id, :v) s ON s.a = t.id SET d = b, n = n + 1 | 1.5 | d | 1.50
+            UPDATE t, (SELECT 0 a, 0 b UNION SELECT :id, :v) s SET n = b WHERE s.a = t.id | 1.5 | n | !fraction
+            SET d = (WITH s (b) AS (SELECT :v) SELECT b FROM s) | 1.5 | d | 1.50
+            SET n = (WITH s (b) AS (SELECT :v) SELECT * FROM s) | 1.5 | n | !fraction
+            SET n = sku = (WITH s (b) AS (SELECT :v) SELECT b FROM s) | 7 | n | 0
+            SET n = (SELECT count(*) FROM (SELECT 9007199254740993 k) s WHERE k = :v) | 9007199254740993 | n | 1
+            SET n = (SELECT count(*) FROM (SELECT 9007199254740993 k) s WHERE k > :v) | 9007199254740992 | n | 1
+            SET n = (SELECT count(*) FROM (SELECT '9007199254740993' k) s WHERE k = :v) | 9007199254740992 | n | 0
+            SET n = (SELECT count(*) FROM (SELECT json_extract('[10]', '$[0]') k) s WHERE k = :v) | 10 | n | 1
+            UPDATE t NATURAL JOIN (SELECT :id id, :v sku) s SET n = 5 | 7 | n | 1
+            UPDATE t NATURAL JOIN (SELECT :id id, :v sku) s SET n = 5 | "007" | n | 5
+            UPDATE t NATURAL LEFT JOIN (SELECT :id id, :v x) s SET n = x WHERE x > 0 | 1.5 | n | !fraction""";
+
     /** The manual warns that the server converts the results of functions, and that a range of numbers reads a text as a number. */
     private static final String CONVERTED = """
             SET n = json_unquote(json_extract(:v, '$.a'))      | "{"a": 1.5}" | n | 2
@@ -135,7 +184,12 @@ abstract class AbstractMySqlParametersIT extends SuitePart {
     /** MariaDB compares a whole number with a text exactly. */
     private static final String ONLY_MARIADB = """
             SET n = json_value(ids, '$.big') > :v              | 9007199254740992 | n | 1
-            SET n = json_value(ids, '$.big') BETWEEN 0 AND :v  | 9007199254740992 | n | 0""";
+            SET n = json_value(ids, '$.big') BETWEEN 0 AND :v  | 9007199254740992 | n | 0
+            SET n = decode_oracle(sku, :v, 1, 0)               | 7                | n | 0
+            SET n = decode_oracle(:v, 1.5, 1, 0)               | 1.5              | n | 1
+            SET n = decode_oracle(n, 1, :v, 0)                 | 1.5              | n | !column n
+            SET n = nvl2(:v, 7, 0)                             | 1.5              | n | 7
+            SET n = nvl2(n, :v, 0)                             | 1.5              | n | !fraction""";
 
     /** MariaDB lacks the arrows. */
     private static final String ONLY_MYSQL = """
@@ -143,6 +197,10 @@ abstract class AbstractMySqlParametersIT extends SuitePart {
             SET n = ids->>'$.text' = :v | 7                | n | 0
             SET n = ids->>'$.big' = :v  | 9007199254740992 | n | 0
             SET n = ids->>'$.big' = :v  | 9007199254740993 | n | 1
+            INSERT INTO t (id, d) SELECT -a, b FROM (VALUES ROW (:id, :v)) s (a, b) | 1.5 | d | 1.50
+            INSERT INTO t (id, n) SELECT -a, b FROM (VALUES ROW (:id, :v)) s (a, b) | 1.5 | n | !fraction
+            WITH s (a, b) AS (SELECT :id, :v) UPDATE t JOIN s ON a = id SET d = b   | 1.5 | d | 1.50
+            WITH s (a, b) AS (SELECT :id, :v) UPDATE t JOIN s ON a = id SET n = b   | 1.5 | n | !fraction
             SET n = ids->'$.n' = :v     | 10               | n | 1""";
 
     private static final String TIMES = """
@@ -207,6 +265,11 @@ abstract class AbstractMySqlParametersIT extends SuitePart {
     }
 
     @Test
+    void aFractionPassesThroughASubqueryUnlessItReachesAnInteger() {
+        check(DERIVED);
+    }
+
+    @Test
     void theServerConvertsTheResultsOfFunctions() {
         check(CONVERTED);
     }
@@ -240,6 +303,7 @@ abstract class AbstractMySqlParametersIT extends SuitePart {
         List<String[]> cases =
                 table.lines().map(line -> line.split(" *\\| *", -1)).toList();
         db.run(TABLE);
+        db.run("CREATE FUNCTION audited() RETURNS int DETERMINISTIC BEGIN INSERT INTO calls VALUES (1); RETURN 1; END");
         JdbcSinkProperties setup = server.asUser(server.rows(), "SELECT, INSERT, UPDATE, CREATE, EXECUTE")
                 .set(
                         "statements",

@@ -23,9 +23,11 @@ final class ExpressionTypes {
     static final MySqlParameter FACTOR = new MySqlParameter(DECIMAL, Use.DIRECT);
 
     private final StatementCatalog catalog;
+    private final TypeProbe probe;
 
-    ExpressionTypes(StatementCatalog catalog) {
+    ExpressionTypes(StatementCatalog catalog, TypeProbe probe) {
         this.catalog = catalog;
+        this.probe = probe;
     }
 
     /** The values of a row or of a subquery; any other expression is its only one. */
@@ -57,7 +59,8 @@ final class ExpressionTypes {
             return known;
         }
         for (Expression other : others) {
-            Optional<MySqlType> type = catalog.resultOf(other);
+            Optional<MySqlType> type =
+                    probe.typeOf(MySqlSyntax.tail(other, other.has(0, "ANY", "SOME", "ALL") ? 1 : 0));
             if (type.isPresent()) {
                 return type.get().name().equals("json") ? known : new MySqlParameter(type.get(), Use.EQUALS);
             }
@@ -74,7 +77,7 @@ final class ExpressionTypes {
         if (equal.use() != Use.EQUALS || equal.type().isNumber()) {
             return equal;
         }
-        return catalog.comparesTextsAsDoubles() ? MySqlParameter.AS_DOUBLE : MySqlParameter.UNKNOWN;
+        return probe.comparesTextsAsDoubles() ? MySqlParameter.AS_DOUBLE : MySqlParameter.UNKNOWN;
     }
 
     /** An operand that is made only of parameters, literals and functions gets its type from the record. */

@@ -36,7 +36,7 @@ final class MySqlFunctions {
 
     /** The arguments of those functions that are whole numbers, as function:index. The server would round a fraction. */
     private static final Set<String> COUNTS = names("""
-            adddate:1 left:1 lpad:1 repeat:1 right:1 rpad:1 subdate:1 substr:1 substr:2 substring:1 substring:2 substring_index:2""");
+            adddate:1 elt:0 left:1 lpad:1 repeat:1 right:1 rpad:1 subdate:1 substr:1 substr:2 substring:1 substring:2 substring_index:2""");
 
     private static final Set<String> OF_NUMBERS = names("ceil ceiling floor mod round sum truncate");
     private static final Set<String> OF_DOCUMENTS =
@@ -109,7 +109,8 @@ final class MySqlFunctions {
                 new MySqlParameter(MySqlType.of(target.size() == 1 ? "decimal(10,0)" : declared), Use.PASSED);
             case "char", "nchar", "varchar" -> STRING;
             case "json" -> DOCUMENT;
-            case "date", "datetime", "time" -> new MySqlParameter(MySqlType.of(declared), Use.TIME);
+            case "datetime" -> TIME;
+            case "date", "time" -> new MySqlParameter(MySqlType.of(declared), Use.TIME);
             default -> MySqlParameter.UNKNOWN;
         };
     }

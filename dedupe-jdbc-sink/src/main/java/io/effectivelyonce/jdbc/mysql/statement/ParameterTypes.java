@@ -5,6 +5,7 @@ import static io.effectivelyonce.jdbc.mysql.statement.MySqlSyntax.tail;
 import static io.effectivelyonce.jdbc.mysql.value.MySqlParameter.UNKNOWN;
 
 import io.effectivelyonce.jdbc.mysql.statement.MySqlSyntax.Call;
+import io.effectivelyonce.jdbc.mysql.statement.TypeProbe.Part;
 import io.effectivelyonce.jdbc.mysql.value.MySqlParameter;
 import io.effectivelyonce.jdbc.mysql.value.MySqlParameter.Use;
 import io.effectivelyonce.jdbc.mysql.value.MySqlType;
@@ -15,9 +16,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -37,6 +36,7 @@ final class ParameterTypes {
         "RIGHT",
         "INNER",
         "CROSS",
+        "NATURAL",
         "ON",
         "USING",
         "SET",
@@ -56,39 +56,55 @@ final class ParameterTypes {
         "RETURNING"
     };
 
+    private static final String[] AFTER_TABLES = {
+        "SET", "WHERE", "GROUP", "HAVING", "ORDER", "LIMIT", "FOR", "LOCK", "UNION", "EXCEPT", "INTERSECT"
+    };
+
+    private final Expression whole;
     private final StatementCatalog catalog;
+    private final TypeProbe probe;
     private final ExpressionTypes types;
+    private final DerivedColumns derived;
     private final List<MySqlParameter> found;
 
-    /** What is expected of the names that are no columns. They may be those of a subquery's items. */
-    private final Map<String, MySqlParameter> aliases = new HashMap<>();
+    /** The innermost WITH clause around the part that is being visited. */
+    private Expression with = new Expression(List.of());
 
-    /** What is expected of a subquery's item that can't be traced to its use. */
-    private MySqlParameter untraced = UNKNOWN;
-
-    private ParameterTypes(StatementCatalog catalog, int parameters) {
-        this.catalog = catalog;
-        this.types = new ExpressionTypes(catalog);
+    private ParameterTypes(Connection connection, Expression whole, int parameters) throws SQLException {
+        this.whole = whole;
+        this.catalog = new StatementCatalog(connection, whole);
+        this.probe = new TypeProbe(connection, catalog);
+        this.types = new ExpressionTypes(catalog, probe);
+        this.derived = new DerivedColumns(probe);
         this.found = new ArrayList<>(Collections.nCopies(parameters, UNKNOWN));
     }
 
-    /** One for each parameter, in order. */
+    /** Returns how to bind each parameter, in the order of the parameters. */
     static List<MySqlParameter> of(Connection connection, ParsedSql sql) throws SQLException {
         Expression all = new Expression(sql.tokens());
-        all = all.part(0, all.find(";"));
-        ParameterTypes walk = new ParameterTypes(
-                new StatementCatalog(connection, all), sql.parameters().size());
-        if (all.has(0, "CALL")) {
-            for (Call call : MySqlSyntax.call(tail(all, 1)).stream().toList()) {
-                walk.routine(call, true, UNKNOWN);
-            }
-        } else if (all.has(0, "INSERT", "REPLACE")) {
-            walk.insert(all);
-        } else {
-            walk.untraced = all.find("UPDATE") < all.find("FOR") ? MySqlParameter.TOWARDS_INTEGER : UNKNOWN;
-            walk.statement(all, List.of());
+        ParameterTypes walk =
+                new ParameterTypes(connection, all, sql.parameters().size());
+        // The statement is visited twice, because it may use a subquery's columns before it defines them, or after.
+        walk.statement(all);
+        walk.statement(all);
+        for (int i = 0; i < walk.found.size(); i++) {
+            MySqlParameter parameter = walk.found.get(i);
+            MySqlParameter traced = parameter.isUnprotected() ? walk.derived.trace(i) : UNKNOWN;
+            walk.found.set(i, traced.equals(UNKNOWN) ? parameter : traced.except(parameter.placeholder()));
         }
         return List.copyOf(walk.found);
+    }
+
+    private void statement(Expression all) throws SQLException {
+        if (all.has(0, "CALL")) {
+            for (Call call : MySqlSyntax.call(tail(all, 1)).stream().toList()) {
+                routine(call, true, UNKNOWN);
+            }
+        } else if (all.has(0, "INSERT", "REPLACE")) {
+            insert(all);
+        } else {
+            clauses(all, List.of());
+        }
     }
 
     private void insert(Expression all) throws SQLException {
@@ -105,54 +121,37 @@ final class ParameterTypes {
         List<MySqlParameter> row = catalog.inserted(columns).stream()
                 .map(type -> new MySqlParameter(type, Use.DIRECT))
                 .toList();
-        untraced = row.stream().map(MySqlParameter::throughUnknownForm).reduce(UNKNOWN, ParameterTypes::moreExact);
         Expression rest = tail(all, at);
         if (rest.has(0, "VALUES", "VALUE")) {
             int end = rest.find("AS", "ON", "RETURNING");
             for (Expression values : split(rest.part(1, end), ",")) {
                 row(values, row);
             }
-            statement(tail(rest, end), List.of());
+            clauses(tail(rest, end), List.of());
         } else {
-            statement(rest, row);
-        }
-    }
-
-    private void statement(Expression all, List<MySqlParameter> selected) throws SQLException {
-        clauses(all, selected);
-        // the name of a subquery's item may be used before or after the subquery
-        if (!aliases.isEmpty()) {
-            clauses(all, selected);
+            clauses(rest, row);
         }
     }
 
     /** @param selected what is expected of the items of each SELECT */
     private void clauses(Expression all, List<MySqlParameter> selected) throws SQLException {
+        Expression outer = with;
+        int verb = all.has(0, "WITH") ? all.find("SELECT", "UPDATE", "DELETE") : 0;
+        with = verb > 0 ? all.part(0, verb) : outer;
+        int duplicate = all.find("DUPLICATE");
+        Expression query = all.part(verb, all.has(duplicate + 1, "KEY") ? duplicate - 1 : all.find("RETURNING"));
+        Expression tables = tail(query, query.has(0, "UPDATE") ? 1 : query.find("FROM") + 1);
+        if (!tables.isEmpty()) {
+            probe.addFromClause(new Part(with, tables.part(0, tables.find(AFTER_TABLES))));
+        }
         int begin = 0;
         for (int at = 0; at <= all.size(); at = MySqlSyntax.after(all, at)) {
             if (at == all.size() || beginsClause(all, at)) {
-                clause(all.part(begin, at), selected);
+                clause(all.part(begin, at), selected, new Part(with, query));
                 begin = at;
             }
         }
-        List<Expression> items = MySqlSyntax.items(tail(all, all.find("SELECT")));
-        if (items.size() == 1 && items.get(0).has(items.get(0).size() - 1, "*")) {
-            passOn(all.part(0, all.find("WHERE", "ON")), selected);
-        }
-    }
-
-    /** The items of {@code SELECT *} are those of the subquery that has as many as are expected. */
-    private void passOn(Expression query, List<MySqlParameter> selected) throws SQLException {
-        for (int at = 0; at < query.size(); at = MySqlSyntax.after(query, at)) {
-            Expression inside = query.part(at + 1, MySqlSyntax.after(query, at) - 1);
-            if (MySqlSyntax.isQuery(inside) && MySqlSyntax.items(inside).size() == selected.size()) {
-                clauses(inside, selected);
-            }
-        }
-    }
-
-    private static MySqlParameter moreExact(MySqlParameter one, MySqlParameter other) {
-        return one.equals(UNKNOWN) || (one.isUnknown() && !other.isUnknown()) ? other : one;
+        with = outer;
     }
 
     private static boolean beginsClause(Expression all, int at) {
@@ -160,41 +159,58 @@ final class ParameterTypes {
         return all.has(at, CLAUSES) && !function && !all.has(at - 1, ".");
     }
 
-    private void clause(Expression clause, List<MySqlParameter> selected) throws SQLException {
+    private void clause(Expression clause, List<MySqlParameter> selected, Part query) throws SQLException {
         if (clause.has(0, "SELECT")) {
-            List<Expression> items = MySqlSyntax.items(clause);
-            for (int i = 0; i < items.size(); i++) {
-                item(items.get(i), nth(selected, i));
-            }
+            items(MySqlSyntax.items(clause), selected, query);
         } else if (clause.has(0, "(")) {
             row(clause, selected);
+        } else if (clause.has(0, "NATURAL")) {
+            // A natural join compares the columns that have the same name, and any name may be one of them.
+            for (int at = 0; at < whole.size(); at++) {
+                Expression name = whole.part(at, at + 1);
+                if (catalog.column(name).isPresent()) {
+                    visit(name, types.compared(List.of(name)));
+                }
+            }
         } else {
             for (Expression part : split(tail(clause, 1), ",")) {
                 int equals = part.find("=", ":=");
                 if (clause.has(0, "SET", "UPDATE") && equals < part.size()) {
                     MySqlType column = catalog.assigned(part.part(0, equals));
                     visit(tail(part, equals + 1), new MySqlParameter(column, Use.DIRECT));
-                } else if (clause.has(0, "USING")) {
+                } else if (clause.has(0, "USING") && part.has(0, "(") && part.has(part.size() - 1, ")")) {
                     for (Expression name : ExpressionTypes.columns(part)) {
                         visit(name, types.equal(List.of(name)));
                     }
-                } else if (clause.has(0, "FROM", "JOIN")) {
-                    visit(part, untraced);
                 } else {
+                    if (clause.has(0, "FROM", "JOIN", "STRAIGHT_JOIN", "UPDATE", "USING")) {
+                        derived.addTable(new Part(with, part));
+                    }
                     visit(part, clause.has(0, "LIMIT", "OFFSET") ? ExpressionTypes.COUNT : UNKNOWN);
                 }
             }
         }
     }
 
+    private void items(List<Expression> items, List<MySqlParameter> selected, Part query) throws SQLException {
+        // A star stands for several columns, so the items after it are counted from the end.
+        int shift = 0;
+        for (int i = 0; i < items.size(); i++) {
+            Expression item = items.get(i);
+            if (item.has(item.size() - 1, "*") && !selected.isEmpty()) {
+                derived.addStarQuery(query, selected);
+                shift = Math.max(0, selected.size() - items.size());
+            }
+            item(item, nth(selected, i + shift));
+        }
+    }
+
     private void item(Expression item, MySqlParameter expected) throws SQLException {
         Expression value = MySqlSyntax.unaliased(item);
-        String alias =
-                value.size() < item.size() ? item.tokens().get(item.size() - 1).name() : "";
-        visit(
-                value,
-                (expected.isUnknown() ? aliases.getOrDefault(alias, moreExact(expected, untraced)) : expected)
-                        .through(Use.PASSED));
+        Optional<MySqlParameter> ofAlias = value.size() < item.size() && expected.isUnknown()
+                ? derived.expectedOf(item.tokens().get(item.size() - 1).name())
+                : Optional.empty();
+        visit(value, ofAlias.orElse(expected).through(Use.PASSED));
     }
 
     /** Values in parentheses, or a subquery. */
@@ -284,9 +300,9 @@ final class ParameterTypes {
                 visit(tail(each, each.has(0, "-") ? 1 : 0), ExpressionTypes.FACTOR);
             }
         } else if (part.has(0, "CASE") && MySqlSyntax.after(part, 0) == part.size()) {
-            branches(part.part(1, part.size() - 1), expected);
+            branches(split(part.part(1, part.size() - 1), "WHEN", "THEN", "ELSE"), expected);
         } else if (call.isPresent()) {
-            function(call.get(), expected);
+            function(part, call.get(), expected);
         } else {
             other(part, expected);
         }
@@ -295,10 +311,13 @@ final class ParameterTypes {
     /** A name, a literal, or a form that isn't known, whose parentheses may hold known ones. */
     private void other(Expression part, MySqlParameter expected) throws SQLException {
         if (part.size() == 1 || (part.size() == 3 && part.has(1, "."))) {
-            aliases.merge(part.tokens().get(part.size() - 1).name(), expected, ParameterTypes::moreExact);
+            derived.addUse(part.tokens().get(part.size() - 1).name(), expected);
         }
         MySqlParameter inner = insideOf(part, expected);
         for (int at = 0; at < part.size(); at = MySqlSyntax.after(part, at)) {
+            if (inner.becomesInteger() && part.tokens().get(at).isName()) {
+                derived.addIntegerUse(part.tokens().get(at).name());
+            }
             boolean called = at > 0 && part.tokens().get(at - 1).isName() && part.has(at, "(");
             if (part.has(at, "(", "CASE") || part.tokens().get(at).isParameter()) {
                 visit(part.part(called ? at - 1 : at, MySqlSyntax.after(part, at)), inner);
@@ -317,9 +336,8 @@ final class ParameterTypes {
         return form.find("|", "&", "^") < form.size() ? MySqlParameter.TOWARDS_INTEGER : expected.throughUnknownForm();
     }
 
-    /** @param inside what stands between CASE and END */
-    private void branches(Expression inside, MySqlParameter expected) throws SQLException {
-        List<Expression> parts = split(inside, "WHEN", "THEN", "ELSE");
+    /** @param parts the operand of CASE, which may be empty, then tests and results in turn, and then the result of ELSE, if there is one */
+    private void branches(List<Expression> parts, MySqlParameter expected) throws SQLException {
         List<Expression> tests = new ArrayList<>();
         List<Expression> results = new ArrayList<>();
         for (int i = 1; i < parts.size(); i++) {
@@ -334,12 +352,17 @@ final class ParameterTypes {
         visitAll(results, types.oneOf(results, expected).through(Use.BRANCH));
     }
 
-    private void function(Call call, MySqlParameter expected) throws SQLException {
+    private void function(Expression part, Call call, MySqlParameter expected) throws SQLException {
         List<Expression> arguments = call.arguments();
         Expression first = arguments.get(0);
         Expression last = arguments.get(arguments.size() - 1);
         if (MySqlSyntax.isQuery(call.inside())) {
             clauses(call.inside(), call.name().matches("|any|some|all") ? List.of(expected) : List.of());
+            return;
+        }
+        if (call.name().matches("decode|decode_oracle") && arguments.size() > 2) {
+            // This is MariaDB's other spelling of CASE. With two arguments, DECODE decrypts.
+            branches(arguments, expected);
             return;
         }
         switch (call.name()) {
@@ -367,8 +390,16 @@ final class ParameterTypes {
             case "json_table" ->
                 visit(first, MySqlFunctions.argument(call.name(), 0).orElseThrow());
             default ->
-                routine(call, false, HarmlessFunctions.computes(call.name()) ? UNKNOWN : expected.throughUnknownForm());
+                routine(
+                        call,
+                        false,
+                        mayReturnArgument(part, call, expected) ? MySqlParameter.TOWARDS_INTEGER : UNKNOWN);
         }
+    }
+
+    /** Returns whether the result of a call becomes an integer, and may be one of the call's arguments. */
+    private boolean mayReturnArgument(Expression part, Call call, MySqlParameter expected) throws SQLException {
+        return expected.becomesInteger() && !HarmlessFunctions.computes(call.name()) && probe.mayPassOnArgument(part);
     }
 
     /** NULLIF tests its arguments for equality, and passes the first one on. */
@@ -390,11 +421,16 @@ final class ParameterTypes {
         List<Expression> arguments = call.arguments();
         for (int i = 0; i < arguments.size(); i++) {
             Optional<MySqlParameter> known = procedure ? Optional.empty() : MySqlFunctions.argument(call.name(), i);
-            boolean asks = known.isEmpty() && arguments.get(i).tokens().stream().anyMatch(Token::isParameter);
-            List<MySqlType> declared = asks ? catalog.parameters(call.name(), procedure) : List.of();
-            visit(
-                    arguments.get(i),
-                    i < declared.size() ? new MySqlParameter(declared.get(i), Use.PASSED) : known.orElse(otherwise));
+            boolean hasParameter = arguments.get(i).tokens().stream().anyMatch(Token::isParameter);
+            boolean mayBeStored = known.isEmpty() && (procedure || !HarmlessFunctions.contains(call.name()));
+            List<MySqlType> declared = mayBeStored ? catalog.parameters(call.name(), procedure) : List.of();
+            if (i < declared.size()) {
+                MySqlParameter expected = new MySqlParameter(declared.get(i), Use.PASSED);
+                // A subquery's column that is passed to a routine is protected only from rounding.
+                visit(arguments.get(i), hasParameter ? expected : expected.throughUnknownForm());
+            } else {
+                visit(arguments.get(i), known.orElse(otherwise));
+            }
         }
     }
 }

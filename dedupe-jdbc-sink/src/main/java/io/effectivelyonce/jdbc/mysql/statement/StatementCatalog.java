@@ -1,21 +1,14 @@
 package io.effectivelyonce.jdbc.mysql.statement;
 
-import io.effectivelyonce.database.DatabaseKind;
-import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.Sql;
-import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.mysql.value.MySqlColumns;
 import io.effectivelyonce.jdbc.mysql.value.MySqlType;
 import io.effectivelyonce.jdbc.sql.Expression;
 import io.effectivelyonce.jdbc.sql.Token;
 import io.effectivelyonce.mysql.MySqlCatalog;
-import io.effectivelyonce.mysql.MySqlSessions;
 import java.sql.Connection;
-import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
-import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +21,7 @@ import java.util.stream.IntStream;
 final class StatementCatalog {
     private static final String PARAMETERS = "SELECT dtd_identifier FROM information_schema.parameters"
             + " WHERE specific_schema = coalesce(?, database()) AND specific_name = ? AND routine_type = ?"
-            + " AND ordinal_position > 0 ORDER BY ordinal_position";
+            + " ORDER BY ordinal_position";
 
     private final Connection connection;
     private final boolean beginsWithTarget;
@@ -91,30 +84,11 @@ final class StatementCatalog {
                         + " AND extra NOT LIKE '%INVISIBLE%' ORDER BY ordinal_position");
     }
 
-    /**
-     * Asks the server for the kind of an expression's result, with a query that returns no row. Empty if the expression can't be evaluated
-     * on one of the statement's tables alone.
-     */
-    Optional<MySqlType> resultOf(Expression expression) throws SQLException {
-        String select = "SELECT " + new SqlTemplate(expression).withAll("NULL");
-        List<String> sources = new ArrayList<>(List.of(""));
-        for (NamedTable table : tables.keySet()) {
-            sources.add(" FROM " + table.name().sql() + " " + aliasIn(expression, table));
-        }
-        for (String source : sources) {
-            try (Statement query = connection.createStatement()) {
-                query.setEscapeProcessing(false);
-                return Optional.of(
-                        kindOf(query.executeQuery(select + source + " LIMIT 0").getMetaData()));
-            } catch (SQLException e) {
-                // any other error means a name of another table, or words that are no expression by themselves
-                FailureCause cause = SqlStateClassifier.causeOf(DatabaseKind.MYSQL, e);
-                if (connection.isClosed() || cause == FailureCause.DEADLOCK || cause == FailureCause.LOCK_TIMEOUT) {
-                    throw e;
-                }
-            }
-        }
-        return Optional.empty();
+    /** Returns each table of the statement as an entry of a FROM clause in which the expression's columns may be found. */
+    List<String> tablesFor(Expression expression) {
+        return tables.keySet().stream()
+                .map(table -> table.name().sql() + " " + aliasIn(expression, table))
+                .toList();
     }
 
     /** The table's alias as the expression spells it; empty if it doesn't use it. */
@@ -128,26 +102,19 @@ final class StatementCatalog {
                 .orElse("");
     }
 
-    /** Whether the server compares a whole number with a text as two doubles. MariaDB compares them as decimals. */
-    boolean comparesTextsAsDoubles() throws SQLException {
-        return !MySqlSessions.isMariaDb(connection);
+    boolean isStoredFunction(String name) throws SQLException {
+        return !HarmlessFunctions.contains(name) && !signature(name, "FUNCTION").isEmpty();
     }
 
-    /** Any type that is neither a number nor a string is called json here. Values are compared with it as they are. */
-    private MySqlType kindOf(ResultSetMetaData result) throws SQLException {
-        String name = result.getColumnTypeName(1);
-        // MariaDB's JSON is a text under another name, and is converted like one when it meets a number
-        if (name.matches(".*(CHAR|TEXT|BINARY|BLOB)") || (name.equals("JSON") && MySqlSessions.isMariaDb(connection))) {
-            return MySqlFunctions.TEXT;
-        }
-        return name.matches("(\\w*INT\\w*|DECIMAL|FLOAT|DOUBLE).*") && !name.endsWith("POINT")
-                ? MySqlFunctions.DECIMAL
-                : MySqlType.of("json");
-    }
-
-    /** The parameters of a stored routine, which whoever may execute it can see; none if there is no such routine. */
+    /** Returns the parameter types of a stored routine, or none if there is no such routine. Whoever may execute it can see them. */
     List<MySqlType> parameters(String routine, boolean procedure) throws SQLException {
-        String kind = procedure ? "PROCEDURE" : "FUNCTION";
+        return procedure
+                ? signature(routine, "PROCEDURE")
+                : signature(routine, "FUNCTION").stream().skip(1).toList();
+    }
+
+    /** The catalog lists the type of a function's result before the types of its parameters. */
+    private List<MySqlType> signature(String routine, String kind) throws SQLException {
         if (!routines.containsKey(kind + routine)) {
             int dot = routine.indexOf('.');
             routines.put(

@@ -91,7 +91,16 @@ public record MySqlParameter(MySqlType type, Use use, String placeholder) {
 
     /** What is left of this expectation for the parts of an expression whose form the sink doesn't know. */
     public MySqlParameter throughUnknownForm() {
-        return type.family() == MySqlType.Family.INTEGER || use == Use.TOWARDS_INTEGER ? TOWARDS_INTEGER : UNKNOWN;
+        return becomesInteger() ? TOWARDS_INTEGER : UNKNOWN;
+    }
+
+    public boolean becomesInteger() {
+        return type.family() == MySqlType.Family.INTEGER || use == Use.TOWARDS_INTEGER;
+    }
+
+    /** Returns whether values are sent as they are, because neither a type nor a danger is known. */
+    public boolean isUnprotected() {
+        return type.name().isEmpty() && (use == Use.DIRECT || use == Use.PASSED || use == Use.BRANCH);
     }
 
     /** The record's timestamp, which Connect provides in milliseconds, in the form that this parameter needs. */
@@ -121,18 +130,21 @@ public record MySqlParameter(MySqlType type, Use use, String placeholder) {
                     .withContext(name.get());
         }
         if (use == Use.EQUALS || use == Use.AS_DOUBLE || use == Use.TOWARDS_INTEGER) {
-            return untyped(value, MySqlValues.of(value, MySqlType.UNKNOWN, encoder, name), name);
+            return besidePlaceholder(untyped(value, MySqlValues.of(value, MySqlType.UNKNOWN, encoder, name), name));
         }
         try {
-            Object bound = MySqlValues.of(value, typeFor(value), encoder, name);
-            // the number 0 would equal any text that is no number
-            return placeholder.startsWith("'") && bound instanceof Number number ? plain(number) : bound;
+            return besidePlaceholder(MySqlValues.of(value, typeFor(value), encoder, name));
         } catch (RecordException e) {
             if (use == Use.BRANCH && (type.isNumber() || type.isTime())) {
                 return UNFIT;
             }
             throw e;
         }
+    }
+
+    /** Sends a number as a text if NULLIF compares it with a text, because the number 0 would equal any text that is no number. */
+    private Object besidePlaceholder(Object bound) {
+        return placeholder.startsWith("'") && bound instanceof Number number ? plain(number) : bound;
     }
 
     private Object untyped(SelectedValue value, Object bound, Supplier<String> name) {
@@ -181,7 +193,7 @@ public record MySqlParameter(MySqlType type, Use use, String placeholder) {
 
     private MySqlType timeTypeOf(String text) {
         if (MySqlTimes.isTimestamp(text)) {
-            return type.family() == MySqlType.Family.DATE ? type : DATETIME;
+            return type.family() == MySqlType.Family.TIME ? DATETIME : type;
         }
         return type.family() == MySqlType.Family.TIME && MySqlTimes.isTimeOfDay(text) ? type : MySqlType.UNKNOWN;
     }

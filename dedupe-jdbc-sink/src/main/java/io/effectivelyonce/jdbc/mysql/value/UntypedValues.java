@@ -30,7 +30,10 @@ final class UntypedValues {
             return value;
         }
         BigDecimal number = new BigDecimal(value.toString());
-        boolean isLong = number.precision() > DIGITS_OF_DOUBLE;
+        BigDecimal significant = number.stripTrailingZeros();
+        boolean isLong = significant.scale() > 0
+                ? significant.precision() > DIGITS_OF_DOUBLE
+                : Math.abs(number.doubleValue()) >= INEXACT_INTEGERS;
         if (other.isNumber()) {
             return isLong && value instanceof String ? number : value;
         }

@@ -1,0 +1,152 @@
+package io.effectivelyonce.jdbc.mysql.statement;
+
+import static io.effectivelyonce.jdbc.mysql.value.MySqlParameter.TOWARDS_INTEGER;
+import static io.effectivelyonce.jdbc.mysql.value.MySqlParameter.UNKNOWN;
+
+import io.effectivelyonce.jdbc.mysql.statement.TypeProbe.Flow;
+import io.effectivelyonce.jdbc.mysql.statement.TypeProbe.Part;
+import io.effectivelyonce.jdbc.mysql.statement.TypeProbe.TracedColumn;
+import io.effectivelyonce.jdbc.mysql.value.MySqlParameter;
+import io.effectivelyonce.jdbc.mysql.value.MySqlParameter.Use;
+import io.effectivelyonce.jdbc.mysql.value.MySqlType;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Follows parameters through the columns of derived tables and of common table expressions.
+ *
+ * <p>An item of a subquery that has an alias gets the type that the statement needs where it uses the alias. For all other forms, such as
+ * column lists, unions and {@code SELECT *}, the server is asked which columns carry the parameter.
+ */
+final class DerivedColumns {
+    /** Sends a whole number as its digits, so that 7 matches neither the text 007 nor the seventh member of an enum. */
+    private static final MySqlParameter AS_DIGITS = new MySqlParameter(MySqlFunctions.TEXT, Use.EQUALS);
+
+    /** Stands for the columns of a subquery that the server can't describe by itself, such as one that refers to an outer table. */
+    private static final Destination UNPROVEN = new Destination(Flow.CONVERTED, TOWARDS_INTEGER);
+
+    /** A column that may carry a parameter, and the type that the statement needs of that column. */
+    private record Destination(Flow flow, MySqlParameter expected) {}
+
+    private final TypeProbe probe;
+    private final Map<String, MySqlParameter> expectedByName = new HashMap<>();
+    private final Set<String> namesUsedAsIntegers = new HashSet<>();
+    private final Set<Part> tables = new LinkedHashSet<>();
+    private final Map<Part, List<MySqlParameter>> starQueries = new LinkedHashMap<>();
+
+    DerivedColumns(TypeProbe probe) {
+        this.probe = probe;
+    }
+
+    /** Records the type that the statement needs at one place where it uses the name. The first known type counts. */
+    void addUse(String name, MySqlParameter expected) {
+        expectedByName.merge(
+                Footprint.folded(name),
+                expected,
+                (first, next) -> first.equals(UNKNOWN) || (first.isUnknown() && !next.isUnknown()) ? next : first);
+        if (expected.becomesInteger()) {
+            addIntegerUse(name);
+        }
+    }
+
+    /** Records that the server may round the value of a column of this name. */
+    void addIntegerUse(String name) {
+        namesUsedAsIntegers.add(Footprint.folded(name));
+    }
+
+    /** Records an entry of a FROM clause. Only derived tables and common table expressions can carry a parameter. */
+    void addTable(Part table) {
+        boolean derived = table.body().has(0, "(", "LATERAL");
+        if (derived || (!table.body().has(0, "DUAL") && isDefinedByWith(table))) {
+            tables.add(table);
+        }
+    }
+
+    private static boolean isDefinedByWith(Part table) {
+        return !table.body().isEmpty()
+                && table.with().find(table.body().tokens().get(0).source())
+                        < table.with().size();
+    }
+
+    /** Records a query with {@code *} among its items, and the type that the statement needs for each of its columns. */
+    void addStarQuery(Part query, List<MySqlParameter> expected) {
+        starQueries.put(query, expected);
+    }
+
+    Optional<MySqlParameter> expectedOf(String name) {
+        return Optional.ofNullable(expectedByName.get(Footprint.folded(name)));
+    }
+
+    /** Returns how to bind a parameter to which the statement's text gives no type, going by the columns that carry it. */
+    MySqlParameter trace(int parameter) throws SQLException {
+        List<Destination> destinations = destinations(parameter);
+        // A parameter stands in one place, so once it has shown up in a column, the columns that prove nothing can be
+        // ignored.
+        if (destinations.stream().anyMatch(each -> each.flow() == Flow.UNCHANGED || each.flow() == Flow.CONVERTED)) {
+            destinations.removeIf(each -> each.flow() == Flow.POSSIBLE);
+        }
+        if (destinations.stream()
+                .anyMatch(each -> each.flow() != Flow.NONE && each.expected().becomesInteger())) {
+            return TOWARDS_INTEGER;
+        }
+        return destinations.stream()
+                .filter(each -> each.flow() == Flow.UNCHANGED)
+                .flatMap(each -> safeFor(each.expected().type()).stream())
+                .findFirst()
+                .orElse(UNKNOWN);
+    }
+
+    private List<Destination> destinations(int parameter) throws SQLException {
+        List<Destination> all = new ArrayList<>();
+        for (Part table :
+                tables.stream().filter(each -> contains(each, parameter)).toList()) {
+            Optional<List<TracedColumn>> columns = probe.trace("SELECT * FROM", table, parameter);
+            if (columns.isEmpty() && !namesUsedAsIntegers.isEmpty()) {
+                all.add(UNPROVEN);
+            }
+            for (TracedColumn column : columns.orElse(List.of())) {
+                boolean rounded = namesUsedAsIntegers.contains(Footprint.folded(column.name()));
+                all.add(new Destination(
+                        column.flow(),
+                        rounded ? TOWARDS_INTEGER : expectedOf(column.name()).orElse(UNKNOWN)));
+            }
+        }
+        for (Part query : starQueries.keySet().stream()
+                .filter(each -> contains(each, parameter))
+                .toList()) {
+            List<MySqlParameter> expected = starQueries.get(query);
+            List<TracedColumn> columns = probe.trace("", query, parameter).orElse(List.of());
+            if (columns.isEmpty() && expected.stream().anyMatch(MySqlParameter::becomesInteger)) {
+                all.add(UNPROVEN);
+            }
+            for (int i = 0; i < Math.min(expected.size(), columns.size()); i++) {
+                all.add(new Destination(columns.get(i).flow(), expected.get(i)));
+            }
+        }
+        return all;
+    }
+
+    private static boolean contains(Part part, int parameter) {
+        return Stream.concat(part.with().tokens().stream(), part.body().tokens().stream())
+                .anyMatch(token -> token.parameter() == parameter);
+    }
+
+    /** Returns a way of binding that protects values of the expected type and rejects nothing that the server would store exactly. */
+    private static Optional<MySqlParameter> safeFor(MySqlType type) {
+        if (type.isTime()) {
+            return Optional.of(new MySqlParameter(type, Use.TIME));
+        }
+        return type.family() == MySqlType.Family.TEXT || !type.labels().isEmpty()
+                ? Optional.of(AS_DIGITS)
+                : Optional.empty();
+    }
+}
