@@ -1,6 +1,6 @@
 # The manual as a site: bin/site build, or bin/site serve
 site_name: Effectively Once
-site_description: Kafka Connect plugins with which a duplicate, a replay, a crash or a late event has no second effect.
+site_description: Kafka Connect plugins that apply each event once, despite duplicates and crashes.
 repo_url: https://github.com/effectivelyonce/effectively-once
 edit_uri: ""
 site_dir: target/site
@@ -17,6 +17,8 @@ not_in_nav: |
   /kubernetes.md
   /metrics.md
   /monitoring.md
+  /operating/kubernetes.md
+  /operating/worker-configuration.md
   /worker-configuration.md
 
 hooks: [.github/mkdocs_hooks.py]
@@ -40,90 +42,74 @@ markdown_extensions:
 
 nav:
   - README.md
-  - Getting started:
-      - getting-started/start.md
+  - Get started:
+      - getting-started/quickstart.md
       - getting-started/install.md
-      - getting-started/how-it-works.md
+      - getting-started/concepts.md
       - getting-started/guarantees.md
-      - getting-started/worked-example.md
-  - Guides:
-      - Whole pipelines:
+  - Build:
+      - Publish events:
           - guides/spring.md
-          - guides/outbox-to-email.md
-          - guides/kafka-to-kafka.md
-          - guides/joined-document.md
-      - Outbox:
-          - guides/outbox-recipe.md
-          - guides/polling-outbox.md
-          - guides/ordering-and-versions.md
-      - All sinks:
-          - guides/event-ids.md
-          - guides/avro.md
-      - guides/testing.md
-      - Databases:
+          - guides/outbox-debezium.md
+          - guides/outbox-polling.md
+      - Apply events:
           - guides/jdbc-statements.md
-          - guides/jdbc-table-mode.md
-          - guides/jdbc-batches.md
-          - guides/change-capture.md
+          - guides/jdbc-tables.md
           - guides/mysql.md
-          - guides/cloud-databases.md
-      - guides/elasticsearch-sink.md
-      - HTTP:
-          - guides/effects-outside.md
-          - guides/http-requests.md
-      - Switching:
-          - guides/from-eventrouter.md
-          - guides/from-jdbc-sinks.md
-          - guides/from-confluent-elasticsearch.md
-          - guides/from-http-sinks.md
-  - Operating:
-      - operating/worker-configuration.md
-      - operating/kubernetes.md
+          - guides/elasticsearch.md
+          - guides/http.md
+      - guides/testing.md
+      - guides/migrating.md
+      - Recipes:
+          - recipes/ledger.md
+          - recipes/joined-document.md
+          - recipes/topic-to-topic.md
+          - recipes/avro.md
+  - Operate:
+      - operating/production-checklist.md
       - operating/monitoring.md
-      - operating/retention.md
-      - operating/errors.md
-      - operating/command.md
-      - operating/verify.md
-      - operating/evidence.md
-      - operating/by-rest.md
-      - operating/jdbc-outages.md
-      - operating/claims.md
-      - operating/polled-outbox.md
+      - operating/troubleshooting.md
+      - operating/cli.md
+      - Runbook:
+          - runbook/dead-letters.md
+          - runbook/replay.md
+          - runbook/failover.md
+          - runbook/topics-and-indices.md
       - operating/performance.md
-      - operating/slow-server.md
-  - Runbook:
-      - runbook/README.md
-      - runbook/failover.md
-      - runbook/backfill-statement.md
-      - runbook/fewer-rebalances.md
-      - runbook/grow-partitions.md
-      - runbook/growing-events.md
-      - runbook/horizon.md
-      - runbook/move-index.md
-      - runbook/rebuild-table.md
-      - runbook/recreated-topic.md
-      - runbook/redrive.md
-      - runbook/rename-connector.md
-      - runbook/replay.md
-      - runbook/reset-one-partition.md
-      - runbook/second-consumer.md
-      - runbook/unknown-requests.md
-      - runbook/upgrade.md
-  - Reference:
-      - reference/outbox-smt.md
-      - reference/outbox-source.md
-      - reference/dedupe-jdbc-sink.md
-      - reference/es-versioned-sink.md
-      - reference/idempotent-http-sink.md
-      - reference/metrics.md
-      - reference/http-responses.md
-      - reference/sqlstates.md
-      - reference/eventrouter-differences.md
-      - reference/stored-data.md
       - compatibility.md
-  - Contributing:
+  - Reference:
+      - Options:
+          - reference/outbox-smt.md
+          - reference/outbox-source.md
+          - reference/dedupe-jdbc-sink.md
+          - reference/es-versioned-sink.md
+          - reference/idempotent-http-sink.md
+      - Rules for rare cases:
+          - reference/ids-and-versions.md
+          - reference/outbox-rules.md
+          - reference/jdbc-rules.md
+          - reference/claims.md
+          - reference/elasticsearch-rules.md
+          - reference/http-rules.md
+          - reference/slow-servers.md
+      - Operations:
+          - reference/cli.md
+          - reference/rest-api.md
+          - reference/deployment.md
+          - reference/failures.md
+          - reference/messages.md
+          - reference/metrics.md
+          - reference/http-responses.md
+          - reference/sqlstates.md
+      - Other connectors:
+          - reference/migration-options.md
+          - reference/eventrouter-differences.md
+  - Contribute:
       - contributing/README.md
       - contributing/design.md
+      - contributing/batching.md
+      - contributing/evidence.md
+      - contributing/stored-formats.md
       - contributing/guarantee-tests.md
       - contributing/fault-runs.md
       - contributing/simulation.md

@@ -1,7 +1,7 @@
 version: 2
 updates:
   - package-ecosystem: maven
-    directory: /
+    directories: [/, /examples/spring-orders]
     schedule:
       interval: weekly
     # The versions of servers and of Connect's API are those of docs/compatibility.md, and change together with it.

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.effectivelyonce.endtoend.environment.Mail;
 import io.effectivelyonce.endtoend.environment.MailProvider;
+import io.effectivelyonce.endtoend.environment.Pipeline;
 import io.effectivelyonce.localstack.LocalStack;
 import io.effectivelyonce.localstack.Prerequisites;
 import io.effectivelyonce.localstack.database.Database;
@@ -23,17 +24,19 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Runs the commands of each section of docs/getting-started/start.md unchanged, those of docs/guides/outbox-to-email.md, and the
+ * Runs the commands of the quickstart unchanged, those of docs/guides/outbox-to-email.md, and the
  * configuration of the README, on a worker with the settings of Kafka's connect-distributed.properties. Skipped if psql, curl or jq isn't installed.
  */
+@ExtendWith(SharedPipeline.class)
 @Execution(ExecutionMode.CONCURRENT)
 @ResourceLock("StartPageIT") // the tests use the same worker and tables
 class StartPageIT {
@@ -54,11 +57,13 @@ class StartPageIT {
     private static Path folder;
 
     private static LocalStack stack;
+    private static String elasticsearch;
 
     private record Block(String language, String text) {}
 
     @BeforeAll
-    static void startStockWorker() throws IOException, InterruptedException {
+    static void startStockWorker(Pipeline shared) throws IOException, InterruptedException {
+        elasticsearch = shared.stack().elasticsearch().url();
         CommandLineTools.require("psql", "curl", "jq");
         Prerequisites.require(MySqlVersion.MARIADB.isAvailable(), MySqlVersion.MARIADB.missing());
         stack = LocalStack.in(folder.resolve("stack"))
@@ -79,14 +84,12 @@ class StartPageIT {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "I have topics and want each record to count once",
-                "I have an outbox, or want one",
-                "I come from another connector"
-            })
-    void theReaderSeesTheRowThatThePagePrints(String way) throws Exception {
-        List<Block> blocks = blocks("docs/getting-started/start.md", way);
+    @CsvSource({
+        "docs/getting-started/quickstart.md, Build the pipeline",
+        "docs/guides/migrating.md, I come from another connector"
+    })
+    void theReaderSeesTheRowThatThePagePrints(String page, String heading) throws Exception {
+        List<Block> blocks = blocks(page, heading);
         assertThat(blocks).extracting(Block::language).contains("text");
 
         for (int at = 0; at < blocks.size(); at++) {
@@ -202,14 +205,24 @@ class StartPageIT {
         PostgresServer postgres = stack.postgres();
         bash.environment()
                 .putAll(Map.of(
-                        "CONNECT", stack.connect().url(),
-                        "KAFKA", stack.kafka().bootstrapServers(),
-                        "POSTGRES", postgres.host() + ":" + postgres.port(),
-                        "PGHOST", postgres.host(),
-                        "PGPORT", Integer.toString(postgres.port()),
-                        "PGDATABASE", "postgres",
-                        "PGUSER", postgres.user(),
-                        "PGPASSWORD", postgres.password()));
+                        "CONNECT",
+                        stack.connect().url(),
+                        "ELASTICSEARCH_URL",
+                        elasticsearch,
+                        "KAFKA",
+                        stack.kafka().bootstrapServers(),
+                        "POSTGRES",
+                        postgres.host() + ":" + postgres.port(),
+                        "PGHOST",
+                        postgres.host(),
+                        "PGPORT",
+                        Integer.toString(postgres.port()),
+                        "PGDATABASE",
+                        "postgres",
+                        "PGUSER",
+                        postgres.user(),
+                        "PGPASSWORD",
+                        postgres.password()));
         CommandLineTools.equip(bash, CHECKOUT);
         Process typed = bash.start();
         if (!typed.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)) {

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Follows docs/runbook/upgrade.md with every plugin, while events arrive: a worker with a release runs alone, then beside one with today's
+ * Follows the upgrade steps of docs/compatibility.md with every plugin, while events arrive: a worker with a release runs alone, then beside one with today's
  * archive, and then leaves the cluster to it.
  */
 @ExtendWith(SharedPipeline.class)
