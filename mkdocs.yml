@@ -88,6 +88,7 @@ nav:
           - reference/ids-and-versions.md
           - reference/outbox-rules.md
           - reference/jdbc-rules.md
+          - reference/mysql-rules.md
           - reference/claims.md
           - reference/elasticsearch-rules.md
           - reference/http-rules.md
