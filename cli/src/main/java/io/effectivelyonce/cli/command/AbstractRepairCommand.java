@@ -1,8 +1,8 @@
 package io.effectivelyonce.cli.command;
 
 import io.effectivelyonce.cli.decisions.Decision;
+import io.effectivelyonce.cli.repair.RepairSteps;
 import io.effectivelyonce.cli.repair.Repairs;
-import io.effectivelyonce.cli.repair.Steps;
 import java.util.Map;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -18,7 +18,7 @@ abstract class AbstractRepairCommand extends AbstractCommand {
     @Mixin
     Execution execution = new Execution();
 
-    Repairs repairs(Steps steps, Map<String, Long> queueEnds) {
+    Repairs repairs(RepairSteps steps, Map<String, Long> queueEnds) {
         return new Repairs(steps, new Decision.Author(by, note), queueEnds);
     }
 }

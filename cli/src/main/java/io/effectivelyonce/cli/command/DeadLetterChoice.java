@@ -1,9 +1,9 @@
 package io.effectivelyonce.cli.command;
 
 import io.effectivelyonce.cli.evidence.Assessment;
-import io.effectivelyonce.cli.evidence.Plan;
+import io.effectivelyonce.cli.evidence.RecordState;
+import io.effectivelyonce.cli.evidence.ReplayPlan;
 import io.effectivelyonce.cli.evidence.SinkEvidence;
-import io.effectivelyonce.cli.evidence.State;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
@@ -48,7 +48,7 @@ final class DeadLetterChoice {
     SinkEvidence read(Sink sink, Report report) {
         AtomicLong earlier = new AtomicLong();
         SinkEvidence evidence = new SinkEvidence(sink, original -> {
-            boolean chosen = search.isEmpty() || search.chooses(original, List.of(sink.events()));
+            boolean chosen = search.isEmpty() || search.chooses(original, List.of(sink.records()));
             boolean isEarlier = search.since().isAfter(Instant.EPOCH)
                     && original.timestamp() < search.since().toEpochMilli();
             earlier.addAndGet(chosen && isEarlier ? 1 : 0);
@@ -83,8 +83,8 @@ final class DeadLetterChoice {
     }
 
     /** Says that nothing was done. That is success only if nothing was named, or an earlier run has done it all. */
-    int noneIsOpen(List<Assessment> chosen, Predicate<State> wanted, Report report) {
-        report.table("found", Plan.states(chosen));
+    int noneIsOpen(List<Assessment> chosen, Predicate<RecordState> wanted, Report report) {
+        report.table("found", ReplayPlan.states(chosen));
         report.note("No such dead letter is open.");
         return ExitCodes.okIf((search.isEmpty() && reason.isEmpty())
                 || (!chosen.isEmpty() && chosen.stream().map(Assessment::state).allMatch(wanted)));

@@ -2,12 +2,12 @@ package io.effectivelyonce.cli.command;
 
 import io.effectivelyonce.cli.evidence.Assessor;
 import io.effectivelyonce.cli.evidence.RecordEvidence;
-import io.effectivelyonce.cli.evidence.State;
+import io.effectivelyonce.cli.evidence.RecordState;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
+import io.effectivelyonce.cli.repair.LiveRepairSteps;
 import io.effectivelyonce.cli.repair.Repairs;
-import io.effectivelyonce.cli.repair.SinkSteps;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.sink.inspect.RequestsInDoubt;
@@ -83,7 +83,7 @@ final class DecideCommand extends AbstractRepairCommand {
 
     /** The table has the result; this adds who and why. It needs Kafka, which this command can do without. */
     private void keep(Sink sink, List<RequestsInDoubt.Request> chosen, boolean done, Report report) {
-        try (SinkSteps steps = new SinkSteps(sink, report)) {
+        try (LiveRepairSteps steps = new LiveRepairSteps(sink, report)) {
             Repairs repairs = repairs(steps, Map.of());
             repairs.store(chosen.stream()
                     .map(request -> repairs.answered(request.eventId(), done))
@@ -98,7 +98,7 @@ final class DecideCommand extends AbstractRepairCommand {
                         new CommandException(sink.name() + " has no request of event " + id + "; see 'unknown list'"));
         String state =
                 "Event " + id + " is not in doubt: it is " + facts.target().reason() + ".";
-        if (facts.state() == State.UNKNOWN || (done && facts.state() != State.APPLIED)) {
+        if (facts.state() == RecordState.UNKNOWN || (done && facts.state() != RecordState.APPLIED)) {
             throw CommandException.refused(state);
         }
         report.note(state);

@@ -1,14 +1,14 @@
 package io.effectivelyonce.cli.command;
 
 import io.effectivelyonce.cli.evidence.Assessment;
+import io.effectivelyonce.cli.evidence.RecordState;
 import io.effectivelyonce.cli.evidence.SinkEvidence;
-import io.effectivelyonce.cli.evidence.State;
-import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.output.Row;
+import io.effectivelyonce.cli.repair.LiveRepairSteps;
 import io.effectivelyonce.cli.repair.Repairs;
-import io.effectivelyonce.cli.repair.SinkSteps;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.Sink;
 import java.util.List;
@@ -40,26 +40,26 @@ final class DismissCommand extends AbstractRepairCommand {
         List<Assessment> due = chosen.stream()
                 .filter(each -> each.isOpen()
                         || each.isMissing()
-                        || (each.state() == State.DISMISSED
+                        || (each.state() == RecordState.DISMISSED
                                 && each.facts().interruptedDismissal().isPresent()))
                 .toList();
         report.summary("events", due.stream().map(DismissCommand::row).toList(), row -> false);
         if (due.isEmpty()) {
-            return choice.noneIsOpen(chosen, State.DISMISSED::equals, report);
+            return choice.noneIsOpen(chosen, RecordState.DISMISSED::equals, report);
         }
         if (execution.follows(
                 "close " + (due.size() == 1 ? "this record" : "these " + due.size())
                         + " without writing or removing any effect",
                 report)) {
-            try (SinkSteps steps = new SinkSteps(sink, report)) {
+            try (LiveRepairSteps steps = new LiveRepairSteps(sink, report)) {
                 sink.requireWorkersPlugins();
                 steps.requireDecisions();
                 Repairs repairs = repairs(steps, evidence.queue().ends());
                 for (int i = 0; i < due.size(); i++) {
-                    Place place = due.get(i).place();
+                    RecordPosition position = due.get(i).position();
                     repairs.dismiss(due.get(i))
                             .ifPresent(why ->
-                                    report.note(place + " can't be recorded, so a replay tries it again: " + why));
+                                    report.note(position + " can't be recorded, so a replay tries it again: " + why));
                     report.progress("Dismissing", i + 1, due.size());
                 }
             }
@@ -70,13 +70,13 @@ final class DismissCommand extends AbstractRepairCommand {
 
     /** A record that is named can also be closed if it was skipped, or its dead letter is gone. */
     private Stream<Assessment> withoutLetter(Sink sink, SinkEvidence evidence) {
-        Set<Place> queued = evidence.queue().letters().stream()
-                .map(letter -> Place.of(letter.original()))
+        Set<RecordPosition> queued = evidence.queue().letters().stream()
+                .map(letter -> RecordPosition.of(letter.original()))
                 .collect(Collectors.toSet());
-        return choice.search.places().stream()
-                .filter(place -> !queued.contains(place)
-                        && sink.topics().contains(place.partition().topic()))
-                .flatMap(place -> sink.reader().find(place).stream())
+        return choice.search.recordPositions().stream()
+                .filter(position -> !queued.contains(position)
+                        && sink.topics().contains(position.partition().topic()))
+                .flatMap(position -> sink.reader().find(position).stream())
                 .flatMap(record -> evidence.assessor().assess(List.of(record)).stream());
     }
 

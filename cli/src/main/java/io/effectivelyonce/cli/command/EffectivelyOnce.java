@@ -3,7 +3,7 @@ package io.effectivelyonce.cli.command;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.effectivelyonce.cli.kafka.ClientClasses;
-import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.core.PluginVersion;
@@ -110,8 +110,8 @@ public final class EffectivelyOnce {
                 .setExpandAtFiles(false) // a key may begin with @
                 .registerConverter(Instant.class, new TimeConverter())
                 .registerConverter(
-                        Place.class,
-                        text -> Place.parse(text)
+                        RecordPosition.class,
+                        text -> RecordPosition.parse(text)
                                 .orElseThrow(
                                         () -> new TypeConversionException("write a record as TOPIC:PARTITION:OFFSET")))
                 .setParameterExceptionHandler((problem, given) -> wrongUsage(problem, err));

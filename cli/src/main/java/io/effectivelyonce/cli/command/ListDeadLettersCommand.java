@@ -3,12 +3,12 @@ package io.effectivelyonce.cli.command;
 import io.effectivelyonce.cli.deadletters.DeadLetter;
 import io.effectivelyonce.cli.evidence.Assessment;
 import io.effectivelyonce.cli.evidence.SinkEvidence;
-import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.output.Row;
 import io.effectivelyonce.cli.sink.Cluster;
-import io.effectivelyonce.cli.sink.Event;
+import io.effectivelyonce.cli.sink.InspectedRecord;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.cli.status.Notice;
 import io.effectivelyonce.cli.status.QueueRetention;
@@ -98,13 +98,13 @@ final class ListDeadLettersCommand extends AbstractCommand {
         return new Row()
                 .cell("connector", oldest.connector())
                 .cell("open", group.size())
-                .cell("oldest", Place.of(oldest.original()))
+                .cell("oldest", RecordPosition.of(oldest.original()))
                 .cell("time", Instant.ofEpochMilli(oldest.original().timestamp()))
                 .below("why", group.get(0).reason());
     }
 
     private Row row(Open open) {
-        Event event = open.record().event();
+        InspectedRecord event = open.record().event();
         Row row = event.row()
                 .cell("connector", open.letter().connector())
                 .cell("outcome", open.record().state())

@@ -4,7 +4,7 @@ import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.decisions.DecisionTopic;
 import io.effectivelyonce.cli.decisions.Decisions;
 import io.effectivelyonce.cli.kafka.OffsetRange;
-import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.output.Row;
@@ -62,7 +62,7 @@ final class ListDecisionsCommand extends AbstractCommand {
                         "record",
                         decision.removed()
                                 .map(OffsetRange::text)
-                                .or(() -> decision.place().map(Place::toString)))
+                                .or(() -> decision.position().map(RecordPosition::toString)))
                 .cell("decision", decision.kind())
                 .cell("at", decision.at())
                 .below("id", decision.eventId())

@@ -5,7 +5,7 @@ import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.output.Row;
 import io.effectivelyonce.cli.sink.Cluster;
-import io.effectivelyonce.cli.sink.Secrets;
+import io.effectivelyonce.cli.sink.SecretMasker;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.sink.inspect.RequestsInDoubt;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ final class ListUnknownCommand extends AbstractCommand {
         List<Row> rows = new ArrayList<>();
         for (Sink sink : cluster.sinks(connectors)) {
             if (!connectors.isEmpty() || !sink.option("delivery.table").isEmpty()) {
-                Secrets secrets = sink.secrets();
+                SecretMasker secrets = sink.secrets();
                 requests(sink).list().forEach(request -> rows.add(row(sink, request, secrets)));
             }
         }
@@ -39,7 +39,7 @@ final class ListUnknownCommand extends AbstractCommand {
         return ExitCodes.okIf(rows.isEmpty());
     }
 
-    private Row row(Sink sink, RequestsInDoubt.Request request, Secrets secrets) {
+    private Row row(Sink sink, RequestsInDoubt.Request request, SecretMasker secrets) {
         Row row = new Row()
                 .cell("connector", sink.name())
                 .cell("id", request.eventId())

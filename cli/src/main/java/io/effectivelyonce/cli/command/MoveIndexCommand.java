@@ -59,7 +59,7 @@ final class MoveIndexCommand extends AbstractCommand {
     @Override
     int run(Cluster cluster, Report report) {
         Sink sink = cluster.deployedSink(connector);
-        IndexCopy copy = new IndexCopy(
+        IndexMove copy = new IndexMove(
                 sink.inspector()
                         .cluster()
                         .orElseThrow(
@@ -127,7 +127,7 @@ final class MoveIndexCommand extends AbstractCommand {
                 + (removeOld ? "DELETE " : "keep ") + from;
     }
 
-    private void move(ConnectClient connect, IndexCopy copy, Report report) {
+    private void move(ConnectClient connect, IndexMove copy, Report report) {
         connect.stop(connector);
         try {
             report.field("copied", copy.copy(report));

@@ -1,8 +1,8 @@
 package io.effectivelyonce.cli.command;
 
 import io.effectivelyonce.cli.evidence.Assessment;
-import io.effectivelyonce.cli.evidence.State;
-import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.evidence.RecordState;
+import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.output.Row;
@@ -27,9 +27,9 @@ final class Outcomes {
                 DetachedTask.Result result = write.apply(record);
                 rows.add(record.event()
                         .row()
-                        .cell("outcome", result.outcome() == Outcome.STALE ? State.SUPERSEDED : result.outcome())
+                        .cell("outcome", result.outcome() == Outcome.STALE ? RecordState.SUPERSEDED : result.outcome())
                         .field("outcome", result.outcome())
-                        .below("why", Place.removedFrom(result.reason())));
+                        .below("why", RecordPosition.removedFrom(result.reason())));
                 report.progress("Writing", rows.size(), records.size());
                 done += Repairs.succeeded(result) ? 1 : 0;
             }

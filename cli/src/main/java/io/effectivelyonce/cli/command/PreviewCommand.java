@@ -3,7 +3,7 @@ package io.effectivelyonce.cli.command;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.effectivelyonce.cli.connect.ConfigFiles;
-import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
@@ -46,7 +46,7 @@ final class PreviewCommand extends AbstractCommand {
             paramLabel = "RECORD",
             description =
                     "The record at TOPIC:PARTITION:OFFSET, or the place to assume for a file. Default: the newest.")
-    Optional<Place> place = Optional.empty();
+    Optional<RecordPosition> position = Optional.empty();
 
     @Option(
             names = "--value-file",
@@ -68,10 +68,10 @@ final class PreviewCommand extends AbstractCommand {
         Sink sink = cluster.sink(connector);
         ConsumerRecord<byte[], byte[]> record = valueFile
                 .map(file -> madeUp(sink, file))
-                .or(() -> place.map(sink.reader()::at))
+                .or(() -> position.map(sink.reader()::at))
                 .orElseGet(() -> newest(sink));
-        report.field("record", Place.of(record));
-        report.field("id", sink.events().id(record));
+        report.field("record", RecordPosition.of(record));
+        report.field("id", sink.records().id(record));
         try {
             Optional<List<Row>> effects = new Preview(sink, true).of(record);
             report.field("outcome", effects.isPresent() ? "accepted" : "filtered");
@@ -97,8 +97,9 @@ final class PreviewCommand extends AbstractCommand {
     }
 
     private ConsumerRecord<byte[], byte[]> madeUp(Sink sink, Path file) {
-        ConsumerRecord<byte[], byte[]> record = place.or(() ->
-                        sink.topics().stream().findFirst().map(topic -> new Place(new TopicPartition(topic, 0), 0)))
+        ConsumerRecord<byte[], byte[]> record = position.or(() -> sink.topics().stream()
+                        .findFirst()
+                        .map(topic -> new RecordPosition(new TopicPartition(topic, 0), 0)))
                 .orElseThrow(
                         () -> CommandException.usage("the connector has no topic; give one with --record TOPIC:0:0"))
                 .record(
@@ -106,7 +107,7 @@ final class PreviewCommand extends AbstractCommand {
                         key.map(text -> text.getBytes(UTF_8)).orElse(null),
                         ConfigFiles.bytes(file),
                         List.of());
-        sink.events().requireFormatOfTopic(file.toString(), record.value());
+        sink.records().requireFormatOfTopic(file.toString(), record.value());
         headers.forEach((name, text) -> record.headers().add(name, text.getBytes(UTF_8)));
         return record;
     }

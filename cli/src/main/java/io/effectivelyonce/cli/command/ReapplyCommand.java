@@ -3,18 +3,18 @@ package io.effectivelyonce.cli.command;
 import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.evidence.Assessment;
 import io.effectivelyonce.cli.evidence.Assessor;
-import io.effectivelyonce.cli.evidence.Plan;
+import io.effectivelyonce.cli.evidence.RecordState;
 import io.effectivelyonce.cli.evidence.ReplayEffect;
+import io.effectivelyonce.cli.evidence.ReplayPlan;
 import io.effectivelyonce.cli.evidence.SinkEvidence;
-import io.effectivelyonce.cli.evidence.State;
-import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.output.Row;
 import io.effectivelyonce.cli.output.Texts;
+import io.effectivelyonce.cli.repair.LiveRepairSteps;
 import io.effectivelyonce.cli.repair.Repairs;
-import io.effectivelyonce.cli.repair.SinkSteps;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.EventSearch;
 import io.effectivelyonce.cli.sink.Preview;
@@ -66,7 +66,7 @@ final class ReapplyCommand extends AbstractRepairCommand {
             paramLabel = "RECORD",
             description =
                     "The applied records, which the plan gives. So a second run knows them if the first was killed.")
-    Set<Place> repeated = new HashSet<>();
+    Set<RecordPosition> repeated = new HashSet<>();
 
     @Option(names = "--values", description = VALUES)
     boolean values;
@@ -89,16 +89,16 @@ final class ReapplyCommand extends AbstractRepairCommand {
                     "--applied-before is in the future, so each run would repeat the events; take the time from the plan");
         }
         List<ConsumerRecord<byte[], byte[]>> records = sink.topics().stream()
-                .flatMap(topic -> search.in(topic, sink.reader(), List.of(sink.events())).stream())
+                .flatMap(topic -> search.in(topic, sink.reader(), List.of(sink.records())).stream())
                 .toList();
         if (records.isEmpty()) {
             throw CommandException.refused("no such event is in " + sink.topics() + "; see trace");
         }
-        Set<Place> places = records.stream().map(Place::of).collect(Collectors.toSet());
-        SinkEvidence evidence = new SinkEvidence(sink, original -> places.contains(Place.of(original)));
+        Set<RecordPosition> chosen = records.stream().map(RecordPosition::of).collect(Collectors.toSet());
+        SinkEvidence evidence = new SinkEvidence(sink, original -> chosen.contains(RecordPosition.of(original)));
         Assessor assessor = evidence.assessor();
         List<Assessment> found = assessor.assess(records);
-        report.table("found", Plan.states(found));
+        report.table("found", ReplayPlan.states(found));
         List<Assessment> due = due(sink, assessor, found, report);
         if (due.isEmpty()) {
             return ExitCodes.okIf(found.stream().allMatch(each -> each.state().isDone() || wasApplied(each)));
@@ -135,7 +135,7 @@ final class ReapplyCommand extends AbstractRepairCommand {
 
     /** The table can't tell this after a run was killed between removing the claim and writing. */
     private boolean wasApplied(Assessment record) {
-        return appliedBefore.isPresent() && repeated.contains(record.place());
+        return appliedBefore.isPresent() && repeated.contains(record.position());
     }
 
     private static String confirmation(List<Assessment> claimed) {
@@ -143,7 +143,7 @@ final class ReapplyCommand extends AbstractRepairCommand {
                 .flatMap(each -> each.facts().target().at().stream())
                 .toList());
         return "--applied-before " + last.plus(1, ChronoUnit.MICROS) + " --repeat "
-                + claimed.stream().map(each -> each.place().toString()).collect(Collectors.joining(","))
+                + claimed.stream().map(each -> each.position().toString()).collect(Collectors.joining(","))
                 + " --execute";
     }
 
@@ -164,7 +164,7 @@ final class ReapplyCommand extends AbstractRepairCommand {
                     each.facts()
                             .consumer()
                             .flatMap(table -> each.id())
-                            .orElse(each.place().toString()),
+                            .orElse(each.position().toString()),
                     each);
         }
         return List.copyOf(due.values());
@@ -174,11 +174,11 @@ final class ReapplyCommand extends AbstractRepairCommand {
     private Optional<String> obstacle(Sink sink, Assessment record) {
         if (!record.state().isDone()
                 && record.facts().dismissal().isPresent()
-                && !search.names(record.event(), sink.events())) {
+                && !search.names(record.event(), sink.records())) {
             return Optional.of(
                     "it was " + record.facts().dismissal().get() + ". To revoke that, name it with --record");
         }
-        if (record.isClaimed() && record.state() == State.SUPERSEDED) {
+        if (record.isClaimed() && record.state() == RecordState.SUPERSEDED) {
             return Optional.of(record.why());
         }
         if (record.ifWritten() == ReplayEffect.DUPLICATE) {
@@ -203,7 +203,7 @@ final class ReapplyCommand extends AbstractRepairCommand {
     }
 
     private int write(Sink sink, SinkEvidence evidence, List<Assessment> due, Report report) {
-        try (SinkSteps steps = new SinkSteps(sink, report)) {
+        try (LiveRepairSteps steps = new LiveRepairSteps(sink, report)) {
             if (due.stream().anyMatch(each -> !each.facts().decisions().isEmpty())) {
                 steps.requireDecisions();
             }

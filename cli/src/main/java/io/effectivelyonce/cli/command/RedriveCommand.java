@@ -4,15 +4,15 @@ import io.effectivelyonce.cli.connect.ConfigFiles;
 import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.evidence.Assessment;
 import io.effectivelyonce.cli.evidence.Assessor;
-import io.effectivelyonce.cli.evidence.Plan;
+import io.effectivelyonce.cli.evidence.RecordState;
+import io.effectivelyonce.cli.evidence.ReplayPlan;
 import io.effectivelyonce.cli.evidence.SinkEvidence;
-import io.effectivelyonce.cli.evidence.State;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.output.Row;
+import io.effectivelyonce.cli.repair.LiveRepairSteps;
 import io.effectivelyonce.cli.repair.Repairs;
-import io.effectivelyonce.cli.repair.SinkSteps;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.Preview;
 import io.effectivelyonce.cli.sink.Sink;
@@ -53,13 +53,13 @@ final class RedriveCommand extends AbstractRepairCommand {
         List<Assessment> chosen = choice.toChange(evidence);
         List<Assessment> open = chosen.stream().filter(Assessment::isOpen).toList();
         if (open.isEmpty()) {
-            return choice.noneIsOpen(chosen, State::isDone, report);
+            return choice.noneIsOpen(chosen, RecordState::isDone, report);
         }
         Assessor assessor = evidence.assessor();
         List<Assessment> due = assessor.forWriting(value.map(bytes -> List.of(corrected(sink, assessor, open, bytes)))
                 .orElse(open));
         List<Row> rows = due.stream().map(RedriveCommand::row).toList();
-        report.json("found", Plan.states(due).stream().map(Row::json).toList());
+        report.json("found", ReplayPlan.states(due).stream().map(Row::json).toList());
         report.summary("events", rows, row -> row.has("risk"));
         if (value.isPresent() && due.get(0).invalid().isEmpty()) {
             report.table(
@@ -75,7 +75,7 @@ final class RedriveCommand extends AbstractRepairCommand {
                 report)) {
             return ExitCodes.OK;
         }
-        try (SinkSteps steps = new SinkSteps(sink, report)) {
+        try (LiveRepairSteps steps = new LiveRepairSteps(sink, report)) {
             steps.requireDecisions();
             steps.startTask(force);
             Repairs repairs = repairs(steps, evidence.queue().ends());
@@ -97,12 +97,12 @@ final class RedriveCommand extends AbstractRepairCommand {
             throw CommandException.usage(
                     "--value-file corrects one dead letter, and " + open.size() + " are chosen; use --record");
         }
-        sink.events().requireFormatOfTopic(valueFile.orElseThrow().toString(), value);
+        sink.records().requireFormatOfTopic(valueFile.orElseThrow().toString(), value);
         Assessment original = open.get(0);
         Assessment corrected = assessor.corrected(original.event(), value);
         if (original.id().isPresent()
                 && corrected.invalid().isEmpty()
-                && !original.id().equals(sink.events().id(corrected.corrected()))) {
+                && !original.id().equals(sink.records().id(corrected.corrected()))) {
             throw CommandException.refused("the corrected value must keep the event id "
                     + original.id().get() + ", or a replay could apply the event again");
         }

@@ -4,22 +4,22 @@ import io.effectivelyonce.cli.connect.ConnectClient;
 import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.evidence.Assessment;
 import io.effectivelyonce.cli.evidence.Assessor;
-import io.effectivelyonce.cli.evidence.Plan;
-import io.effectivelyonce.cli.evidence.Rewind;
+import io.effectivelyonce.cli.evidence.ReplayPlan;
+import io.effectivelyonce.cli.evidence.ReplayRanges;
 import io.effectivelyonce.cli.evidence.SinkEvidence;
 import io.effectivelyonce.cli.evidence.Verdict;
 import io.effectivelyonce.cli.kafka.OffsetRange;
-import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.output.Row;
+import io.effectivelyonce.cli.repair.LiveRepairSteps;
 import io.effectivelyonce.cli.repair.Repairs;
-import io.effectivelyonce.cli.repair.SinkSteps;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.OffsetMove;
-import io.effectivelyonce.cli.sink.Positions;
 import io.effectivelyonce.cli.sink.Sink;
+import io.effectivelyonce.cli.sink.SinkOffsets;
 import io.effectivelyonce.cli.status.RemovedRecords;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -59,9 +59,9 @@ final class ReplayCommand extends AbstractRepairCommand {
         Sink sink = cluster.deployedSink(connector);
         SinkEvidence evidence = new SinkEvidence(sink);
         Assessor assessor = evidence.assessor();
-        Rewind rewind =
-                Rewind.of(assessor.positions(), sink.ranges(), sink.reader().ranges(sink.topics(), from));
-        try (SinkSteps steps = new SinkSteps(sink, report)) {
+        ReplayRanges rewind =
+                ReplayRanges.of(assessor.offsets(), sink.ranges(), sink.reader().ranges(sink.topics(), from));
+        try (LiveRepairSteps steps = new LiveRepairSteps(sink, report)) {
             Repairs repairs = repairs(steps, evidence.queue().ends());
             List<Decision> replayed = new ArrayList<>();
             Consumer<Assessment> noting = each -> {
@@ -69,9 +69,9 @@ final class ReplayCommand extends AbstractRepairCommand {
                     replayed.add(repairs.replayed(each));
                 }
             };
-            Plan plan =
+            ReplayPlan plan =
                     assessor.ifRead(sink.connector().isStandingStill() ? rewind.toTheEnd() : rewind.moved(), noting);
-            print(plan, rewind, sink, assessor.positions(), report);
+            print(plan, rewind, sink, assessor.offsets(), report);
             if (plan.verdict() != Verdict.SAFE && !force) {
                 throw CommandException.refused(
                         "nothing was changed; choose a later --from, or accept the above with --force");
@@ -96,14 +96,14 @@ final class ReplayCommand extends AbstractRepairCommand {
         return ExitCodes.OK;
     }
 
-    private void print(Plan plan, Rewind rewind, Sink sink, Positions positions, Report report) {
+    private void print(ReplayPlan plan, ReplayRanges rewind, Sink sink, SinkOffsets offsets, Report report) {
         plan.print(report);
         report.summary(
                 "offsets",
                 rewind.moved().stream()
                         .map(range -> new Row()
                                 .cell("partition", range.partition())
-                                .cell("committed", positions.committed().get(range.partition()))
+                                .cell("committed", offsets.committed().get(range.partition()))
                                 .cell("new", range.from()))
                         .toList(),
                 row -> false);
@@ -114,18 +114,19 @@ final class ReplayCommand extends AbstractRepairCommand {
                         && all.stream().anyMatch(whole -> whole.first().equals(range.first())))
                 .flatMap(range -> sink.reader().firstOfEach(List.of(range)).stream())
                 .max(Comparator.comparingLong(ConsumerRecord::timestamp))
-                .ifPresent(first -> report.note("Kafka has removed the records before " + Place.of(first) + " of "
-                        + Instant.ofEpochMilli(first.timestamp()) + ", so the replay begins later than --from."));
+                .ifPresent(first -> report.note("Kafka has removed the records before " + RecordPosition.of(first)
+                        + " of " + Instant.ofEpochMilli(first.timestamp())
+                        + ", so the replay begins later than --from."));
         if (sink.connector().isStandingStill()
-                && positions.committed().isEmpty()
+                && offsets.committed().isEmpty()
                 && rewind.moved().isEmpty()) {
             report.note(
                     connector + " has no committed offsets: it is new, or they have expired. Kafka lets it begin at "
-                            + positions.reset() + " (auto.offset.reset), whatever --from says.");
+                            + offsets.reset() + " (auto.offset.reset), whatever --from says.");
         }
     }
 
-    private String steps(Rewind rewind, boolean paused) {
+    private String steps(ReplayRanges rewind, boolean paused) {
         if (rewind.moved().isEmpty()) {
             return (paused ? "leave " + connector + " paused" : "only resume " + connector) + ", and move no offset";
         }
@@ -135,7 +136,7 @@ final class ReplayCommand extends AbstractRepairCommand {
     /** What the tasks have committed during the check and at their stop would be read again too. */
     private void checkAgain(
             ConnectClient connect, Sink sink, List<OffsetRange> checked, Consumer<Assessment> noting, Report report) {
-        Map<TopicPartition, Long> committed = sink.positions().committed();
+        Map<TopicPartition, Long> committed = sink.offsets().committed();
         List<OffsetRange> later = checked.stream()
                 .map(range -> new OffsetRange(
                         range.partition(), range.until(), committed.getOrDefault(range.partition(), 0L)))
@@ -144,7 +145,7 @@ final class ReplayCommand extends AbstractRepairCommand {
         if (later.isEmpty()) {
             return;
         }
-        Plan plan = new SinkEvidence(sink).assessor().ifRead(later, noting);
+        ReplayPlan plan = new SinkEvidence(sink).assessor().ifRead(later, noting);
         if (plan.verdict() != Verdict.SAFE && !force) {
             connect.restore(sink.connector());
             plan.print(report);

@@ -3,23 +3,23 @@ package io.effectivelyonce.cli.command;
 import io.effectivelyonce.cli.connect.ConnectClient;
 import io.effectivelyonce.cli.evidence.Assessment;
 import io.effectivelyonce.cli.evidence.Assessor;
-import io.effectivelyonce.cli.evidence.Plan;
+import io.effectivelyonce.cli.evidence.RecordState;
 import io.effectivelyonce.cli.evidence.ReplayEffect;
+import io.effectivelyonce.cli.evidence.ReplayPlan;
 import io.effectivelyonce.cli.evidence.SinkEvidence;
-import io.effectivelyonce.cli.evidence.State;
 import io.effectivelyonce.cli.evidence.Verdict;
 import io.effectivelyonce.cli.kafka.OffsetRange;
-import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
-import io.effectivelyonce.cli.repair.SinkSteps;
-import io.effectivelyonce.cli.repair.Steps;
+import io.effectivelyonce.cli.repair.LiveRepairSteps;
+import io.effectivelyonce.cli.repair.RepairSteps;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.OffsetMove;
-import io.effectivelyonce.cli.sink.Positions;
-import io.effectivelyonce.cli.sink.Positions.Position;
 import io.effectivelyonce.cli.sink.Sink;
+import io.effectivelyonce.cli.sink.SinkOffsets;
+import io.effectivelyonce.cli.sink.SinkOffsets.ReadProgress;
 import io.effectivelyonce.cli.status.RemovedRecords;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
@@ -54,7 +54,7 @@ final class SkipCommand extends AbstractRepairCommand {
             paramLabel = "RECORD",
             description =
                     "TOPIC:PARTITION:OFFSET. Required with --execute, so that a second run skips no second record.")
-    Optional<Place> given = Optional.empty();
+    Optional<RecordPosition> given = Optional.empty();
 
     @Option(names = "--force", description = "Skip although reading the other records is not known to be safe.")
     boolean force;
@@ -63,39 +63,39 @@ final class SkipCommand extends AbstractRepairCommand {
     int run(Cluster cluster, Report report) {
         Sink sink = cluster.deployedSink(connector);
         SinkEvidence evidence = new SinkEvidence(sink);
-        Positions positions = evidence.assessor().positions();
+        SinkOffsets offsets = evidence.assessor().offsets();
         List<OffsetRange> all = sink.ranges();
-        List<Place> culprits = culprits(sink, positions, all);
-        Place place = given.or(() -> culprits.stream().findFirst())
+        List<RecordPosition> culprits = culprits(sink, offsets, all);
+        RecordPosition position = given.or(() -> culprits.stream().findFirst())
                 .orElseThrow(() -> new CommandException(
                         "no task of " + connector + " has stopped at a record; see status, or give --record"));
-        if (!sink.topics().contains(place.partition().topic())) {
-            throw new CommandException(connector + " doesn't read " + place + "; its topics are " + sink.topics());
+        if (!sink.topics().contains(position.partition().topic())) {
+            throw new CommandException(connector + " doesn't read " + position + "; its topics are " + sink.topics());
         }
         Assessment record =
-                evidence.assessor().assess(List.of(sink.reader().at(place))).get(0);
-        report.field("record", place);
+                evidence.assessor().assess(List.of(sink.reader().at(position))).get(0);
+        report.field("record", position);
         report.field("id", record.id());
-        boolean passed = positions.of(place) == Position.PASSED;
+        boolean passed = offsets.of(position) == ReadProgress.PASSED;
         if (!passed) {
-            requireAmong(culprits, place);
+            requireAmong(culprits, position);
         }
         OffsetRange own = all.stream()
-                .filter(range -> range.partition().equals(place.partition()))
+                .filter(range -> range.partition().equals(position.partition()))
                 .findAny()
                 .orElseThrow();
-        if (!passed && positions.resets(own)) {
-            positions = withoutOffset(sink, positions, own, place, culprits.contains(place), report);
+        if (!passed && offsets.resets(own)) {
+            offsets = withoutOffset(sink, offsets, own, position, culprits.contains(position), report);
         }
-        Plan plan = evidence.assessor(positions)
+        ReplayPlan plan = evidence.assessor(offsets)
                 .ifRead(
-                        passed && !sink.connector().isStandingStill() ? List.of() : around(place, positions, all),
+                        passed && !sink.connector().isStandingStill() ? List.of() : around(position, offsets, all),
                         each -> {});
         plan.print(report);
         boolean unsafe = plan.verdict() != Verdict.SAFE && !force;
         if (given.isEmpty()) {
             report.note("Nothing was changed. To pass it" + (unsafe ? ", and accept the above" : "")
-                    + ": effectively-once skip " + connector + " --record " + place
+                    + ": effectively-once skip " + connector + " --record " + position
                     + (plan.verdict() == Verdict.SAFE ? "" : " --force") + " --execute");
             return execution.execute ? ExitCodes.USAGE : ExitCodes.okIf(!unsafe);
         }
@@ -113,66 +113,71 @@ final class SkipCommand extends AbstractRepairCommand {
             if (!passed) {
                 pass(cluster.connect(), sink, record, own, report);
             }
-            report.note((cluster.connect().restore(sink.connector()) ? "Resumed" : "Paused") + " after " + place
+            report.note((cluster.connect().restore(sink.connector()) ? "Resumed" : "Paused") + " after " + position
                     + ". A replay would meet the record again.");
         }
         return ExitCodes.OK;
     }
 
     /** Where a task without an offset has begun follows from {@code auto.offset.reset}. Unless that is the beginning, it is unknown. */
-    private Positions withoutOffset(
-            Sink sink, Positions positions, OffsetRange own, Place place, boolean failedThere, Report report) {
+    private SinkOffsets withoutOffset(
+            Sink sink,
+            SinkOffsets offsets,
+            OffsetRange own,
+            RecordPosition position,
+            boolean failedThere,
+            Report report) {
         if (sink.offsetReset().isEmpty()) {
-            throw CommandException.usage(connector + " has no offset in " + place.partition()
+            throw CommandException.usage(connector + " has no offset in " + position.partition()
                     + ", so the worker's auto.offset.reset says where it begins; give --worker-config");
         }
-        if (!positions.jumps(own)) {
-            return positions;
+        if (!offsets.jumps(own)) {
+            return offsets;
         }
-        String situation = connector + " has no offset in " + place.partition() + ", and auto.offset.reset is "
-                + positions.reset();
+        String situation = connector + " has no offset in " + position.partition() + ", and auto.offset.reset is "
+                + offsets.reset();
         if (!failedThere && !force) {
             throw CommandException.refused("nothing was changed: " + situation
                     + ", so it may never read this record. To let it read all that follow, add --force");
         }
         report.note(situation + ", so no earlier record is written. For those that came since its start, use replay.");
-        return positions.committedAt(place);
+        return offsets.committedAt(position);
     }
 
     /** All that is read from where Kafka will start, without the record itself. */
-    private static List<OffsetRange> around(Place place, Positions positions, List<OffsetRange> all) {
+    private static List<OffsetRange> around(RecordPosition position, SinkOffsets offsets, List<OffsetRange> all) {
         return all.stream()
-                .map(range -> range.notBefore(positions.start(range)))
-                .flatMap(range -> range.partition().equals(place.partition())
-                        ? Stream.of(range.before(place.offset()), range.notBefore(place.offset() + 1))
+                .map(range -> range.notBefore(offsets.start(range)))
+                .flatMap(range -> range.partition().equals(position.partition())
+                        ? Stream.of(range.before(position.offset()), range.notBefore(position.offset() + 1))
                         : Stream.of(range))
                 .toList();
     }
 
     /** A mistyped place would lose a valid record. If no task has failed at a record, only the operator knows the place. */
-    static void requireAmong(List<Place> culprits, Place place) {
-        if (!culprits.isEmpty() && !culprits.contains(place)) {
+    static void requireAmong(List<RecordPosition> culprits, RecordPosition position) {
+        if (!culprits.isEmpty() && !culprits.contains(position)) {
             throw CommandException.refused("nothing was changed: a task has stopped at " + culprits.get(0) + ", not at "
-                    + place + "; correct --record, or stop the connector first to pass another record");
+                    + position + "; correct --record, or stop the connector first to pass another record");
         }
     }
 
     /** A failed task also drops the records that came in the same batch, and the new offset would pass them. */
     private void pass(ConnectClient connect, Sink sink, Assessment record, OffsetRange own, Report report) {
-        Place place = record.place();
-        try (SinkSteps steps = new SinkSteps(sink, report)) {
+        RecordPosition position = record.position();
+        try (LiveRepairSteps steps = new LiveRepairSteps(sink, report)) {
             steps.startTask(false);
             connect.stop(connector);
             SinkEvidence evidence = new SinkEvidence(sink);
             Assessor assessor = evidence.assessor();
-            Positions positions = assessor.positions();
-            if (positions.of(place) == Position.PASSED) {
+            SinkOffsets offsets = assessor.offsets();
+            if (offsets.of(position) == ReadProgress.PASSED) {
                 return;
             }
-            long first = positions.jumps(own) ? place.offset() : positions.start(own);
-            for (long from = first; from < place.offset(); from += WRITTEN_AT_ONCE) {
+            long first = offsets.jumps(own) ? position.offset() : offsets.start(own);
+            for (long from = first; from < position.offset(); from += WRITTEN_AT_ONCE) {
                 List<ConsumerRecord<byte[], byte[]>> earlier = new ArrayList<>();
-                OffsetRange part = own.notBefore(from).before(Math.min(from + WRITTEN_AT_ONCE, place.offset()));
+                OffsetRange part = own.notBefore(from).before(Math.min(from + WRITTEN_AT_ONCE, position.offset()));
                 sink.reader().read(List.of(part), earlier::addAll);
                 assessor.assess(earlier).forEach(each -> write(steps, sink, assessor, each));
             }
@@ -180,12 +185,16 @@ final class SkipCommand extends AbstractRepairCommand {
                     .skip(
                             record,
                             () -> OffsetMove.to(
-                                    List.of(new Place(place.partition(), place.offset() + 1)), sink, connect));
+                                    List.of(new RecordPosition(position.partition(), position.offset() + 1)),
+                                    sink,
+                                    connect));
         }
     }
 
-    private void write(Steps steps, Sink sink, Assessor assessor, Assessment record) {
-        if (record.facts().rejection().isPresent() || record.state().isDone() || record.state() == State.DISMISSED) {
+    private void write(RepairSteps steps, Sink sink, Assessor assessor, Assessment record) {
+        if (record.facts().rejection().isPresent()
+                || record.state().isDone()
+                || record.state() == RecordState.DISMISSED) {
             return;
         }
         boolean mayBePassed = switch (assessor.ifRead(record)) {
@@ -196,28 +205,29 @@ final class SkipCommand extends AbstractRepairCommand {
             default -> steps.write(record.corrected(), Optional.empty()).outcome() != Outcome.REJECTED;
         };
         if (!mayBePassed) {
-            throw CommandException.refused("the earlier record " + record.place()
+            throw CommandException.refused("the earlier record " + record.position()
                     + " can't be written either; skip that first. " + connector + " stays stopped");
         }
     }
 
-    private static List<Place> culprits(Sink sink, Positions positions, List<OffsetRange> all) {
-        List<Place> found = new ArrayList<>(sink.connector().stoppedAt().keySet());
+    private static List<RecordPosition> culprits(Sink sink, SinkOffsets offsets, List<OffsetRange> all) {
+        List<RecordPosition> found =
+                new ArrayList<>(sink.connector().stoppedAt().keySet());
         if (!found.isEmpty() || !sink.connector().failedBeforeTheSink()) {
             return found;
         }
         for (OffsetRange range : all) {
             // a task that began at the end has not met the older unreadable records
-            boolean last = positions.jumps(range);
-            long from = last ? range.until() - SEARCHED : positions.start(range);
-            List<Place> unreadable = new ArrayList<>();
+            boolean last = offsets.jumps(range);
+            long from = last ? range.until() - SEARCHED : offsets.start(range);
+            List<RecordPosition> unreadable = new ArrayList<>();
             sink.reader()
                     .read(
                             List.of(range.notBefore(from).before(from + SEARCHED)),
                             batch -> batch.stream()
                                     .filter(raw -> (last || unreadable.isEmpty())
-                                            && !sink.events().isReadable(raw))
-                                    .forEachOrdered(raw -> unreadable.add(Place.of(raw))));
+                                            && !sink.records().isReadable(raw))
+                                    .forEachOrdered(raw -> unreadable.add(RecordPosition.of(raw))));
             Collections.reverse(unreadable);
             found.addAll(unreadable);
         }

@@ -4,9 +4,9 @@ import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.evidence.Assessment;
 import io.effectivelyonce.cli.evidence.Assessor;
 import io.effectivelyonce.cli.evidence.RecordEvidence;
+import io.effectivelyonce.cli.evidence.RecordState;
 import io.effectivelyonce.cli.evidence.SinkEvidence;
-import io.effectivelyonce.cli.evidence.State;
-import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.Row;
 import io.effectivelyonce.cli.sink.EventSearch;
 import io.effectivelyonce.cli.sink.Sink;
@@ -36,20 +36,20 @@ final class Trace {
 
     /** A row for each record, and for the chosen events that only a dead letter, a decision or the sink's table still has. */
     List<Row> rows(List<ConsumerRecord<byte[], byte[]>> found) {
-        Map<Place, ConsumerRecord<byte[], byte[]>> records = new LinkedHashMap<>();
-        found.forEach(record -> records.put(Place.of(record), record));
+        Map<RecordPosition, ConsumerRecord<byte[], byte[]>> records = new LinkedHashMap<>();
+        found.forEach(record -> records.put(RecordPosition.of(record), record));
         SinkEvidence evidence = new SinkEvidence(
                 sink,
-                original ->
-                        records.containsKey(Place.of(original)) || search.chooses(original, List.of(sink.events())));
+                original -> records.containsKey(RecordPosition.of(original))
+                        || search.chooses(original, List.of(sink.records())));
         evidence.queue()
                 .letters()
-                .forEach(letter -> records.putIfAbsent(Place.of(letter.original()), letter.original()));
+                .forEach(letter -> records.putIfAbsent(RecordPosition.of(letter.original()), letter.original()));
         Assessor assessor = evidence.assessor();
         List<Row> rows = new ArrayList<>();
-        Set<String> otherIds = new LinkedHashSet<>(search.ids(sink.events()));
+        Set<String> otherIds = new LinkedHashSet<>(search.ids(sink.records()));
         for (Assessment each : assessor.assess(List.copyOf(records.values()))) {
-            Row row = row(Optional.of(each.place()), each.id(), each.facts())
+            Row row = row(Optional.of(each.position()), each.id(), each.facts())
                     .below(
                             "invalid",
                             each.event().unreadable().filter(why -> !each.why().contains(why)))
@@ -58,16 +58,16 @@ final class Trace {
             rows.add(values ? each.event().addValuesTo(row) : row);
             each.id().ifPresent(otherIds::remove);
         }
-        Set<Place> described = new HashSet<>(records.keySet());
+        Set<RecordPosition> described = new HashSet<>(records.keySet());
         for (Decision decision : assessor.decisions().all()) {
-            Optional<Place> place = decision.place();
-            if (place.isPresent()
+            Optional<RecordPosition> position = decision.position();
+            if (position.isPresent()
                     && decision.kind() != Decision.Kind.REJECTED
-                    && (search.places().contains(place.get())
+                    && (search.recordPositions().contains(position.get())
                             || decision.eventId().filter(otherIds::contains).isPresent())
-                    && described.add(place.get())) {
+                    && described.add(position.get())) {
                 assessor.expired(decision.record(), decision.eventId())
-                        .ifPresent(facts -> rows.add(row(place, decision.eventId(), facts)));
+                        .ifPresent(facts -> rows.add(row(position, decision.eventId(), facts)));
                 decision.eventId().ifPresent(otherIds::remove);
             }
         }
@@ -78,12 +78,12 @@ final class Trace {
 
     /** The row for a sink that can't be asked. */
     Row failure(String reason) {
-        return row(Optional.empty(), Optional.empty(), State.CANNOT_KNOW, Optional.empty(), reason);
+        return row(Optional.empty(), Optional.empty(), RecordState.CANNOT_KNOW, Optional.empty(), reason);
     }
 
-    private Row row(Optional<Place> place, Optional<String> id, RecordEvidence facts) {
+    private Row row(Optional<RecordPosition> position, Optional<String> id, RecordEvidence facts) {
         String why = facts.judgement().why();
-        return row(place, id, facts.state(), facts.at(), why)
+        return row(position, id, facts.state(), facts.at(), why)
                 .below(
                         "decisions",
                         facts.decisions().stream()
@@ -92,10 +92,15 @@ final class Trace {
                                 .collect(Collectors.joining("; ")));
     }
 
-    private Row row(Optional<Place> place, Optional<String> id, State state, Optional<Instant> at, String why) {
+    private Row row(
+            Optional<RecordPosition> position,
+            Optional<String> id,
+            RecordState state,
+            Optional<Instant> at,
+            String why) {
         return new Row()
                 .cell("connector", sink.name())
-                .cell("record", place)
+                .cell("record", position)
                 .cell("outcome", state)
                 .below("id", id)
                 .below("at", at)

@@ -10,7 +10,7 @@ import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.output.Row;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.EventSearch;
-import io.effectivelyonce.cli.sink.Events;
+import io.effectivelyonce.cli.sink.RecordInspector;
 import io.effectivelyonce.cli.sink.Sink;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -68,13 +68,13 @@ final class TraceCommand extends AbstractCommand {
         if (!outboxes.isEmpty()) {
             report.table("outbox", outboxRows);
         }
-        Map<Source, List<Events>> readers = new HashMap<>();
+        Map<Source, List<RecordInspector>> readers = new HashMap<>();
         for (Sink sink : sinks) {
             List<Source> sources = sources(sink);
             ask(
                     sink,
                     () -> sources.forEach(source -> readers.computeIfAbsent(source, absent -> new ArrayList<>())
-                            .add(sink.events())));
+                            .add(sink.records())));
         }
         Map<Source, List<ConsumerRecord<byte[], byte[]>>> found = new HashMap<>();
         readers.forEach((source, events) -> found.put(source, search.in(source.topic(), source.reader(), events)));

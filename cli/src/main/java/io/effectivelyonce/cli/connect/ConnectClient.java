@@ -3,7 +3,7 @@ package io.effectivelyonce.cli.connect;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
 import java.net.URLEncoder;
 import java.time.Duration;
@@ -111,16 +111,16 @@ public final class ConnectClient {
     }
 
     /** Lets a stopped sink continue at these places. Through Connect, the sink also moves the offsets in its database. */
-    public void moveOffsets(String name, List<Place> places) {
-        List<Map<String, Object>> offsets = places.stream()
-                .map(place -> Map.<String, Object>of(
+    public void moveOffsets(String name, List<RecordPosition> targets) {
+        List<Map<String, Object>> offsets = targets.stream()
+                .map(position -> Map.<String, Object>of(
                         "partition",
                                 Map.of(
                                         "kafka_topic",
-                                        place.partition().topic(),
+                                        position.partition().topic(),
                                         "kafka_partition",
-                                        place.partition().partition()),
-                        "offset", Map.of("kafka_offset", place.offset())))
+                                        position.partition().partition()),
+                        "offset", Map.of("kafka_offset", position.offset())))
                 .toList();
         http.send("PATCH", path(name, "offsets"), Map.of("offsets", offsets));
     }

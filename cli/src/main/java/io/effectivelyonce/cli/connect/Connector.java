@@ -1,7 +1,7 @@
 package io.effectivelyonce.cli.connect;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.core.config.OptionText;
 import io.effectivelyonce.sink.RecordException;
@@ -70,7 +70,7 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
                         .matcher(trace)
                         .results()
                         .map(found -> found.group(1))
-                        .reduce((outer, inner) -> Place.namedIn(outer).isPresent() ? outer : inner)
+                        .reduce((outer, inner) -> RecordPosition.namedIn(outer).isPresent() ? outer : inner)
                         .orElseGet(() -> trace.split("[:\n]", 2)[0]))
                 .map(why -> why.split(Pattern.quote(RecordException.BEFORE_DETAIL), 2)[0])
                 .map(Texts::withoutInvalidValue)
@@ -79,10 +79,11 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
     }
 
     /** The records that the failures of tasks name, each with the reason of the failure. */
-    public Map<Place, String> stoppedAt() {
-        Map<Place, String> reasons = new LinkedHashMap<>();
+    public Map<RecordPosition, String> stoppedAt() {
+        Map<RecordPosition, String> reasons = new LinkedHashMap<>();
         for (String failure : failures()) {
-            Place.namedIn(failure).ifPresent(place -> reasons.put(place, Place.removedFrom(failure)));
+            RecordPosition.namedIn(failure)
+                    .ifPresent(position -> reasons.put(position, RecordPosition.removedFrom(failure)));
         }
         return reasons;
     }

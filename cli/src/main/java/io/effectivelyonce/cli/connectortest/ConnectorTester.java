@@ -1,6 +1,6 @@
 package io.effectivelyonce.cli.connectortest;
 
-import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.output.Row;
@@ -78,8 +78,8 @@ public final class ConnectorTester {
         Map<String, TestRecord> firstOfId = new HashMap<>();
         for (TestRecord record : records) {
             report.progress("delivering records", results.size(), records.size());
-            RecordResult result =
-                    new RecordResult(record, sink.events().id(record.record()), deliver(task, record, record.record()));
+            RecordResult result = new RecordResult(
+                    record, sink.records().id(record.record()), deliver(task, record, record.record()));
             result.id().map(id -> firstOfId.putIfAbsent(id, record)).ifPresent(result::sharesIdWith);
             results.add(result);
         }
@@ -92,13 +92,13 @@ public final class ConnectorTester {
             TestRecord record = result.record();
             result.retried(
                     deliver(task, record, record.retry()),
-                    () -> sink.events().repetition(record.record(), record.retry()));
+                    () -> sink.records().repetition(record.record(), record.retry()));
         }
     }
 
     private Result deliver(DetachedTask task, TestRecord line, ConsumerRecord<byte[], byte[]> raw) {
         try {
-            return sink.events()
+            return sink.records()
                     .decode(raw)
                     .map(record -> task.write(record, timeout))
                     .map(result -> new Result(result.outcome(), readable(result.reason())))
@@ -113,7 +113,7 @@ public final class ConnectorTester {
 
     /** The line's number already says which record is meant. */
     private String readable(String message) {
-        return sink.secrets().hiddenIn(Place.removedFrom(message));
+        return sink.secrets().hiddenIn(RecordPosition.removedFrom(message));
     }
 
     private boolean summarize(boolean withRetries) {

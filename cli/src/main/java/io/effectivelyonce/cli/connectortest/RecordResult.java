@@ -1,8 +1,8 @@
 package io.effectivelyonce.cli.connectortest;
 
-import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.Row;
-import io.effectivelyonce.cli.sink.Repetition;
+import io.effectivelyonce.cli.sink.UnrecognisedRetry;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.task.DetachedTask.Result;
 import java.util.Arrays;
@@ -16,7 +16,7 @@ final class RecordResult {
     private final Result first;
     private Optional<Integer> conflictingLine = Optional.empty();
     private Optional<Result> retry = Optional.empty();
-    private Optional<Repetition> repetition = Optional.empty();
+    private Optional<UnrecognisedRetry> repetition = Optional.empty();
 
     RecordResult(TestRecord record, Optional<String> id, Result first) {
         this.record = record;
@@ -44,7 +44,7 @@ final class RecordResult {
      * Takes the outcome of the retry. If that is applied or rejected although the event was done with, the sink has not recognised the
      * event: a constraint of the target that rejects the retry only hides that.
      */
-    void retried(Result result, Supplier<Repetition> cause) {
+    void retried(Result result, Supplier<UnrecognisedRetry> cause) {
         retry = Optional.of(result);
         boolean wasDone = first.outcome() != Outcome.REJECTED && first.outcome() != Outcome.FILTERED;
         if (wasDone && (result.outcome() == Outcome.APPLIED || result.outcome() == Outcome.REJECTED)) {
@@ -75,8 +75,8 @@ final class RecordResult {
                 .cell("result", isAsExpected() && !isRepeated() ? "passed" : "failed")
                 .below("why", why())
                 .below("retry-error", repetition.flatMap(cause -> retry).map(Result::reason))
-                .below("retry-cause", repetition.map(Repetition::cause))
-                .field("record", Place.of(record.record()))
+                .below("retry-cause", repetition.map(UnrecognisedRetry::cause))
+                .field("record", RecordPosition.of(record.record()))
                 .field("id", id);
     }
 

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.effectivelyonce.cli.connect.ConfigFiles;
 import io.effectivelyonce.cli.connectortest.RecordLine.InvalidLineException;
-import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.sink.Sink;
 import java.nio.ByteBuffer;
@@ -64,7 +64,7 @@ final class RecordsFile {
                 if (!text.isBlank()) {
                     RecordLine line = RecordLine.parse(text);
                     requireSubscribedTopic(line);
-                    sink.events().requireFormatOfTopic("the value in " + name, line.value);
+                    sink.records().requireFormatOfTopic("the value in " + name, line.value);
                     lines.put(number, line);
                 }
             } catch (InvalidLineException e) {
@@ -103,6 +103,7 @@ final class RecordsFile {
         TopicPartition partition =
                 new TopicPartition(line.topic.orElseGet(() -> sink.topics().get(0)), line.partition);
         long offset = nextOffsets.merge(partition, 1L, Long::sum) - 1;
-        return new Place(partition, offset).record(line.timestamp.orElse(now), line.key, line.value, line.headers);
+        return new RecordPosition(partition, offset)
+                .record(line.timestamp.orElse(now), line.key, line.value, line.headers);
     }
 }

@@ -1,6 +1,6 @@
 package io.effectivelyonce.cli.deadletters;
 
-import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.sink.RecordException;
 import java.util.List;
@@ -27,17 +27,18 @@ public record DeadLetter(String connector, ConsumerRecord<byte[], byte[]> origin
 
     /** Empty if Connect's headers are missing. */
     static Optional<DeadLetter> of(ConsumerRecord<byte[], byte[]> queued) {
-        return Place.parse(header(queued, "topic") + ":" + header(queued, "partition") + ":" + header(queued, "offset"))
-                .map(place -> new DeadLetter(
+        return RecordPosition.parse(
+                        header(queued, "topic") + ":" + header(queued, "partition") + ":" + header(queued, "offset"))
+                .map(position -> new DeadLetter(
                         header(queued, "connector.name"),
-                        place.record(queued.timestamp(), queued.key(), queued.value(), originalHeaders(queued)),
+                        position.record(queued.timestamp(), queued.key(), queued.value(), originalHeaders(queued)),
                         reasonOf(queued),
                         header(queued, "exception.message")));
     }
 
     /** The same for each failure of a record, and different for the record at the same place of a recreated topic. */
     public static String identity(ConsumerRecord<byte[], byte[]> original) {
-        return Place.of(original) + ":" + checksum(original);
+        return RecordPosition.of(original) + ":" + checksum(original);
     }
 
     public static String checksum(ConsumerRecord<byte[], byte[]> original) {
@@ -48,7 +49,7 @@ public record DeadLetter(String connector, ConsumerRecord<byte[], byte[]> origin
 
     /** The id by which the sink has named the event. An id that has the separator in it is cut there. */
     Optional<String> eventId() {
-        return Optional.of(EVENT.matcher(Place.removedFrom(message)))
+        return Optional.of(EVENT.matcher(RecordPosition.removedFrom(message)))
                 .filter(Matcher::find)
                 .map(found -> found.group(1));
     }
@@ -71,7 +72,7 @@ public record DeadLetter(String connector, ConsumerRecord<byte[], byte[]> origin
     /** A sink's message without the record's place, id and values. */
     public static String reasonIn(String message) {
         String withoutValues = message.split(Pattern.quote(RecordException.BEFORE_DETAIL), 2)[0];
-        return Place.removedFrom(withoutValues).replaceFirst("^event .*?: ", "");
+        return RecordPosition.removedFrom(withoutValues).replaceFirst("^event .*?: ", "");
     }
 
     private static String header(ConsumerRecord<byte[], byte[]> queued, String name) {

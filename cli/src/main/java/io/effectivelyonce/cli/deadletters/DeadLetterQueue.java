@@ -1,7 +1,7 @@
 package io.effectivelyonce.cli.deadletters;
 
 import io.effectivelyonce.cli.kafka.OffsetRange;
-import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.sink.RecordException;
@@ -51,10 +51,10 @@ public final class DeadLetterQueue {
         Optional<DeadLetter> read = DeadLetter.of(queued);
         withoutHeaders += read.isEmpty() ? 1 : 0;
         read.filter(letter -> letter.connector().equals(connector))
-                .ifPresent(letter -> add(letter, Place.of(queued), wanted.test(letter.original())));
+                .ifPresent(letter -> add(letter, RecordPosition.of(queued), wanted.test(letter.original())));
     }
 
-    private void add(DeadLetter letter, Place queuedAt, boolean wanted) {
+    private void add(DeadLetter letter, RecordPosition queuedAt, boolean wanted) {
         String identity = DeadLetter.identity(letter.original());
         if (wanted) {
             letters.put(identity, letter);

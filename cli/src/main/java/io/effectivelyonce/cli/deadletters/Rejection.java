@@ -1,6 +1,6 @@
 package io.effectivelyonce.cli.deadletters;
 
-import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.kafka.RecordPosition;
 import java.util.Optional;
 
 /**
@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param eventId the id that the sink read, if the message names it
  * @param inDoubt whether one says that the request may have been carried out
  */
-public record Rejection(Place queuedAt, String reason, Optional<String> eventId, int times, boolean inDoubt) {
+public record Rejection(RecordPosition queuedAt, String reason, Optional<String> eventId, int times, boolean inDoubt) {
 
     public Rejection because(String newer) {
         return new Rejection(queuedAt, newer, eventId, times, inDoubt);

@@ -2,7 +2,7 @@ package io.effectivelyonce.cli.decisions;
 
 import io.effectivelyonce.cli.deadletters.Rejection;
 import io.effectivelyonce.cli.kafka.OffsetRange;
-import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.Texts;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -132,13 +132,13 @@ public record Decision(
         return author.isEmpty();
     }
 
-    public Optional<Place> place() {
-        return record.flatMap(identity -> Place.parse(identity.substring(0, identity.lastIndexOf(':'))));
+    public Optional<RecordPosition> position() {
+        return record.flatMap(identity -> RecordPosition.parse(identity.substring(0, identity.lastIndexOf(':'))));
     }
 
     /** Whether the record was rejected again afterwards. Without the details, any second dead letter may be a later one. */
     public boolean precedes(Rejection rejection) {
-        Place queued = rejection.queuedAt();
+        RecordPosition queued = rejection.queuedAt();
         return lacksDetails()
                 ? rejection.times() > 1
                 : queued.offset() >= queueEnds.getOrDefault(queued.partition().toString(), 0L);

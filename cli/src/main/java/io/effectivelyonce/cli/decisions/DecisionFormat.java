@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.effectivelyonce.cli.kafka.OffsetRange;
-import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.Texts;
 import java.io.IOException;
 import java.time.DateTimeException;
@@ -97,7 +97,7 @@ final class DecisionFormat {
                                 consumer, text(json, "claimed").map(Instant::parse))),
                 Map.copyOf(ends),
                 text(json, "from")
-                        .flatMap(Place::parse)
+                        .flatMap(RecordPosition::parse)
                         .map(first -> new OffsetRange(
                                 first.partition(),
                                 first.offset(),

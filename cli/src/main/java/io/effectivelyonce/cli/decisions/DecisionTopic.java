@@ -6,7 +6,7 @@ import io.effectivelyonce.cli.connect.ConfigFiles;
 import io.effectivelyonce.cli.deadletters.DeadLetterQueue;
 import io.effectivelyonce.cli.kafka.KafkaAdmin;
 import io.effectivelyonce.cli.kafka.OffsetRange;
-import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.sink.Sink;
 import java.util.ArrayList;
@@ -65,7 +65,7 @@ public final class DecisionTopic implements AutoCloseable {
 
     /** Returns why some decisions are unknown. */
     private static Optional<String> read(Sink sink, String topic, Map<String, Decision> byKey) {
-        List<Place> unreadable = new ArrayList<>();
+        List<RecordPosition> unreadable = new ArrayList<>();
         Map<String, Decision> found = new LinkedHashMap<>();
         List<OffsetRange> ranges;
         try {
@@ -79,7 +79,7 @@ public final class DecisionTopic implements AutoCloseable {
                                     DecisionFormat.parse(record, sink.name())
                                             .ifPresent(each -> found.put(each.key(), each));
                                 } catch (IllegalArgumentException e) {
-                                    unreadable.add(Place.of(record));
+                                    unreadable.add(RecordPosition.of(record));
                                 }
                             }));
         } catch (AuthorizationException e) {
@@ -91,8 +91,8 @@ public final class DecisionTopic implements AutoCloseable {
                 .forEach(decision -> byKey.put(decision.key(), decision));
         return unreadable.stream()
                 .findFirst()
-                .map(place ->
-                        "the decision at " + place + " has an unknown form; use the command of the newest version");
+                .map(position ->
+                        "the decision at " + position + " has an unknown form; use the command of the newest version");
     }
 
     private static String forbidden(String topic) {

@@ -1,7 +1,7 @@
 package io.effectivelyonce.cli.evidence;
 
-import io.effectivelyonce.cli.kafka.Place;
-import io.effectivelyonce.cli.sink.Event;
+import io.effectivelyonce.cli.kafka.RecordPosition;
+import io.effectivelyonce.cli.sink.InspectedRecord;
 import io.effectivelyonce.sink.inspect.Finding;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -13,17 +13,17 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
  * @param correction the value that an operator gave it instead
  * @param overwrites whether its order among the records of its key matters; false unless that was looked at
  */
-public record Assessment(Event event, Optional<byte[]> correction, RecordEvidence facts, boolean overwrites) {
+public record Assessment(InspectedRecord event, Optional<byte[]> correction, RecordEvidence facts, boolean overwrites) {
 
-    public Place place() {
-        return event.place();
+    public RecordPosition position() {
+        return event.position();
     }
 
     public Optional<String> id() {
         return event.id();
     }
 
-    public State state() {
+    public RecordState state() {
         return facts.state();
     }
 
@@ -37,13 +37,15 @@ public record Assessment(Event event, Optional<byte[]> correction, RecordEvidenc
 
     /** Whether it has a dead letter, and has since neither had its effect nor been dismissed. */
     public boolean isOpen() {
-        State state = state();
-        return facts.rejection().isPresent() && !state.isDone() && state != State.DISMISSED;
+        RecordState state = state();
+        return facts.rejection().isPresent() && !state.isDone() && state != RecordState.DISMISSED;
     }
 
     /** What a command writes. */
     public ConsumerRecord<byte[], byte[]> corrected() {
-        return correction.map(value -> Place.withValue(event.raw(), value)).orElse(event.raw());
+        return correction
+                .map(value -> RecordPosition.withValue(event.raw(), value))
+                .orElse(event.raw());
     }
 
     /** Whether the sink's table has a row by which it takes the event for done. */
@@ -53,7 +55,7 @@ public record Assessment(Event event, Optional<byte[]> correction, RecordEvidenc
 
     /** Whether it is superseded by nothing but the version of its document. */
     public boolean hasNewerDocument() {
-        return facts.shows(Finding.SUPERSEDED) && state() == State.SUPERSEDED;
+        return facts.shows(Finding.SUPERSEDED) && state() == RecordState.SUPERSEDED;
     }
 
     /** Why the sink can't read {@link #corrected}. */
@@ -121,11 +123,14 @@ public record Assessment(Event event, Optional<byte[]> correction, RecordEvidenc
 
     /** How to find out whether the {@link #remedy} is right, wherever the evidence doesn't show that. */
     public Optional<String> precaution(String connector) {
-        String record = connector + " --record " + place();
-        if (state() == State.FAILED) {
+        String record = connector + " --record " + position();
+        if (state() == RecordState.FAILED) {
             return Optional.of("repair the cause and restart the task, if you can. A skipped record has no effect");
         }
-        if (isMissing() && facts.consumer().isEmpty() && facts.decisions().isEmpty() && state() == State.NOT_APPLIED) {
+        if (isMissing()
+                && facts.consumer().isEmpty()
+                && facts.decisions().isEmpty()
+                && state() == RecordState.NOT_APPLIED) {
             return Optional.of(
                     "go on only if nobody has deleted the document on purpose. An index refuses a deleted one for the time of its index.gc_deletes: wait that long, or lower it meanwhile");
         }
@@ -142,13 +147,13 @@ public record Assessment(Event event, Optional<byte[]> correction, RecordEvidenc
 
     /** The command that gives it an outcome, or shows more. It never has {@code --force}, so it refuses whatever isn't known to be safe. */
     public Optional<String> remedy(String connector) {
-        String record = " " + connector + " --record " + place();
+        String record = " " + connector + " --record " + position();
         String command = null;
         if (facts.shows(Finding.IN_DOUBT)) {
             command = "unknown list " + connector;
-        } else if (state() == State.FAILED) {
+        } else if (state() == RecordState.FAILED) {
             command = "skip " + connector;
-        } else if (state() == State.CONFLICTING) {
+        } else if (state() == RecordState.CONFLICTING) {
             command = "preview" + record;
         } else if (isOpen()) {
             command = "dead-letters redrive" + record;

@@ -6,11 +6,11 @@ import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.decisions.Decisions;
 import io.effectivelyonce.cli.evidence.RecordEvidence.Context;
 import io.effectivelyonce.cli.kafka.OffsetRange;
-import io.effectivelyonce.cli.kafka.Place;
-import io.effectivelyonce.cli.sink.Event;
-import io.effectivelyonce.cli.sink.Positions;
-import io.effectivelyonce.cli.sink.Positions.Position;
+import io.effectivelyonce.cli.kafka.RecordPosition;
+import io.effectivelyonce.cli.sink.InspectedRecord;
 import io.effectivelyonce.cli.sink.Sink;
+import io.effectivelyonce.cli.sink.SinkOffsets;
+import io.effectivelyonce.cli.sink.SinkOffsets.ReadProgress;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.Finding;
 import java.time.Duration;
@@ -32,23 +32,23 @@ public final class Assessor {
     private static final Set<Finding> UNWRITTEN =
             Set.of(Finding.NOT_APPLIED, Finding.UNCOVERED, Finding.ABSENT, Finding.ABSENT_OR_DELETED);
 
-    private final Records records;
+    private final EvidenceSource records;
     private final Snapshot snapshot;
 
-    Assessor(Records records, Snapshot snapshot) {
+    Assessor(EvidenceSource records, Snapshot snapshot) {
         this.records = records;
         this.snapshot = snapshot;
     }
 
     /** What the sink's table alone says of an event; empty without a row. Needs no Kafka. */
     public static Optional<RecordEvidence> ofTable(Sink sink, String id) {
-        return sink.events()
+        return sink.records()
                 .stored(id)
                 .map(row -> withoutRecord(row, Optional.of(id), Optional.empty(), List.of(), Optional.empty()));
     }
 
-    public Positions positions() {
-        return snapshot.positions();
+    public SinkOffsets offsets() {
+        return snapshot.offsets();
     }
 
     public Decisions decisions() {
@@ -57,23 +57,23 @@ public final class Assessor {
 
     /** An assessment for each record, in their order. */
     public List<Assessment> assess(List<ConsumerRecord<byte[], byte[]>> raw) {
-        SharedIds ids = new SharedIds();
+        SharedIdComparison ids = new SharedIdComparison();
         List<Assessment> all = new ArrayList<>(gather(raw));
-        all.replaceAll(each -> SharedIds.comesLast(each) ? each : ids.compare(each));
-        all.replaceAll(each -> SharedIds.comesLast(each) ? ids.compare(each) : each);
+        all.replaceAll(each -> SharedIdComparison.comesLast(each) ? each : ids.compare(each));
+        all.replaceAll(each -> SharedIdComparison.comesLast(each) ? ids.compare(each) : each);
         return withLater(all, Assessor::stateNeedsLater, Set.of());
     }
 
     /** The same with what they would undo if a command wrote them, in this order. */
     public List<Assessment> forWriting(List<Assessment> chosen) {
         return withLater(
-                chosen, each -> true, chosen.stream().map(Assessment::place).collect(Collectors.toSet()));
+                chosen, each -> true, chosen.stream().map(Assessment::position).collect(Collectors.toSet()));
     }
 
     /** Assesses the record as if it had this corrected value. */
-    public Assessment corrected(Event original, byte[] value) {
-        Event corrected =
-                records.lookUp(List.of(Place.withValue(original.raw(), value))).get(0);
+    public Assessment corrected(InspectedRecord original, byte[] value) {
+        InspectedRecord corrected = records.lookUp(List.of(RecordPosition.withValue(original.raw(), value)))
+                .get(0);
         return assessment(original, corrected, Optional.of(value));
     }
 
@@ -86,8 +86,8 @@ public final class Assessor {
     }
 
     /** What would happen if the connector's tasks read these ranges. Each assessment is passed on as well. */
-    public Plan ifRead(List<OffsetRange> ranges, Consumer<Assessment> action) {
-        Plan plan = new Plan();
+    public ReplayPlan ifRead(List<OffsetRange> ranges, Consumer<Assessment> action) {
+        ReplayPlan plan = new ReplayPlan();
         read(ranges, each -> stateNeedsLater(each) || mayUndoWhenRead(each), each -> {
             plan.add(each, ifRead(each));
             action.accept(each);
@@ -136,14 +136,14 @@ public final class Assessor {
                 decisions,
                 hidden,
                 Optional.empty(),
-                Position.EXPIRED,
+                ReadProgress.EXPIRED,
                 Optional.empty(),
                 Optional.empty(),
                 Context.NONE);
     }
 
     private static boolean stateNeedsLater(Assessment assessment) {
-        return assessment.facts().shows(Finding.ABSENT_OR_DELETED) && assessment.state() == State.NOT_APPLIED;
+        return assessment.facts().shows(Finding.ABSENT_OR_DELETED) && assessment.state() == RecordState.NOT_APPLIED;
     }
 
     /** Tasks write in order, so only a later record that they pass as a duplicate is undone. */
@@ -152,12 +152,12 @@ public final class Assessor {
         return assessment.facts().consumer().isPresent()
                 && assessment.invalid().isEmpty()
                 && (effect == ReplayEffect.TRIED_AGAIN || effect == ReplayEffect.FIRST)
-                && (assessment.state() != State.NOT_READ_YET
+                && (assessment.state() != RecordState.NOT_READ_YET
                         || !assessment.facts().decisions().isEmpty());
     }
 
     private void read(List<OffsetRange> ranges, Predicate<Assessment> needsLater, Consumer<Assessment> action) {
-        SharedIds ids = new SharedIds();
+        SharedIdComparison ids = new SharedIdComparison();
         List<Assessment> last = new ArrayList<>();
         long total = ranges.stream().mapToLong(OffsetRange::size).sum();
         long done = 0;
@@ -167,7 +167,7 @@ public final class Assessor {
                 OffsetRange slice = range.notBefore(from).before(from + SLICE);
                 records.read(List.of(slice), batch -> {
                     for (Assessment each : gather(batch)) {
-                        if (SharedIds.comesLast(each)) {
+                        if (SharedIdComparison.comesLast(each)) {
                             last.add(each);
                         } else {
                             waiting.offer(ids.compare(each), needsLater.test(each));
@@ -187,7 +187,7 @@ public final class Assessor {
     private final class Waiting {
         private final List<Assessment> held = new ArrayList<>();
         private final Consumer<Assessment> action;
-        private LaterRecords search = new LaterRecords(records);
+        private LaterRecordSearch search = new LaterRecordSearch(records);
 
         Waiting(Consumer<Assessment> action) {
             this.action = action;
@@ -195,7 +195,7 @@ public final class Assessor {
 
         void offer(Assessment each, boolean needsLater) {
             if (needsLater && search.add(each)) {
-                Event small = each.event().withoutValue();
+                InspectedRecord small = each.event().withoutValue();
                 // a decision about it needs its checksum
                 held.add(
                         each.isOutdatedByReplay() ? each : new Assessment(small, Optional.empty(), each.facts(), true));
@@ -209,14 +209,14 @@ public final class Assessor {
                 search.find(Assessor.this::gather, Set.of());
                 held.stream().map(search::withResult).forEach(action);
                 held.clear();
-                search = new LaterRecords(records);
+                search = new LaterRecordSearch(records);
             }
         }
     }
 
     private List<Assessment> withLater(
-            List<Assessment> all, Predicate<Assessment> needsLater, Set<Place> writtenAfter) {
-        LaterRecords search = new LaterRecords(records);
+            List<Assessment> all, Predicate<Assessment> needsLater, Set<RecordPosition> writtenAfter) {
+        LaterRecordSearch search = new LaterRecordSearch(records);
         all.stream().filter(needsLater).forEach(search::add);
         search.find(this::gather, writtenAfter);
         return all.stream().map(search::withResult).toList();
@@ -231,7 +231,7 @@ public final class Assessor {
     }
 
     /** A correction also holds for a duplicate, but not for another record that merely has the id. */
-    private Optional<byte[]> correction(Event event) {
+    private Optional<byte[]> correction(InspectedRecord event) {
         return decisions().about(identity(event), event.id()).stream()
                 .filter(decision -> decision.value().isPresent())
                 .filter(decision -> decision.record().orElse("").endsWith(":" + DeadLetter.checksum(event.raw())))
@@ -239,7 +239,7 @@ public final class Assessor {
                 .flatMap(Decision::value);
     }
 
-    private Optional<String> identity(Event event) {
+    private Optional<String> identity(InspectedRecord event) {
         return decisions().all().isEmpty() && snapshot.rejections().isEmpty()
                 ? Optional.empty()
                 : Optional.of(DeadLetter.identity(event.raw()));
@@ -256,7 +256,7 @@ public final class Assessor {
                         .orElse(letter));
     }
 
-    private Assessment assessment(Event event, Event corrected, Optional<byte[]> correction) {
+    private Assessment assessment(InspectedRecord event, InspectedRecord corrected, Optional<byte[]> correction) {
         Optional<String> identity = identity(event);
         Optional<String> id = event.id().or(corrected::id);
         RecordEvidence facts = new RecordEvidence(
@@ -269,26 +269,26 @@ public final class Assessor {
                 decisions().about(identity, id),
                 decisions().readError(),
                 identity.flatMap(this::rejection),
-                positions().of(event.place()),
-                Optional.ofNullable(snapshot.failures().get(event.place()))
+                offsets().of(event.position()),
+                Optional.ofNullable(snapshot.failures().get(event.position()))
                         .or(() -> event.unreadable().filter(why -> snapshot.failedBeforeTheSink())),
                 Optional.empty(),
                 byConfigurations(event));
         return new Assessment(
-                new Event(event.raw(), id, event.evidence(), event.unreadable(), corrected.content()),
+                new InspectedRecord(event.raw(), id, event.evidence(), event.unreadable(), corrected.content()),
                 correction,
                 facts,
                 false);
     }
 
-    private Context byConfigurations(Event event) {
+    private Context byConfigurations(InspectedRecord event) {
         Finding finding = event.evidence().finding();
         if (UNWRITTEN.contains(finding) && records.wasFiltered(event.raw())) {
             return Context.FILTERED_EARLIER;
         }
         // a sink that begins at the end of its topics passes the records that arrive while it starts
         return finding == Finding.UNCOVERED
-                        && positions().reset().equals(Positions.EARLIEST)
+                        && offsets().reset().equals(SinkOffsets.EARLIEST)
                         && records.hadDeliveryTable(event.raw())
                 ? Context.HAD_DELIVERY_TABLE
                 : Context.NONE;

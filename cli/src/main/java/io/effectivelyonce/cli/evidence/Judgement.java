@@ -13,7 +13,7 @@ import java.util.Optional;
  *
  * @param why contains no value of the record, and is empty where the state says all
  */
-public record Judgement(State state, String why, Gap gap) {
+public record Judgement(RecordState state, String why, Gap gap) {
 
     /** Why the target shows nothing of a record that the sink has passed. */
     public enum Gap {
@@ -33,31 +33,32 @@ public record Judgement(State state, String why, Gap gap) {
         if (facts.decisionsReadError().isPresent()
                 && !facts.shows(Finding.IN_DOUBT)
                 && !(facts.target().finding().isDone() && facts.consumer().isEmpty())) {
-            return is(State.CANNOT_KNOW, facts.decisionsReadError().get());
+            return is(RecordState.CANNOT_KNOW, facts.decisionsReadError().get());
         }
         if (facts.shows(Finding.APPLIED)) {
             return facts.dismissalOfClaim()
-                    .flatMap(dismissal -> is(State.DISMISSED, dismissal.toString()))
+                    .flatMap(dismissal -> is(RecordState.DISMISSED, dismissal.toString()))
                     .or(() -> facts.dismissalNearClaim()
-                            .flatMap(dismissal ->
-                                    is(State.CANNOT_KNOW, "its claim may stand for the record that was " + dismissal)))
+                            .flatMap(dismissal -> is(
+                                    RecordState.CANNOT_KNOW,
+                                    "its claim may stand for the record that was " + dismissal)))
                     .or(() -> switch (facts.context()) {
-                        case REPEATS_OTHER -> is(State.DUPLICATE, "");
+                        case REPEATS_OTHER -> is(RecordState.DUPLICATE, "");
                         case DIFFERS_FROM_OTHER ->
                             is(
-                                    State.CONFLICTING,
+                                    RecordState.CONFLICTING,
                                     "it was dropped as a duplicate, but an earlier record with its id has another value");
                         case REPAIRED_BY_OTHER ->
                             is(
-                                    State.SUPERSEDED,
+                                    RecordState.SUPERSEDED,
                                     "it had no effect, and was sent again under its id with another value");
-                        default -> is(State.APPLIED, facts.target().at().isPresent() ? "" : shown);
+                        default -> is(RecordState.APPLIED, facts.target().at().isPresent() ? "" : shown);
                     });
         }
         return switch (facts.target().finding()) {
-            case SUPERSEDED -> is(State.SUPERSEDED, shown);
-            case OTHER_CONTENT -> is(State.CONFLICTING, shown);
-            case IN_DOUBT -> is(State.UNKNOWN, "its request has no clear answer: " + shown);
+            case SUPERSEDED -> is(RecordState.SUPERSEDED, shown);
+            case OTHER_CONTENT -> is(RecordState.CONFLICTING, shown);
+            case IN_DOUBT -> is(RecordState.UNKNOWN, "its request has no clear answer: " + shown);
             default -> Optional.empty();
         };
     }
@@ -66,75 +67,80 @@ public record Judgement(State state, String why, Gap gap) {
         Optional<String> rejected =
                 facts.rejection().filter(letter -> facts.isRejected()).map(Rejection::reason);
         if (rejected.isPresent() && facts.mayBeDelivered()) {
-            return is(State.UNKNOWN, "its request has no clear answer: " + rejected.get());
+            return is(RecordState.UNKNOWN, "its request has no clear answer: " + rejected.get());
         }
         return facts.unresolvedWrite()
-                .flatMap(write -> is(State.CANNOT_KNOW, write + "; run that command again"))
-                .or(() -> rejected.flatMap(reason -> is(State.REJECTED, reason)))
+                .flatMap(write -> is(RecordState.CANNOT_KNOW, write + "; run that command again"))
+                .or(() -> rejected.flatMap(reason -> is(RecordState.REJECTED, reason)))
                 .or(() -> facts.last(Decision::finished)
                         .filter(last -> last.kind() == Kind.REPLAYED && !facts.targetCovers(last))
                         .flatMap(replay -> is(
-                                State.CANNOT_KNOW,
+                                RecordState.CANNOT_KNOW,
                                 "it was " + replay + ", and " + facts.target().reason())))
-                .or(() -> facts.dismissal().flatMap(dismissal -> is(State.DISMISSED, dismissal.toString())))
+                .or(() -> facts.dismissal().flatMap(dismissal -> is(RecordState.DISMISSED, dismissal.toString())))
                 .or(() -> facts.choice()
                         .filter(write -> facts.targetIsSilent())
-                        .flatMap(write -> is(State.APPLIED, write.toString())));
+                        .flatMap(write -> is(RecordState.APPLIED, write.toString())));
     }
 
     private static Judgement byOffsets(RecordEvidence facts) {
         String shown = facts.target().reason();
         if (facts.failure().isPresent() && !facts.isPassed()) {
             return new Judgement(
-                    State.FAILED, "it stops its task: " + facts.failure().get(), Gap.NONE);
+                    RecordState.FAILED, "it stops its task: " + facts.failure().get(), Gap.NONE);
         }
         if (facts.isUnread()) {
-            return new Judgement(State.NOT_READ_YET, "its offset is not committed; " + shown, Gap.NONE);
+            return new Judgement(RecordState.NOT_READ_YET, "its offset is not committed; " + shown, Gap.NONE);
         }
         if (!facts.isPassed()) {
             String why = "the connector's group has no offset: it is new, or its offsets have expired; " + shown;
-            return new Judgement(State.CANNOT_KNOW, why, Gap.UNRECORDED);
+            return new Judgement(RecordState.CANNOT_KNOW, why, Gap.UNRECORDED);
         }
         Optional<Decision> skip = facts.skipWithoutEffect();
         if (skip.isPresent()) {
-            return new Judgement(State.NOT_APPLIED, skip.get().toString(), Gap.MISSING);
+            return new Judgement(RecordState.NOT_APPLIED, skip.get().toString(), Gap.MISSING);
         }
         if (facts.context() == Context.FILTERED_EARLIER) {
-            return new Judgement(State.FILTERED, "the configuration of its time excluded it", Gap.NONE);
+            return new Judgement(RecordState.FILTERED, "the configuration of its time excluded it", Gap.NONE);
         }
         if (facts.context() == Context.HAD_DELIVERY_TABLE) {
             String why =
                     shown + ", but the sink had the table by then; it was passed without an effect, or rows were lost";
-            return new Judgement(State.CANNOT_KNOW, why, Gap.MISSING);
+            return new Judgement(RecordState.CANNOT_KNOW, why, Gap.MISSING);
         }
         if (facts.shows(Finding.ABSENT_OR_DELETED)
-                && facts.later().flatMap(RecordEvidence.Later::place).isPresent()) {
+                && facts.later().flatMap(RecordEvidence.Later::position).isPresent()) {
             return new Judgement(
-                    State.SUPERSEDED, shown + ", and " + facts.later().get(), Gap.NONE);
+                    RecordState.SUPERSEDED, shown + ", and " + facts.later().get(), Gap.NONE);
         }
         return switch (facts.target().finding()) {
-            case ABSENT, ABSENT_OR_DELETED -> new Judgement(State.NOT_APPLIED, shown, Gap.MISSING);
-            case DELETED -> new Judgement(State.APPLIED, shown, Gap.NONE);
-            case FILTERED -> new Judgement(State.FILTERED, "", Gap.NONE);
+            case ABSENT, ABSENT_OR_DELETED -> new Judgement(RecordState.NOT_APPLIED, shown, Gap.MISSING);
+            case DELETED -> new Judgement(RecordState.APPLIED, shown, Gap.NONE);
+            case FILTERED -> new Judgement(RecordState.FILTERED, "", Gap.NONE);
             case NOT_APPLIED ->
                 new Judgement(
-                        State.CANNOT_KNOW,
+                        RecordState.CANNOT_KNOW,
                         shown
                                 + "; it was passed without an effect, or applied under another id, or the record of its effect was deleted",
                         Gap.MISSING);
             case INVALID ->
                 new Judgement(
-                        State.CANNOT_KNOW, "it has no dead letter, and can't be read here: " + shown, Gap.MISSING);
+                        RecordState.CANNOT_KNOW,
+                        "it has no dead letter, and can't be read here: " + shown,
+                        Gap.MISSING);
             default ->
                 facts.last(any -> true)
                         .filter(last -> last.kind() == Kind.SKIPPED)
-                        .map(last -> new Judgement(State.CANNOT_KNOW, "it was " + last + ", and " + shown, Gap.MISSING))
+                        .map(last -> new Judgement(
+                                RecordState.CANNOT_KNOW, "it was " + last + ", and " + shown, Gap.MISSING))
                         .orElse(new Judgement(
-                                State.CANNOT_KNOW, "it was read and has no dead letter, but " + shown, Gap.UNRECORDED));
+                                RecordState.CANNOT_KNOW,
+                                "it was read and has no dead letter, but " + shown,
+                                Gap.UNRECORDED));
         };
     }
 
-    private static Optional<Judgement> is(State state, String why) {
+    private static Optional<Judgement> is(RecordState state, String why) {
         return Optional.of(new Judgement(state, why, Gap.NONE));
     }
 }

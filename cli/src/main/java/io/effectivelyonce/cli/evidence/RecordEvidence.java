@@ -3,8 +3,8 @@ package io.effectivelyonce.cli.evidence;
 import io.effectivelyonce.cli.deadletters.Rejection;
 import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.decisions.Decision.Kind;
-import io.effectivelyonce.cli.kafka.Place;
-import io.effectivelyonce.cli.sink.Positions.Position;
+import io.effectivelyonce.cli.kafka.RecordPosition;
+import io.effectivelyonce.cli.sink.SinkOffsets.ReadProgress;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.Finding;
 import java.time.Duration;
@@ -33,7 +33,7 @@ public record RecordEvidence(
         List<Decision> decisions,
         Optional<String> decisionsReadError,
         Optional<Rejection> rejection,
-        Position position,
+        ReadProgress progress,
         Optional<String> failure,
         Optional<Later> later,
         Context context) {
@@ -57,27 +57,27 @@ public record RecordEvidence(
     /**
      * A record that comes later and writes the same row, document or resource.
      *
-     * @param place empty if it is unknown, because records have expired
+     * @param position empty if it is unknown, because records have expired
      * @param unread whether the sink has yet to read it
      */
-    public record Later(Optional<Place> place, boolean unread) {
+    public record Later(Optional<RecordPosition> position, boolean unread) {
         @Override
         public String toString() {
-            return place.map(known -> "the later record " + known + " writes the same key")
+            return position.map(known -> "the later record " + known + " writes the same key")
                     .orElse("records that followed it have expired, and may have written the same key");
         }
     }
 
     RecordEvidence with(Optional<Later> found, Context seen) {
         return new RecordEvidence(
-                target, asRead, id, consumer, decisions, decisionsReadError, rejection, position, failure, found, seen);
+                target, asRead, id, consumer, decisions, decisionsReadError, rejection, progress, failure, found, seen);
     }
 
     public Judgement judgement() {
         return Judgement.of(this);
     }
 
-    public State state() {
+    public RecordState state() {
         return judgement().state();
     }
 
@@ -86,7 +86,7 @@ public record RecordEvidence(
         return target.at()
                 .filter(time -> !shows(Finding.UNCOVERED))
                 .or(() -> choice().map(Decision::at)
-                        .filter(time -> state() == State.DISMISSED || state() == State.APPLIED));
+                        .filter(time -> state() == RecordState.DISMISSED || state() == RecordState.APPLIED));
     }
 
     boolean shows(Finding finding) {
@@ -113,14 +113,14 @@ public record RecordEvidence(
     }
 
     public boolean isPassed() {
-        return position == Position.PASSED || position == Position.EXPIRED;
+        return progress == ReadProgress.PASSED || progress == ReadProgress.EXPIRED;
     }
 
     /** Whether the sink has yet to read it for the first time, apart from what a task had in flight. */
     boolean isUnread() {
         // rows that are younger than the record show that the sink has run before, and lost its offsets
-        return position == Position.UNCOMMITTED
-                || (position == Position.STARTING
+        return progress == ReadProgress.UNCOMMITTED
+                || (progress == ReadProgress.STARTING
                         && !(shows(Finding.UNCOVERED) && target.at().isPresent()));
     }
 
@@ -203,7 +203,7 @@ public record RecordEvidence(
     /** The dismissal that wrote the claim which the target shows. */
     public Optional<Decision> dismissalOfClaim() {
         return dismissalWithin(SAME_MOMENT)
-                .filter(decision -> position != Position.EXPIRED || !decision.lacksDetails());
+                .filter(decision -> progress != ReadProgress.EXPIRED || !decision.lacksDetails());
     }
 
     /** A dismissal that may have written it. */

@@ -1,6 +1,6 @@
 package io.effectivelyonce.cli.evidence;
 
-import io.effectivelyonce.cli.sink.Positions;
+import io.effectivelyonce.cli.sink.SinkOffsets;
 import io.effectivelyonce.sink.inspect.Finding;
 
 /** What a record would do if the sink got it now. */
@@ -83,7 +83,7 @@ public enum ReplayEffect {
             case OVERWRITES, ABSENT_OR_DELETED -> facts.isUnread() ? FIRST : OVERWRITE;
             default ->
                 facts.later().filter(later -> !later.unread()).isPresent()
-                                && !facts.state().equals(State.CANNOT_KNOW)
+                                && !facts.state().equals(RecordState.CANNOT_KNOW)
                         ? UNDO
                         : ofUnrecorded(facts);
         };
@@ -134,11 +134,12 @@ public enum ReplayEffect {
             return OVERTAKE;
         }
         if (facts.decisionsReadError().isPresent()
-                || (facts.position() == Positions.Position.STARTING && facts.state() == State.NOT_READ_YET)) {
+                || (facts.progress() == SinkOffsets.ReadProgress.STARTING
+                        && facts.state() == RecordState.NOT_READ_YET)) {
             return UNEXPLAINED;
         }
         // the lack of a claim says nothing if the ids have changed since a task wrote it
-        if (facts.state() == State.NOT_READ_YET && facts.consumer().isPresent()) {
+        if (facts.state() == RecordState.NOT_READ_YET && facts.consumer().isPresent()) {
             return UNCOMMITTED;
         }
         return switch (finding) {
@@ -150,7 +151,7 @@ public enum ReplayEffect {
 
     /** That the sink sends keys today doesn't show that an earlier request had one, unless the command itself has sent it. */
     private static ReplayEffect ofKeyed(RecordEvidence facts) {
-        if (facts.state() == State.REJECTED || facts.unresolvedWrite().isPresent()) {
+        if (facts.state() == RecordState.REJECTED || facts.unresolvedWrite().isPresent()) {
             return TRIED_AGAIN;
         }
         return facts.state().hadNoEffect() ? FIRST : RESENT_WITH_KEY;
@@ -166,7 +167,7 @@ public enum ReplayEffect {
                         .orElseThrow()
                         .toString();
             case UNEXPLAINED ->
-                facts.state() == State.REJECTED
+                facts.state() == RecordState.REJECTED
                         ? "the sink's table or ids are newer than its dead letter"
                         : facts.judgement().why();
             case IN_DOUBT -> facts.judgement().why();

@@ -6,11 +6,11 @@ import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.decisions.DecisionTopic;
 import io.effectivelyonce.cli.decisions.Decisions;
 import io.effectivelyonce.cli.kafka.OffsetRange;
-import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.sink.EarlierConfigurations;
-import io.effectivelyonce.cli.sink.Event;
-import io.effectivelyonce.cli.sink.Positions;
+import io.effectivelyonce.cli.sink.InspectedRecord;
 import io.effectivelyonce.cli.sink.Sink;
+import io.effectivelyonce.cli.sink.SinkOffsets;
 import io.effectivelyonce.sink.inspect.EventTable;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.WriteSet;
@@ -26,7 +26,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 public final class SinkEvidence {
 
     private final Sink sink;
-    private final Positions positions;
+    private final SinkOffsets offsets;
     private final Decisions decisions;
     private final DeadLetterQueue queue;
     private EarlierConfigurations earlier;
@@ -40,7 +40,7 @@ public final class SinkEvidence {
     /** For the wanted records, whose dead letters are kept whole. */
     public SinkEvidence(Sink sink, Predicate<ConsumerRecord<byte[], byte[]>> wanted) {
         this.sink = sink;
-        this.positions = sink.positions();
+        this.offsets = sink.offsets();
         this.decisions = DecisionTopic.read(sink);
         this.queue = new DeadLetterQueue(sink, wanted);
     }
@@ -50,11 +50,11 @@ public final class SinkEvidence {
     }
 
     public Assessor assessor() {
-        return assessor(positions);
+        return assessor(offsets);
     }
 
     /** As if the sink were at other positions. */
-    public Assessor assessor(Positions assumed) {
+    public Assessor assessor(SinkOffsets assumed) {
         earlier = Objects.requireNonNullElseGet(earlier, () -> new EarlierConfigurations(sink));
         return new Assessor(
                 new Live(sink, earlier),
@@ -78,25 +78,25 @@ public final class SinkEvidence {
     }
 
     /** The records that were skipped, and have since neither had their effect nor been given up. Kafka may have removed some of them. */
-    public List<Place> openSkips() {
-        Losses losses = new Losses(decisions);
+    public List<RecordPosition> openSkips() {
+        LostOffsets losses = new LostOffsets(decisions);
         return decisions.all().stream()
                 .filter(skip -> skip.kind() == Decision.Kind.SKIPPED && decisions.isLast(skip))
-                .filter(skip -> !losses.isAcknowledged(skip.place().orElseThrow()))
+                .filter(skip -> !losses.isAcknowledged(skip.position().orElseThrow()))
                 .filter(skip -> !isSettled(skip))
-                .map(skip -> skip.place().orElseThrow())
+                .map(skip -> skip.position().orElseThrow())
                 .toList();
     }
 
     private boolean isSettled(Decision skip) {
         Assessor assessor = assessor();
-        State state = sink.reader()
-                .find(skip.place().orElseThrow())
+        RecordState state = sink.reader()
+                .find(skip.position().orElseThrow())
                 .map(record -> assessor.assess(List.of(record)).get(0).facts())
                 .or(() -> assessor.expired(skip.record(), skip.eventId()))
                 .orElseThrow()
                 .state();
-        return state != State.NOT_APPLIED && state != State.CANNOT_KNOW;
+        return state != RecordState.NOT_APPLIED && state != RecordState.CANNOT_KNOW;
     }
 
     /** The error that kept some decisions from being read. Without them it is unknown which dead letters are open. */
@@ -104,7 +104,7 @@ public final class SinkEvidence {
         return decisions.readError();
     }
 
-    private record Live(Sink sink, EarlierConfigurations earlier) implements Records {
+    private record Live(Sink sink, EarlierConfigurations earlier) implements EvidenceSource {
         @Override
         public boolean wasFiltered(ConsumerRecord<byte[], byte[]> record) {
             return earlier.filter(record);
@@ -116,18 +116,18 @@ public final class SinkEvidence {
         }
 
         @Override
-        public List<Event> lookUp(List<ConsumerRecord<byte[], byte[]>> records) {
-            return sink.events().lookUp(records);
+        public List<InspectedRecord> lookUp(List<ConsumerRecord<byte[], byte[]>> records) {
+            return sink.records().lookUp(records);
         }
 
         @Override
         public Optional<Evidence> stored(String id) {
-            return sink.events().stored(id);
+            return sink.records().stored(id);
         }
 
         @Override
         public Optional<WriteSet> writeSet(ConsumerRecord<byte[], byte[]> record) {
-            return sink.events().writeSet(record);
+            return sink.records().writeSet(record);
         }
 
         @Override

@@ -2,8 +2,8 @@ package io.effectivelyonce.cli.evidence;
 
 import io.effectivelyonce.cli.deadletters.Rejection;
 import io.effectivelyonce.cli.decisions.Decisions;
-import io.effectivelyonce.cli.kafka.Place;
-import io.effectivelyonce.cli.sink.Positions;
+import io.effectivelyonce.cli.kafka.RecordPosition;
+import io.effectivelyonce.cli.sink.SinkOffsets;
 import java.util.Map;
 import java.util.Optional;
 
@@ -17,10 +17,10 @@ import java.util.Optional;
  * @param failedBeforeTheSink whether a converter or a transform has stopped a task, in which case Connect names no record
  */
 record Snapshot(
-        Positions positions,
+        SinkOffsets offsets,
         Decisions decisions,
         Map<String, Rejection> rejections,
         Optional<String> consumer,
-        Map<Place, String> failures,
+        Map<RecordPosition, String> failures,
         boolean failedBeforeTheSink,
         boolean toleratesErrors) {}

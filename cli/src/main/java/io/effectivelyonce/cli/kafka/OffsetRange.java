@@ -8,12 +8,12 @@ public record OffsetRange(TopicPartition partition, long from, long until) {
         return Math.max(0, until - from);
     }
 
-    public boolean contains(Place place) {
-        return place.partition().equals(partition) && place.offset() >= from && place.offset() < until;
+    public boolean contains(RecordPosition position) {
+        return position.partition().equals(partition) && position.offset() >= from && position.offset() < until;
     }
 
-    public Place first() {
-        return new Place(partition, from);
+    public RecordPosition first() {
+        return new RecordPosition(partition, from);
     }
 
     /** As in {@code orders:0:2 to 4}. */

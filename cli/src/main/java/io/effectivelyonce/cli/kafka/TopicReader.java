@@ -72,16 +72,16 @@ public final class TopicReader implements AutoCloseable {
                 .toList();
     }
 
-    public ConsumerRecord<byte[], byte[]> at(Place place) {
-        return find(place)
+    public ConsumerRecord<byte[], byte[]> at(RecordPosition position) {
+        return find(position)
                 .orElseThrow(() -> new CommandException(
-                        "there is no record at " + place + "; check the topic, partition and offset"));
+                        "there is no record at " + position + "; check the topic, partition and offset"));
     }
 
     /** Empty if Kafka has no record at this place. */
-    public Optional<ConsumerRecord<byte[], byte[]>> find(Place place) {
-        boolean exists = ranges(List.of(place.partition().topic())).stream().anyMatch(all -> all.contains(place));
-        return exists ? firstOfEach(List.of(place.range())).stream().findFirst() : Optional.empty();
+    public Optional<ConsumerRecord<byte[], byte[]>> find(RecordPosition position) {
+        boolean exists = ranges(List.of(position.partition().topic())).stream().anyMatch(all -> all.contains(position));
+        return exists ? firstOfEach(List.of(position.range())).stream().findFirst() : Optional.empty();
     }
 
     /** A range with nothing but the markers of transactions has none. */

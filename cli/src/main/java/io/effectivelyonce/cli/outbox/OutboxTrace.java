@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.effectivelyonce.cli.connect.Connector;
-import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.kafka.TopicReader;
 import io.effectivelyonce.cli.outbox.OutboxTopics.RowOutcome;
 import io.effectivelyonce.cli.output.CommandException;
@@ -85,7 +85,7 @@ public final class OutboxTrace {
             add(
                     id,
                     fault.isPresent() ? RowOutcome.QUARANTINED : RowOutcome.PUBLISHED,
-                    Optional.of(Place.of(record)),
+                    Optional.of(RecordPosition.of(record)),
                     fault.orElse(pending ? "its row is not marked yet" : ""));
             id.ifPresent(withoutRecord::remove);
         }
@@ -172,10 +172,10 @@ public final class OutboxTrace {
         add(Optional.empty(), RowOutcome.CANNOT_KNOW, Optional.empty(), why);
     }
 
-    private void add(Optional<String> id, RowOutcome state, Optional<Place> place, String why) {
+    private void add(Optional<String> id, RowOutcome state, Optional<RecordPosition> position, String why) {
         rows.add(new Row()
                 .cell("source", connector)
-                .cell("record", place)
+                .cell("record", position)
                 .cell("id", id)
                 .cell("state", state)
                 .below("why", why));

@@ -18,11 +18,11 @@ import java.util.Optional;
  */
 public final class Repairs {
 
-    private final Steps steps;
+    private final RepairSteps steps;
     private final Decision.Author author;
     private final Map<String, Long> queueEnds;
 
-    public Repairs(Steps steps, Decision.Author author, Map<String, Long> queueEnds) {
+    public Repairs(RepairSteps steps, Decision.Author author, Map<String, Long> queueEnds) {
         this.steps = steps;
         this.author = author;
         this.queueEnds = queueEnds;

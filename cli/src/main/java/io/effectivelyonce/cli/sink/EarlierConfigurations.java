@@ -75,7 +75,7 @@ public final class EarlierConfigurations {
         try {
             return then != null
                     && then.getValue()
-                            .events()
+                            .records()
                             .decode(raw)
                             .map(then.getValue().inspector()::filters)
                             .orElse(true);

@@ -1,7 +1,7 @@
 package io.effectivelyonce.cli.sink;
 
 import io.effectivelyonce.cli.kafka.OffsetRange;
-import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.kafka.TopicReader;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Texts;
@@ -41,7 +41,7 @@ public final class EventSearch {
             names = "--record",
             paramLabel = "RECORD",
             description = "The record at TOPIC:PARTITION:OFFSET. Repeatable.")
-    Set<Place> places = new LinkedHashSet<>();
+    Set<RecordPosition> recordPositions = new LinkedHashSet<>();
 
     @Option(
             names = "--since",
@@ -49,7 +49,7 @@ public final class EventSearch {
             description = "Search only from this time on, such as 2h, 3d or 2026-12-01T08:00:00Z.")
     Instant since = Instant.EPOCH;
 
-    private final Map<Events, Set<String>> storedIds = new HashMap<>();
+    private final Map<RecordInspector, Set<String>> storedIds = new HashMap<>();
 
     /** The ids as they were typed. */
     public Set<String> ids() {
@@ -57,18 +57,18 @@ public final class EventSearch {
     }
 
     /** The ids as a sink stores them. */
-    public Set<String> ids(Events sink) {
+    public Set<String> ids(RecordInspector sink) {
         return storedIds.computeIfAbsent(
                 sink, absent -> ids.stream().map(sink::storedId).collect(Collectors.toCollection(LinkedHashSet::new)));
     }
 
-    public Set<Place> places() {
-        return places;
+    public Set<RecordPosition> recordPositions() {
+        return recordPositions;
     }
 
     /** Whether this very event is named, and not only its key. */
-    public boolean names(Event event, Events sink) {
-        return places.contains(event.place()) || (!ids.isEmpty() && hasId(event.raw(), List.of(sink)));
+    public boolean names(InspectedRecord event, RecordInspector sink) {
+        return recordPositions.contains(event.position()) || (!ids.isEmpty() && hasId(event.raw(), List.of(sink)));
     }
 
     public Set<String> keys() {
@@ -80,7 +80,7 @@ public final class EventSearch {
     }
 
     public boolean isEmpty() {
-        return keys.isEmpty() && ids.isEmpty() && places.isEmpty();
+        return keys.isEmpty() && ids.isEmpty() && recordPositions.isEmpty();
     }
 
     public void requireChoice() {
@@ -93,15 +93,15 @@ public final class EventSearch {
     }
 
     /** The records of a topic that are chosen in the eyes of any of its readers. */
-    public List<ConsumerRecord<byte[], byte[]>> in(String topic, TopicReader reader, List<Events> sinks) {
+    public List<ConsumerRecord<byte[], byte[]>> in(String topic, TopicReader reader, List<RecordInspector> sinks) {
         if (keys.isEmpty() && ids.isEmpty()) {
             List<OffsetRange> all = reader.ranges(List.of(topic));
-            return places.stream()
-                    .filter(place -> place.partition().topic().equals(topic))
+            return recordPositions.stream()
+                    .filter(position -> position.partition().topic().equals(topic))
                     // the dead letter of an expired record may be left
-                    .filter(place -> all.stream()
+                    .filter(position -> all.stream()
                             .noneMatch(range ->
-                                    range.partition().equals(place.partition()) && place.offset() < range.from()))
+                                    range.partition().equals(position.partition()) && position.offset() < range.from()))
                     .map(reader::at)
                     .toList();
         }
@@ -116,20 +116,20 @@ public final class EventSearch {
         return found;
     }
 
-    public boolean chooses(ConsumerRecord<byte[], byte[]> record, List<Events> sinks) {
-        return places.contains(Place.of(record))
+    public boolean chooses(ConsumerRecord<byte[], byte[]> record, List<RecordInspector> sinks) {
+        return recordPositions.contains(RecordPosition.of(record))
                 || (!keys.isEmpty() && hasKey(record, sinks))
                 || (!ids.isEmpty() && hasId(record, sinks));
     }
 
-    private boolean hasKey(ConsumerRecord<byte[], byte[]> record, List<Events> sinks) {
+    private boolean hasKey(ConsumerRecord<byte[], byte[]> record, List<RecordInspector> sinks) {
         return keys.contains(Texts.of(record.key()))
                 || sinks.stream()
                         .anyMatch(
                                 sink -> sink.key(record).filter(keys::contains).isPresent());
     }
 
-    private boolean hasId(ConsumerRecord<byte[], byte[]> record, List<Events> sinks) {
+    private boolean hasId(ConsumerRecord<byte[], byte[]> record, List<RecordInspector> sinks) {
         Optional<String> inHeader = Texts.header(record, "id").map(EventSearch::canonical);
         return (inHeader.isPresent() && ids.stream().map(EventSearch::canonical).anyMatch(inHeader.get()::equals))
                 || sinks.stream()

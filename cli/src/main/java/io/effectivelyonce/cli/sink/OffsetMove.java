@@ -1,7 +1,7 @@
 package io.effectivelyonce.cli.sink;
 
 import io.effectivelyonce.cli.connect.ConnectClient;
-import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
 import java.time.Instant;
 import java.util.List;
@@ -21,16 +21,17 @@ public final class OffsetMove {
 
     private OffsetMove() {}
 
-    public static void to(List<Place> places, Sink sink, ConnectClient connect) {
-        connect.moveOffsets(sink.name(), places);
+    public static void to(List<RecordPosition> targets, Sink sink, ConnectClient connect) {
+        connect.moveOffsets(sink.name(), targets);
         String note = NOTE + Instant.now().getEpochSecond();
         try {
             sink.admin()
                     .commit(
                             sink.group(),
-                            places.stream()
+                            targets.stream()
                                     .collect(Collectors.toMap(
-                                            Place::partition, place -> new OffsetAndMetadata(place.offset(), note))));
+                                            RecordPosition::partition,
+                                            position -> new OffsetAndMetadata(position.offset(), note))));
         } catch (CommandException e) {
             // the sink must be resumed all the same; status then says "behind" until the next commit
         }

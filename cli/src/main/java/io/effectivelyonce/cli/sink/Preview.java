@@ -1,6 +1,6 @@
 package io.effectivelyonce.cli.sink;
 
-import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.Row;
 import io.effectivelyonce.sink.inspect.Effect;
 import java.util.List;
@@ -11,7 +11,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 public final class Preview {
     private final Sink sink;
     private final boolean showsValues;
-    private final Secrets secrets;
+    private final SecretMasker secrets;
 
     public Preview(Sink sink, boolean showsValues) {
         this.sink = sink;
@@ -25,17 +25,19 @@ public final class Preview {
      * @throws RecordException if it is invalid
      */
     public Optional<List<Row>> of(ConsumerRecord<byte[], byte[]> raw) {
-        return sink.events()
+        return sink.records()
                 .decode(raw)
                 .flatMap(sink.inspector()::preview)
                 .map(effects -> effects.stream()
-                        .map(effect -> row(Place.of(raw), secrets.hiddenIn(effect)))
+                        .map(effect -> row(RecordPosition.of(raw), secrets.hiddenIn(effect)))
                         .toList());
     }
 
-    private Row row(Place place, Effect effect) {
-        Row row =
-                new Row().cell("record", place).cell("action", effect.action()).below("sql", effect.sql());
+    private Row row(RecordPosition position, Effect effect) {
+        Row row = new Row()
+                .cell("record", position)
+                .cell("action", effect.action())
+                .below("sql", effect.sql());
         if (!showsValues) {
             return row;
         }

@@ -33,7 +33,7 @@ public final class Sink implements AutoCloseable {
     private final Cluster cluster;
     private SinkInspector<?> inspector;
     private WorkersPlugins plugins;
-    private Events events;
+    private RecordInspector records;
 
     Sink(Connector connector, InspectorProvider provider, Cluster cluster) {
         this.connector = connector;
@@ -74,12 +74,13 @@ public final class Sink implements AutoCloseable {
         return inspector;
     }
 
-    public Events events() {
-        if (events == null) {
+    public RecordInspector records() {
+        if (records == null) {
             plugins = cluster.plugins();
-            events = new Events(configured(config -> new RecordDecoder(config, worker(), plugins)), inspector());
+            records = new RecordInspector(
+                    configured(config -> new RecordDecoder(config, worker(), plugins)), inspector());
         }
-        return events;
+        return records;
     }
 
     /** The message about an invalid option quotes its value. */
@@ -91,8 +92,8 @@ public final class Sink implements AutoCloseable {
         }
     }
 
-    public Secrets secrets() {
-        return new Secrets(connector.config(), provider.connector().config(), worker());
+    public SecretMasker secrets() {
+        return new SecretMasker(connector.config(), provider.connector().config(), worker());
     }
 
     public KafkaAdmin admin() {
@@ -146,17 +147,17 @@ public final class Sink implements AutoCloseable {
     }
 
     /** Where it is now. */
-    public Positions positions() {
+    public SinkOffsets offsets() {
         Map<TopicPartition, Long> committed = new HashMap<>();
         commits().forEach((partition, commit) -> committed.put(partition, commit.offset()));
-        return new Positions(committed, offsetReset().orElse(Positions.EARLIEST), connector.is("RUNNING"));
+        return new SinkOffsets(committed, offsetReset().orElse(SinkOffsets.EARLIEST), connector.is("RUNNING"));
     }
 
     /** Empty if it is the worker's, whose properties are not given. */
     public Optional<String> offsetReset() {
         return Optional.of(option("consumer.override.auto.offset.reset"))
                 .filter(own -> !own.isEmpty())
-                .or(() -> worker().offsetReset(Positions.EARLIEST))
+                .or(() -> worker().offsetReset(SinkOffsets.EARLIEST))
                 .map(word -> word.strip().toLowerCase(Locale.ROOT));
     }
 
@@ -186,7 +187,7 @@ public final class Sink implements AutoCloseable {
 
     /** To be called before anything is written that is made of a record. */
     public void requireWorkersPlugins() {
-        events();
+        records();
         plugins.requireWorkersKafka();
     }
 

@@ -1,10 +1,10 @@
 package io.effectivelyonce.cli.status;
 
 import io.effectivelyonce.cli.kafka.OffsetRange;
-import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.kafka.Transactions;
-import io.effectivelyonce.cli.sink.Positions;
 import io.effectivelyonce.cli.sink.Sink;
+import io.effectivelyonce.cli.sink.SinkOffsets;
 import io.effectivelyonce.sink.task.TaskNote;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,7 +37,7 @@ final class Backlog {
                 .minusSeconds(5);
         this.ranges = sink.ranges();
         this.commits = sink.commits();
-        Positions positions = sink.positions();
+        SinkOffsets positions = sink.offsets();
         this.waiting = sink.reader()
                 .firstOfEach(ranges.stream()
                         .map(range -> range.notBefore(positions.start(range)))
@@ -54,7 +54,7 @@ final class Backlog {
         Map<TopicPartition, Long> ends =
                 ranges.stream().collect(Collectors.toMap(OffsetRange::partition, OffsetRange::until));
         return waiting.stream()
-                .map(Place::of)
+                .map(RecordPosition::of)
                 .mapToLong(first -> ends.get(first.partition()) - first.offset())
                 .sum();
     }

@@ -1,7 +1,7 @@
 package io.effectivelyonce.cli.status;
 
 import io.effectivelyonce.cli.connect.Connector;
-import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.kafka.RecordPosition;
 import java.util.Optional;
 
 /** The troubles that Connect itself reports. */
@@ -44,7 +44,7 @@ final class ConnectHealth {
         boolean atRecord =
                 connector.status().orElseThrow().path("type").asText().equals("sink")
                         && (connector.failedBeforeTheSink()
-                                || Place.namedIn(why).isPresent());
+                                || RecordPosition.namedIn(why).isPresent());
         return Health.of(
                 Health.State.FAILED,
                 why,

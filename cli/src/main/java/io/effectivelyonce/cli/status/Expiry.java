@@ -1,6 +1,6 @@
 package io.effectivelyonce.cli.status;
 
-import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.kafka.Retention;
 import io.effectivelyonce.cli.sink.Sink;
 import java.time.Duration;
@@ -15,7 +15,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
  *
  * @param left zero if it may go at any time
  */
-record Expiry(Place record, Duration left, Retention retention) {
+record Expiry(RecordPosition record, Duration left, Retention retention) {
     static Optional<Expiry> first(Sink sink, Backlog backlog) {
         Map<String, Optional<Retention>> retentions = new HashMap<>();
         return backlog.waiting.stream()
@@ -30,7 +30,8 @@ record Expiry(Place record, Duration left, Retention retention) {
         return retention
                 .time()
                 .map(time -> time.minusMillis(Math.max(0, System.currentTimeMillis() - record.timestamp())))
-                .map(left -> new Expiry(Place.of(record), left.isNegative() ? Duration.ZERO : left, retention));
+                .map(left ->
+                        new Expiry(RecordPosition.of(record), left.isNegative() ? Duration.ZERO : left, retention));
     }
 
     /** Whether half of the retention is over, and the sink won't be through in time. */

@@ -2,7 +2,7 @@ package io.effectivelyonce.cli.status;
 
 import io.effectivelyonce.cli.decisions.DecisionTopic;
 import io.effectivelyonce.cli.decisions.Decisions;
-import io.effectivelyonce.cli.evidence.Losses;
+import io.effectivelyonce.cli.evidence.LostOffsets;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.Transactions;
 import io.effectivelyonce.cli.output.CommandException;
@@ -26,7 +26,7 @@ public final class RemovedRecords {
     private static final int MOST_NAMED = 5;
 
     private final Sink sink;
-    private final Losses losses;
+    private final LostOffsets losses;
     private final Optional<String> hidden;
 
     /** Single offsets of which nothing tells whether they held a record or the marker of a transaction. */
@@ -40,7 +40,7 @@ public final class RemovedRecords {
     public RemovedRecords(Sink sink, List<OffsetRange> ranges, Map<TopicPartition, OffsetAndMetadata> commits) {
         Decisions decisions = DecisionTopic.read(sink);
         this.sink = sink;
-        this.losses = new Losses(decisions);
+        this.losses = new LostOffsets(decisions);
         this.hidden = decisions.readError();
         for (OffsetRange range : ranges) {
             OffsetAndMetadata commit = commits.get(range.partition());

@@ -1,6 +1,6 @@
 package io.effectivelyonce.cli.status;
 
-import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.sink.OffsetMove;
 import io.effectivelyonce.cli.sink.Sink;
@@ -45,16 +45,16 @@ final class SinkHealth {
     private Optional<Health> notedWait() {
         return backlog.waiting.stream()
                 .sorted(Comparator.comparingLong(ConsumerRecord::timestamp))
-                .map(Place::of)
-                .flatMap(place -> backlog
-                        .recentNote(place.partition())
+                .map(RecordPosition::of)
+                .flatMap(position -> backlog
+                        .recentNote(position.partition())
                         .filter(note -> note.state() == TaskNote.State.WAITING)
-                        .map(note -> explain(note.cause(), place).beginning(note.since()))
+                        .map(note -> explain(note.cause(), position).beginning(note.since()))
                         .stream())
                 .findFirst();
     }
 
-    private Health explain(WaitCause cause, Place first) {
+    private Health explain(WaitCause cause, RecordPosition first) {
         return switch (cause) {
             case UNAVAILABLE ->
                 stuck(
@@ -116,7 +116,8 @@ final class SinkHealth {
     private Optional<Health> silent() {
         return backlog.waiting.stream()
                 .filter(first -> first.timestamp() < backlog.overdue.toEpochMilli()
-                        && backlog.recentNote(Place.of(first).partition()).isEmpty())
+                        && backlog.recentNote(RecordPosition.of(first).partition())
+                                .isEmpty())
                 .min(Comparator.comparing((ConsumerRecord<byte[], byte[]> first) ->
                                 recentMove(first).isPresent())
                         .thenComparingLong(ConsumerRecord::timestamp))
@@ -130,7 +131,7 @@ final class SinkHealth {
         return servers.unreachable()
                 .map(server -> Health.of(
                         Health.State.CANNOT_KNOW,
-                        "record " + Place.of(first) + " is not committed, and " + server
+                        "record " + RecordPosition.of(first) + " is not committed, and " + server
                                 + " can't be reached from this machine",
                         "check that server, or ask from a worker's machine"))
                 .or(() -> probe().map(problem ->
@@ -138,7 +139,7 @@ final class SinkHealth {
     }
 
     private Optional<Instant> recentMove(ConsumerRecord<byte[], byte[]> first) {
-        return Optional.ofNullable(backlog.commits.get(Place.of(first).partition()))
+        return Optional.ofNullable(backlog.commits.get(RecordPosition.of(first).partition()))
                 .flatMap(OffsetMove::timeOf)
                 .filter(time -> time.plus(TASK_START).isAfter(backlog.overdue));
     }
@@ -148,7 +149,8 @@ final class SinkHealth {
                 ? Health.of(Health.State.MOVING, "its offsets were just moved, and its next commit is not due yet", "")
                 : Health.of(
                         Health.State.BEHIND,
-                        "record " + Place.of(first) + " is not committed, and its task has left no recent note",
+                        "record " + RecordPosition.of(first)
+                                + " is not committed, and its task has left no recent note",
                         "ask again after the next commit; if the record is the same, see the worker's log");
     }
 

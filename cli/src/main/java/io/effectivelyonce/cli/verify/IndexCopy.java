@@ -39,7 +39,7 @@ final class IndexCopy implements Copy {
         this.index = index(sink, followed.routed());
         this.order = IntStream.range(0, key.size())
                 .boxed()
-                .sorted(Comparator.comparing(place -> key.get(place).name()))
+                .sorted(Comparator.comparing(position -> key.get(position).name()))
                 .toList();
         if (!sink.option("document.id.from").matches("|key") || Boolean.parseBoolean(sink.option("key.ignore"))) {
             throw FollowedTable.refusal("the ids of its documents aren't the records' keys");
@@ -157,7 +157,7 @@ final class IndexCopy implements Copy {
                         || !CompositeId.of(parts).equals(id)
                 ? List.of(id)
                 : IntStream.range(0, parts.size())
-                        .mapToObj(place -> parts.get(order.indexOf(place)))
+                        .mapToObj(position -> parts.get(order.indexOf(position)))
                         .toList();
     }
 

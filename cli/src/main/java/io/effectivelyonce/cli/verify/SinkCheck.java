@@ -4,10 +4,10 @@ import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.evidence.Assessment;
 import io.effectivelyonce.cli.evidence.Assessor;
 import io.effectivelyonce.cli.evidence.Judgement;
+import io.effectivelyonce.cli.evidence.RecordState;
 import io.effectivelyonce.cli.evidence.SinkEvidence;
-import io.effectivelyonce.cli.evidence.State;
 import io.effectivelyonce.cli.kafka.OffsetRange;
-import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.kafka.Retention;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.sink.Sink;
@@ -82,9 +82,9 @@ final class SinkCheck {
                         .map(whole -> widened(period, whole, assessor)))
                 .toList();
         assessor.read(ranges, this::count);
-        Predicate<Place> older = place -> ranges.stream().noneMatch(range -> range.contains(place));
+        Predicate<RecordPosition> older = position -> ranges.stream().noneMatch(range -> range.contains(position));
         evidence.deadLetters().stream()
-                .filter(each -> each.isOpen() && older.test(each.place()))
+                .filter(each -> each.isOpen() && older.test(each.position()))
                 .forEach(this::count);
         evidence.openSkips().stream()
                 .filter(older)
@@ -125,13 +125,13 @@ final class SinkCheck {
                     "the beginning of the period in " + topic,
                     "Kafka may have removed records of this period from " + topic + "; begin later with --since");
         }
-        long from = Math.min(period.from(), assessor.positions().start(whole));
+        long from = Math.min(period.from(), assessor.offsets().start(whole));
         for (long step = 1; from > whole.from(); step *= 2) {
             OffsetRange before = whole.notBefore(from - step).before(from);
             for (Assessment probe : assessor.assess(sink.reader().firstOfEach(List.of(before)))) {
                 if (!probe.isMissing()
                         && probe.facts().at().filter(since::isBefore).isEmpty()) {
-                    return whole.notBefore(probe.place().offset() + 1);
+                    return whole.notBefore(probe.position().offset() + 1);
                 }
             }
             from = before.from();
@@ -159,7 +159,7 @@ final class SinkCheck {
         if (judgement.gap() == Judgement.Gap.UNRECORDED && followed.containsKey(raw.topic())) {
             Set<String> keys = changedKeys.computeIfAbsent(raw.topic(), absent -> new HashSet<>());
             if (keys.size() < MOST_KEYS) {
-                keys.add(sink.events().key(raw).orElse(""));
+                keys.add(sink.records().key(raw).orElse(""));
             }
             return;
         }
@@ -174,7 +174,7 @@ final class SinkCheck {
         Outcome outcome = outcome(record, judgement);
         if (outcome.standing() == Standing.WRONG
                 || outcome.standing() == Standing.DOUBTFUL
-                || outcome.word() == State.REJECTED) {
+                || outcome.word() == RecordState.REJECTED) {
             Map<String, String> values = new TreeMap<>();
             values.put("key", Texts.of(raw.key()));
             values.put("value", Texts.of(raw.value()));
@@ -182,7 +182,7 @@ final class SinkCheck {
                     outcome,
                     1,
                     () -> new Tally.Example(
-                            record.place().toString(),
+                            record.position().toString(),
                             record.id(),
                             judgement.why(),
                             record.precaution(sink.name()),
@@ -194,14 +194,14 @@ final class SinkCheck {
     }
 
     private Outcome outcome(Assessment record, Judgement judgement) {
-        State state = judgement.state();
+        RecordState state = judgement.state();
         boolean overdue = record.event().raw().timestamp() < since.toEpochMilli();
-        if (state == State.APPLIED
+        if (state == RecordState.APPLIED
                 && record.isClaimed()
                 && !overdue
                 && record.facts().at().filter(since.minus(CLOCK_SKEW)::isAfter).isPresent()) {
             // its claim is that of a record from before the period, with whose value it was not compared
-            return new Outcome(Standing.PENDING, State.DUPLICATE, "duplicate");
+            return new Outcome(Standing.PENDING, RecordState.DUPLICATE, "duplicate");
         }
         return switch (state) {
             case APPLIED, DUPLICATE, SUPERSEDED, FILTERED, DISMISSED ->

@@ -1,9 +1,9 @@
 package io.effectivelyonce.cli.verify;
 
 import io.effectivelyonce.cli.evidence.Assessment;
-import io.effectivelyonce.cli.evidence.State;
+import io.effectivelyonce.cli.evidence.RecordState;
 import io.effectivelyonce.cli.kafka.OffsetRange;
-import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.cli.verify.Tally.Outcome;
 import io.effectivelyonce.cli.verify.Tally.Standing;
@@ -18,7 +18,7 @@ import java.util.Set;
 final class SupersededRecords {
     private static final int MOST_DOCUMENTS = 100_000;
 
-    private record Held(Place place, long version, String why) {}
+    private record Held(RecordPosition position, long version, String why) {}
 
     private final Sink sink;
     private final Tally tally;
@@ -34,7 +34,7 @@ final class SupersededRecords {
     boolean take(Assessment record) {
         boolean superseded = record.hasNewerDocument();
         if (superseded || !held.isEmpty()) {
-            Optional<WriteSet> writes = sink.events().writeSet(record.corrected());
+            Optional<WriteSet> writes = sink.records().writeSet(record.corrected());
             writes.ifPresent(this::release);
             if (superseded) {
                 hold(record, writes.orElseThrow());
@@ -47,7 +47,9 @@ final class SupersededRecords {
         if (held.containsKey(writes.touches())) {
             tally.add(outcome(Standing.CORRECT), 1);
         } else if (held.size() < MOST_DOCUMENTS) {
-            held.put(writes.touches(), new Held(record.place(), writes.version().orElseThrow(), record.why()));
+            held.put(
+                    writes.touches(),
+                    new Held(record.position(), writes.version().orElseThrow(), record.why()));
         } else {
             tally.add(outcome(Standing.PENDING), 1);
         }
@@ -85,23 +87,23 @@ final class SupersededRecords {
 
     private void search(List<OffsetRange> ranges) {
         sink.reader().readWhile(held.isEmpty() ? List.of() : ranges, batch -> {
-            batch.forEach(record -> sink.events().writeSet(record).ifPresent(this::release));
+            batch.forEach(record -> sink.records().writeSet(record).ifPresent(this::release));
             return !held.isEmpty();
         });
     }
 
     private Tally.Example example(Held record) {
         return new Tally.Example(
-                record.place().toString(),
+                record.position().toString(),
                 Optional.empty(),
                 record.why()
                         + ", and no newer record writes it: the document was edited, or its key has moved to lower offsets",
                 Optional.of("read the document in the index, and compare it with what the next command prints"),
-                "effectively-once preview " + sink.name() + " --record " + record.place(),
+                "effectively-once preview " + sink.name() + " --record " + record.position(),
                 Map.of());
     }
 
     private static Outcome outcome(Standing standing) {
-        return new Outcome(standing, State.SUPERSEDED, "superseded");
+        return new Outcome(standing, RecordState.SUPERSEDED, "superseded");
     }
 }

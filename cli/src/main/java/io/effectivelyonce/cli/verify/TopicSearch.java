@@ -1,7 +1,7 @@
 package io.effectivelyonce.cli.verify;
 
 import io.effectivelyonce.cli.kafka.OffsetRange;
-import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.kafka.TopicReader;
 import io.effectivelyonce.cli.outbox.OutboxTopics;
 import io.effectivelyonce.cli.outbox.OutboxTopics.RowOutcome;
@@ -112,7 +112,7 @@ final class TopicSearch {
                     QUARANTINED,
                     1,
                     () -> new Tally.Example(
-                            Place.of(record).toString(),
+                            RecordPosition.of(record).toString(),
                             Optional.of(event.id()),
                             "it is in the quarantine; the header outbox.fault.reason says why",
                             Optional.empty(),

@@ -3,13 +3,13 @@ package io.effectivelyonce.cli.command;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.kafka.RecordPosition;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SkipCommandTest {
-    private final Place failed = Place.parse("orders:0:41").orElseThrow();
-    private final Place other = Place.parse("orders:1:41").orElseThrow();
+    private final RecordPosition failed = RecordPosition.parse("orders:0:41").orElseThrow();
+    private final RecordPosition other = RecordPosition.parse("orders:1:41").orElseThrow();
 
     @Test
     void onlyARecordAtWhichATaskHasFailedIsTaken() {

@@ -14,7 +14,8 @@ class EvidencePageTest {
     void thePageExplainsEveryOutcome() throws IOException {
         String page = Files.readString(Path.of(System.getProperty("project.root"), "docs/operating/evidence.md"));
 
-        assertThat(State.values()).allSatisfy(state -> assertThat(page).contains("| `" + Texts.word(state) + "`"));
+        assertThat(RecordState.values())
+                .allSatisfy(state -> assertThat(page).contains("| `" + Texts.word(state) + "`"));
     }
 
     @Test

@@ -24,7 +24,8 @@ class HistoriesTest {
     void noAnswerIsFalseAndNoCommandWithoutForceDoublesOrUndoesAnEffect(SimulatedSink.Kind kind) {
         List<History> histories = run(kind, false);
 
-        assertThat(answers(histories)).containsKeys(State.REJECTED, State.DISMISSED, State.FAILED, State.CANNOT_KNOW);
+        assertThat(answers(histories))
+                .containsKeys(RecordState.REJECTED, RecordState.DISMISSED, RecordState.FAILED, RecordState.CANNOT_KNOW);
         assertThat(histories).anyMatch(history -> history.losses > 0 && history.idle > 0);
     }
 
@@ -34,8 +35,8 @@ class HistoriesTest {
         List<History> histories = run(kind, true);
 
         assertThat(answers(histories))
-                .containsKeys(State.APPLIED, State.NOT_APPLIED, State.REJECTED, State.DISMISSED)
-                .doesNotContainKey(State.CANNOT_KNOW);
+                .containsKeys(RecordState.APPLIED, RecordState.NOT_APPLIED, RecordState.REJECTED, RecordState.DISMISSED)
+                .doesNotContainKey(RecordState.CANNOT_KNOW);
         assertThat(histories.stream().mapToInt(history -> history.safeReplays).sum())
                 .isGreaterThan(HISTORIES / 4);
         assertThat(histories.stream().mapToInt(history -> history.idle).sum()).isGreaterThan(HISTORIES);
@@ -54,7 +55,7 @@ class HistoriesTest {
 
         sink.repairs().skip(record, () -> {});
 
-        assertThat(sink.assessor().assess(sink.topic).get(0).state()).isEqualTo(State.DISMISSED);
+        assertThat(sink.assessor().assess(sink.topic).get(0).state()).isEqualTo(RecordState.DISMISSED);
     }
 
     @Test
@@ -79,8 +80,8 @@ class HistoriesTest {
         return histories;
     }
 
-    private static Map<State, Integer> answers(List<History> histories) {
-        Map<State, Integer> all = new EnumMap<>(State.class);
+    private static Map<RecordState, Integer> answers(List<History> histories) {
+        Map<RecordState, Integer> all = new EnumMap<>(RecordState.class);
         histories.forEach(history -> history.answers.forEach((state, count) -> all.merge(state, count, Integer::sum)));
         return all;
     }

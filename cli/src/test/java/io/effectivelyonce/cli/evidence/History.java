@@ -4,7 +4,7 @@ import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.evidence.SimulatedSink.Content;
 import io.effectivelyonce.cli.evidence.SimulatedSink.Value;
 import io.effectivelyonce.cli.kafka.OffsetRange;
-import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.repair.Repairs;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ final class History {
 
     private static final int KEYS = 3;
 
-    final Map<State, Integer> answers = new EnumMap<>(State.class);
+    final Map<RecordState, Integer> answers = new EnumMap<>(RecordState.class);
     int safeReplays;
     int written;
     int idle;
@@ -159,7 +159,7 @@ final class History {
 
     private void dismiss() {
         anyOpen(sink.assessor()).ifPresent(open -> {
-            log.add("dismiss " + open.place());
+            log.add("dismiss " + open.position());
             sink.finished.add(event(open));
             sink.repairs().dismiss(open);
         });
@@ -181,7 +181,7 @@ final class History {
     }
 
     private void write(String command, Assessment due, Decision.Kind kind) {
-        harmless(command + " " + due.place() + " " + kind + " as " + due.state(), sink.topic.size(), () -> {
+        harmless(command + " " + due.position() + " " + kind + " as " + due.state(), sink.topic.size(), () -> {
             written += Repairs.succeeded(sink.repairs().write(due, kind, false)) ? 1 : 0;
         });
     }
@@ -201,7 +201,7 @@ final class History {
                             && due.riskOfRepeating().isEmpty()) {
                         // the operator has confirmed the second effect, but not that anything is undone
                         Map<Byte, Long> rows = Map.copyOf(sink.rows);
-                        log.add("repeat " + due.place() + " as " + due.state());
+                        log.add("repeat " + due.position() + " as " + due.state());
                         sink.repairs().repeat(due, sink.now());
                         requireNothingUndone(rows);
                     }
@@ -211,12 +211,12 @@ final class History {
     private void replay(boolean forced) {
         Assessor assessor = sink.assessor();
         OffsetRange all = sink.all();
-        Rewind rewind = Rewind.of(
-                assessor.positions(), List.of(all), List.of(all.notBefore(random.nextInt(sink.topic.size() + 1))));
+        ReplayRanges rewind = ReplayRanges.of(
+                assessor.offsets(), List.of(all), List.of(all.notBefore(random.nextInt(sink.topic.size() + 1))));
         List<OffsetRange> read = sink.running && sink.failedAt.isEmpty() ? rewind.moved() : rewind.toTheEnd();
         Repairs repairs = sink.repairs();
         List<Decision> replayed = new ArrayList<>();
-        Plan plan = assessor.ifRead(read, each -> {
+        ReplayPlan plan = assessor.ifRead(read, each -> {
             if (each.isOutdatedByReplay()) {
                 replayed.add(repairs.replayed(each));
             }
@@ -242,24 +242,24 @@ final class History {
     }
 
     private void skip() {
-        sink.failedAt.filter(place -> place.offset() >= sink.logStart).ifPresent(place -> {
+        sink.failedAt.filter(position -> position.offset() >= sink.logStart).ifPresent(position -> {
             Assessor assessor = sink.assessor();
-            Plan plan = assessor.ifRead(List.of(sink.all().notBefore(place.offset() + 1)), each -> {});
-            Assessment record = assessor.assess(List.of(sink.topic.get((int) place.offset())))
+            ReplayPlan plan = assessor.ifRead(List.of(sink.all().notBefore(position.offset() + 1)), each -> {});
+            Assessment record = assessor.assess(List.of(sink.topic.get((int) position.offset())))
                     .get(0);
             Runnable skip = () -> {
                 sink.finished.add(event(record));
                 sink.repairs().skip(record, () -> {
                     sink.step();
                     sink.failedAt = Optional.empty();
-                    sink.committed = Optional.of(place.offset() + 1);
+                    sink.committed = Optional.of(position.offset() + 1);
                 });
                 sink.work(sink.topic.size());
             };
             if (plan.verdict() == Verdict.SAFE) {
-                harmless("skip " + place, place.offset(), skip);
+                harmless("skip " + position, position.offset(), skip);
             } else {
-                log.add("forced skip " + place);
+                log.add("forced skip " + position);
                 skip.run();
             }
         });
@@ -304,17 +304,17 @@ final class History {
     /** Asks about every record, as a list and as a stream. */
     private void trace() {
         Assessor assessor = sink.assessor();
-        Map<Place, State> streamed = new HashMap<>();
-        assessor.read(List.of(sink.all()), each -> streamed.put(each.place(), each.state()));
+        Map<RecordPosition, RecordState> streamed = new HashMap<>();
+        assessor.read(List.of(sink.all()), each -> streamed.put(each.position(), each.state()));
         for (Assessment each : assessor.assess(sink.topic.subList(sink.logStart, sink.topic.size()))) {
-            State state = each.state();
+            RecordState state = each.state();
             answers.merge(state, 1, Integer::sum);
             boolean hadEffect = sink.kind == SimulatedSink.Kind.INDEX
                     ? sink.indexShows(each.corrected())
                     : sink.effects.containsKey(event(each));
-            String answer = each.place() + " is " + state + ": " + each.why();
-            require(state == streamed.get(each.place()), answer + ", but not in the stream");
-            if (state == State.APPLIED || state == State.DUPLICATE) {
+            String answer = each.position() + " is " + state + ": " + each.why();
+            require(state == streamed.get(each.position()), answer + ", but not in the stream");
+            if (state == RecordState.APPLIED || state == RecordState.DUPLICATE) {
                 // a target that records nothing doesn't show that it was emptied
                 require(
                         hadEffect
@@ -322,7 +322,7 @@ final class History {
                                 || (each.facts().targetIsSilent() && sink.erased.contains(event(each))),
                         answer);
             }
-            require(state != State.NOT_APPLIED || !hadEffect || sink.unrecognised.contains(event(each)), answer);
+            require(state != RecordState.NOT_APPLIED || !hadEffect || sink.unrecognised.contains(event(each)), answer);
         }
     }
 
@@ -331,7 +331,7 @@ final class History {
         giveUpWithoutOffset();
         Assessor assessor = sink.assessor();
         boolean works = sink.running && sink.failedAt.isEmpty();
-        Losses lost = new Losses(assessor.decisions());
+        LostOffsets lost = new LostOffsets(assessor.decisions());
         sink.notedGap.ifPresent(gap -> lost.add(gap, true, part -> true));
         sink.gap().ifPresent(gap -> lost.add(gap, !works, part -> true));
         sink.keep(lost.toKeep());
@@ -340,7 +340,7 @@ final class History {
                 lost.open().forEach(this::acknowledge);
             }
         } else if (works
-                && assessor.positions().start(sink.all()) == sink.topic.size()
+                && assessor.offsets().start(sink.all()) == sink.topic.size()
                 && !sink.hasLostLetters()
                 && anyOpen(assessor).isEmpty()) {
             idle++;

@@ -7,11 +7,11 @@ import io.effectivelyonce.cli.deadletters.Rejection;
 import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.decisions.Decisions;
 import io.effectivelyonce.cli.kafka.OffsetRange;
-import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.kafka.RecordPosition;
+import io.effectivelyonce.cli.repair.RepairSteps;
 import io.effectivelyonce.cli.repair.Repairs;
-import io.effectivelyonce.cli.repair.Steps;
-import io.effectivelyonce.cli.sink.Event;
-import io.effectivelyonce.cli.sink.Positions;
+import io.effectivelyonce.cli.sink.InspectedRecord;
+import io.effectivelyonce.cli.sink.SinkOffsets;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.Finding;
@@ -35,7 +35,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
 /** A topic of one partition, a sink with its target, its dead letters and decisions, and what has really happened there. */
-final class SimulatedSink implements Records, Steps {
+final class SimulatedSink implements EvidenceSource, RepairSteps {
 
     static final TopicPartition PARTITION = new TopicPartition("orders", 0);
     private static final TopicPartition QUEUE = new TopicPartition("dead", 0);
@@ -112,7 +112,7 @@ final class SimulatedSink implements Records, Steps {
     final List<ConsumerRecord<byte[], byte[]>> topic = new ArrayList<>();
     int logStart;
     Optional<Long> committed = Optional.empty();
-    Optional<Place> failedAt = Optional.empty();
+    Optional<RecordPosition> failedAt = Optional.empty();
     final List<Letter> letters = new ArrayList<>();
     private long queueEnd;
     private final Map<String, Decision> decisions = new LinkedHashMap<>();
@@ -142,12 +142,13 @@ final class SimulatedSink implements Records, Steps {
     }
 
     void produce(int key, Value value) {
-        topic.add(new Place(PARTITION, topic.size())
+        topic.add(new RecordPosition(PARTITION, topic.size())
                 .record(now().toEpochMilli(), new byte[] {(byte) key}, value.bytes(), List.of()));
     }
 
-    Positions positions() {
-        return new Positions(committed.map(offset -> Map.of(PARTITION, offset)).orElse(Map.of()), "earliest", running);
+    SinkOffsets offsets() {
+        return new SinkOffsets(
+                committed.map(offset -> Map.of(PARTITION, offset)).orElse(Map.of()), "earliest", running);
     }
 
     Assessor assessor() {
@@ -157,11 +158,12 @@ final class SimulatedSink implements Records, Steps {
         return new Assessor(
                 this,
                 new Snapshot(
-                        positions(),
+                        offsets(),
                         new Decisions(decisions.values(), Optional.empty()),
                         rejections,
                         Optional.of("consumer " + consumer).filter(name -> kind.hasTable()),
-                        failedAt.map(place -> Map.of(place, "it is refused")).orElse(Map.of()),
+                        failedAt.map(position -> Map.of(position, "it is refused"))
+                                .orElse(Map.of()),
                         false,
                         tolerates));
     }
@@ -184,11 +186,11 @@ final class SimulatedSink implements Records, Steps {
         failedAt = Optional.empty();
         running = true;
         notedGap = gap();
-        for (long offset = positions().start(all()); offset < until; offset++) {
+        for (long offset = offsets().start(all()); offset < until; offset++) {
             ConsumerRecord<byte[], byte[]> record = topic.get((int) offset);
             if (deliver(record, true) == Outcome.REJECTED) {
                 if (!tolerates) {
-                    failedAt = Optional.of(Place.of(record));
+                    failedAt = Optional.of(RecordPosition.of(record));
                     if (!kind.overwrites() && offset + 1 < until) {
                         deliver(topic.get((int) offset + 1), true);
                     }
@@ -196,8 +198,8 @@ final class SimulatedSink implements Records, Steps {
                 }
                 Optional<String> named = Optional.of(id(record))
                         .filter(id -> kind.hasTable() && Value.of(record).content() != Content.UNREADABLE);
-                letters.add(
-                        new Letter(record, new Rejection(new Place(QUEUE, queueEnd++), "refused", named, 1, false)));
+                letters.add(new Letter(
+                        record, new Rejection(new RecordPosition(QUEUE, queueEnd++), "refused", named, 1, false)));
             }
             committed = Optional.of(offset + 1);
         }
@@ -282,9 +284,9 @@ final class SimulatedSink implements Records, Steps {
     }
 
     @Override
-    public List<Event> lookUp(List<ConsumerRecord<byte[], byte[]>> records) {
+    public List<InspectedRecord> lookUp(List<ConsumerRecord<byte[], byte[]>> records) {
         return records.stream()
-                .map(record -> new Event(
+                .map(record -> new InspectedRecord(
                         record,
                         Optional.of(id(record)).filter(id -> kind != Kind.INDEX),
                         stored(id(record)).orElseGet(() -> withoutRow(record)),

@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** Tells apart the records that share one claim. The first that can have made the claim is the applied one; the others are compared with it. */
-final class SharedIds {
+final class SharedIdComparison {
     /** A record that follows its event by more records than this is not compared with it. */
     private static final int REMEMBERED = 100_000;
 
@@ -24,7 +24,7 @@ final class SharedIds {
     static boolean comesLast(Assessment record) {
         RecordEvidence facts = record.facts();
         List<Decision> own = facts.decisions().stream()
-                .filter(each -> each.place().equals(Optional.of(record.place())))
+                .filter(each -> each.position().equals(Optional.of(record.position())))
                 .toList();
         return record.isClaimed()
                 && (facts.rejection().isPresent() || !own.isEmpty())

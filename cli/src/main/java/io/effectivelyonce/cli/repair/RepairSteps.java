@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /** The single changes of which a repair consists. The command may be killed between any two. */
-public interface Steps {
+public interface RepairSteps {
 
     void store(List<Decision> decisions);
 

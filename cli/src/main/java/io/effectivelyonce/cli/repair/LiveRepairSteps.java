@@ -18,7 +18,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /** The steps on a sink's real servers. Records are written by a task that runs in the command, so no topic or other connector sees them. */
-public final class SinkSteps implements Steps, AutoCloseable {
+public final class LiveRepairSteps implements RepairSteps, AutoCloseable {
 
     private static final Duration PER_RECORD = Duration.ofMinutes(1);
 
@@ -29,7 +29,7 @@ public final class SinkSteps implements Steps, AutoCloseable {
     private boolean mustStore;
     private boolean stores = true;
 
-    public SinkSteps(Sink sink, Report report) {
+    public LiveRepairSteps(Sink sink, Report report) {
         this.sink = sink;
         this.report = report;
         this.topic = new DecisionTopic(sink);
@@ -81,7 +81,7 @@ public final class SinkSteps implements Steps, AutoCloseable {
     public DetachedTask.Result write(ConsumerRecord<byte[], byte[]> raw, Optional<Instant> deadline) {
         Optional<SinkRecord> record;
         try {
-            record = sink.events().decode(raw);
+            record = sink.records().decode(raw);
         } catch (RecordException e) {
             return new DetachedTask.Result(Outcome.REJECTED, e.getMessage());
         }
@@ -94,8 +94,8 @@ public final class SinkSteps implements Steps, AutoCloseable {
 
     @Override
     public Optional<Instant> claim(String id, ConsumerRecord<byte[], byte[]> record) {
-        table().dismiss(id, sink.events().readablePart(record).orElseThrow());
-        return sink.events().stored(id).flatMap(Evidence::at);
+        table().dismiss(id, sink.records().readablePart(record).orElseThrow());
+        return sink.records().stored(id).flatMap(Evidence::at);
     }
 
     @Override

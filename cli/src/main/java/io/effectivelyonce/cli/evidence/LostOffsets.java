@@ -3,7 +3,7 @@ package io.effectivelyonce.cli.evidence;
 import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.decisions.Decisions;
 import io.effectivelyonce.cli.kafka.OffsetRange;
-import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.kafka.RecordPosition;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -11,14 +11,14 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The offsets that Kafka has removed before a sink had finished them. A loss is open until someone acknowledges it. */
-public final class Losses {
+public final class LostOffsets {
 
     private final List<OffsetRange> acknowledged;
     private final List<OffsetRange> open = new ArrayList<>();
     private final List<Decision> toKeep = new ArrayList<>();
 
     /** Begins with the losses that earlier commands have kept. */
-    public Losses(Decisions decisions) {
+    public LostOffsets(Decisions decisions) {
         this.acknowledged = ranges(decisions, Decision.Kind.ACKNOWLEDGED);
         ranges(decisions, Decision.Kind.LOST).forEach(gap -> open.addAll(newIn(gap)));
     }
@@ -61,7 +61,7 @@ public final class Losses {
         return parts;
     }
 
-    boolean isAcknowledged(Place record) {
+    boolean isAcknowledged(RecordPosition record) {
         return acknowledged.stream().anyMatch(range -> range.contains(record));
     }
 

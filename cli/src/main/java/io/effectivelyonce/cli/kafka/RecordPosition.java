@@ -12,30 +12,30 @@ import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.record.TimestampType;
 
 /** Where a record is, written as {@code TOPIC:PARTITION:OFFSET}. */
-public record Place(TopicPartition partition, long offset) {
+public record RecordPosition(TopicPartition partition, long offset) {
     private static final Pattern TEXT = Pattern.compile("([\\w.-]+):(\\d{1,9}):(\\d{1,18})");
 
-    public static Place of(ConsumerRecord<?, ?> record) {
-        return new Place(new TopicPartition(record.topic(), record.partition()), record.offset());
+    public static RecordPosition of(ConsumerRecord<?, ?> record) {
+        return new RecordPosition(new TopicPartition(record.topic(), record.partition()), record.offset());
     }
 
-    public static Optional<Place> parse(String text) {
-        return Optional.of(TEXT.matcher(text)).filter(Matcher::matches).map(Place::matched);
+    public static Optional<RecordPosition> parse(String text) {
+        return Optional.of(TEXT.matcher(text)).filter(Matcher::matches).map(RecordPosition::matched);
     }
 
     /** The record with which a message of a sink begins. */
-    public static Optional<Place> namedIn(String message) {
+    public static Optional<RecordPosition> namedIn(String message) {
         return Optional.of(Coordinates.IN_MESSAGE.matcher(message))
                 .filter(Matcher::lookingAt)
-                .map(Place::matched);
+                .map(RecordPosition::matched);
     }
 
     public static String removedFrom(String message) {
         return Coordinates.IN_MESSAGE.matcher(message).replaceFirst("");
     }
 
-    private static Place matched(Matcher parts) {
-        return new Place(
+    private static RecordPosition matched(Matcher parts) {
+        return new RecordPosition(
                 new TopicPartition(parts.group(1), Integer.parseInt(parts.group(2))), Long.parseLong(parts.group(3)));
     }
 

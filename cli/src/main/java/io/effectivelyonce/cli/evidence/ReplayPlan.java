@@ -1,6 +1,6 @@
 package io.effectivelyonce.cli.evidence;
 
-import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.output.Row;
 import java.util.Comparator;
@@ -9,18 +9,18 @@ import java.util.List;
 import java.util.Map;
 
 /** Counts records by what became of them, and by what they would do. */
-public final class Plan {
+public final class ReplayPlan {
 
-    private record Example(Place place, String why) {}
+    private record Example(RecordPosition position, String why) {}
 
-    private final Map<State, Long> states = new EnumMap<>(State.class);
+    private final Map<RecordState, Long> states = new EnumMap<>(RecordState.class);
     private final Map<ReplayEffect, Long> effects = new EnumMap<>(ReplayEffect.class);
     private final Map<ReplayEffect, Example> examples = new EnumMap<>(ReplayEffect.class);
 
     void add(Assessment assessment, ReplayEffect effect) {
         states.merge(assessment.state(), 1L, Long::sum);
         effects.merge(effect, 1L, Long::sum);
-        examples.computeIfAbsent(effect, absent -> new Example(assessment.place(), effect.why(assessment.facts())));
+        examples.computeIfAbsent(effect, absent -> new Example(assessment.position(), effect.why(assessment.facts())));
     }
 
     public Verdict verdict() {
@@ -39,7 +39,7 @@ public final class Plan {
                         .map(effect -> new Row()
                                 .cell("records", effects.get(effect))
                                 .cell("verdict", effect.verdict())
-                                .cell("first", examples.get(effect).place())
+                                .cell("first", examples.get(effect).position())
                                 .below("would", effect.text())
                                 .below("why", examples.get(effect).why()))
                         .toList());
@@ -47,7 +47,7 @@ public final class Plan {
 
     /** A row for each state that the records are in, with their number. */
     public static List<Row> states(List<Assessment> records) {
-        Plan plan = new Plan();
+        ReplayPlan plan = new ReplayPlan();
         records.forEach(each -> plan.states.merge(each.state(), 1L, Long::sum));
         return plan.stateRows();
     }

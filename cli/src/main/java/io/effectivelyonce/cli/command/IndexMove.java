@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /** The steps of a move in the search cluster. The new index names the old one in its {@code _meta}, by which a second run knows it. */
-final class IndexCopy {
+final class IndexMove {
     private static final String MARK = "effectively_once_copy_of";
     private static final String WRITES = "effectively_once_copied_writes";
     private static final String CHANGES = "effectively_once_changes";
@@ -36,7 +36,7 @@ final class IndexCopy {
     private final String from;
     private final String to;
 
-    IndexCopy(SearchCluster cluster, String from, String to) {
+    IndexMove(SearchCluster cluster, String from, String to) {
         this.cluster = cluster;
         this.from = from;
         this.to = to;

@@ -1,7 +1,7 @@
 package io.effectivelyonce.cli.evidence;
 
 import io.effectivelyonce.cli.kafka.OffsetRange;
-import io.effectivelyonce.cli.sink.Positions;
+import io.effectivelyonce.cli.sink.SinkOffsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +14,7 @@ import org.apache.kafka.common.TopicPartition;
  * @param moved from each new offset to the present one
  * @param toTheEnd all that the sink then reads, also of the partitions that are not moved
  */
-public record Rewind(List<OffsetRange> moved, List<OffsetRange> toTheEnd) {
+public record ReplayRanges(List<OffsetRange> moved, List<OffsetRange> toTheEnd) {
 
     /**
      * Finds the offsets to move.
@@ -22,20 +22,20 @@ public record Rewind(List<OffsetRange> moved, List<OffsetRange> toTheEnd) {
      * @param all what the sink's topics have
      * @param wanted the part of them that is to be read
      */
-    public static Rewind of(Positions positions, List<OffsetRange> all, List<OffsetRange> wanted) {
+    public static ReplayRanges of(SinkOffsets offsets, List<OffsetRange> all, List<OffsetRange> wanted) {
         Map<TopicPartition, Long> targets =
                 wanted.stream().collect(Collectors.toMap(OffsetRange::partition, OffsetRange::from));
         List<OffsetRange> moved = new ArrayList<>();
         List<OffsetRange> toTheEnd = new ArrayList<>();
         for (OffsetRange range : all) {
-            long start = positions.start(range);
+            long start = offsets.start(range);
             OffsetRange back = range.notBefore(targets.getOrDefault(range.partition(), range.until()))
-                    .before(positions.jumps(range) ? range.until() : start);
+                    .before(offsets.jumps(range) ? range.until() : start);
             if (back.size() > 0) {
                 moved.add(back);
             }
             toTheEnd.add(range.notBefore(back.size() > 0 ? back.from() : start));
         }
-        return new Rewind(moved, toTheEnd);
+        return new ReplayRanges(moved, toTheEnd);
     }
 }

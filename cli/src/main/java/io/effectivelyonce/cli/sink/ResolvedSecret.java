@@ -12,20 +12,21 @@ import java.util.regex.Pattern;
  *
  * @param forms finds the value, also in another case, and escaped for a URL, a form, JSON or HTML
  */
-record Secret(String option, String reference, int length, Pattern forms) {
+record ResolvedSecret(String option, String reference, int length, Pattern forms) {
     /** A long value is found by its ends, because a pattern takes stack for each character. */
     private static final int END = 200;
 
     /** A sink drops the line break at the end of a file. */
-    static Optional<Secret> of(String option, String reference, String value) {
-        List<String> each = value.strip().codePoints().mapToObj(Secret::formsOf).toList();
+    static Optional<ResolvedSecret> of(String option, String reference, String value) {
+        List<String> each =
+                value.strip().codePoints().mapToObj(ResolvedSecret::formsOf).toList();
         String pattern = each.size() <= 2 * END
                 ? String.join("", each)
                 : String.join("", each.subList(0, END)) + ".*"
                         + String.join("", each.subList(each.size() - END, each.size()));
         return each.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Secret(option, reference, each.size(), Pattern.compile("(?is)" + pattern)));
+                : Optional.of(new ResolvedSecret(option, reference, each.size(), Pattern.compile("(?is)" + pattern)));
     }
 
     long countIn(String text) {

@@ -5,4 +5,4 @@ package io.effectivelyonce.cli.sink;
  *
  * @param withSameKey whether the sink has only sent a request again under the same idempotency key, so that the service ignores it
  */
-public record Repetition(String cause, boolean withSameKey) {}
+public record UnrecognisedRetry(String cause, boolean withSameKey) {}

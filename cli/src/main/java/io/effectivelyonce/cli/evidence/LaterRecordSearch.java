@@ -1,7 +1,7 @@
 package io.effectivelyonce.cli.evidence;
 
 import io.effectivelyonce.cli.kafka.OffsetRange;
-import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.sink.inspect.Finding;
 import io.effectivelyonce.sink.inspect.WriteSet;
 import java.nio.ByteBuffer;
@@ -21,25 +21,25 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
 /** Finds, for records that overwrite, a later record of the same row, document or resource. Reads each partition once. */
-final class LaterRecords {
+final class LaterRecordSearch {
 
-    private record Candidate(Place place, Optional<String> id, OptionalLong version) {
+    private record Candidate(RecordPosition position, Optional<String> id, OptionalLong version) {
         boolean precedes(Assessment other, WriteSet writes) {
             if (id.isPresent() && id.equals(other.id())) {
                 return false;
             }
             return version.isPresent()
                     ? writes.version().orElse(Long.MIN_VALUE) > version.getAsLong()
-                    : other.place().offset() > place.offset();
+                    : other.position().offset() > position.offset();
         }
     }
 
     private final Map<TopicPartition, Map<Object, List<Candidate>>> candidates = new HashMap<>();
-    private final Map<Place, RecordEvidence.Later> found = new HashMap<>();
-    private final Set<Place> added = new HashSet<>();
-    private final Records records;
+    private final Map<RecordPosition, RecordEvidence.Later> found = new HashMap<>();
+    private final Set<RecordPosition> added = new HashSet<>();
+    private final EvidenceSource records;
 
-    LaterRecords(Records records) {
+    LaterRecordSearch(EvidenceSource records) {
         this.records = records;
     }
 
@@ -49,10 +49,10 @@ final class LaterRecords {
                 .filter(known -> !known.overwrites().isEmpty())
                 .filter(known -> known.version().isEmpty() || assessment.facts().shows(Finding.ABSENT_OR_DELETED));
         writes.ifPresent(known -> {
-            added.add(assessment.place());
-            Candidate candidate = new Candidate(assessment.place(), assessment.id(), known.version());
+            added.add(assessment.position());
+            Candidate candidate = new Candidate(assessment.position(), assessment.id(), known.version());
             Map<Object, List<Candidate>> byName =
-                    candidates.computeIfAbsent(candidate.place().partition(), absent -> new HashMap<>());
+                    candidates.computeIfAbsent(candidate.position().partition(), absent -> new HashMap<>());
             Stream.concat(
                             known.overwrites().stream(),
                             Stream.of(keyOf(assessment.event().raw())))
@@ -67,7 +67,8 @@ final class LaterRecords {
      *
      * @param writtenAfter records that don't count, because the command writes them afterwards
      */
-    void find(Function<List<ConsumerRecord<byte[], byte[]>>, List<Assessment>> assess, Set<Place> writtenAfter) {
+    void find(
+            Function<List<ConsumerRecord<byte[], byte[]>>, List<Assessment>> assess, Set<RecordPosition> writtenAfter) {
         candidates.forEach((partition, byName) -> {
             OffsetRange all = records.ranges(partition.topic()).stream()
                     .filter(range -> range.partition().equals(partition))
@@ -78,9 +79,11 @@ final class LaterRecords {
                     byName.values().stream().flatMap(List::stream).toList()) {
                 first = Math.min(
                         first,
-                        candidate.version().isPresent() ? 0 : candidate.place().offset());
-                if (candidate.place().offset() + 1 < all.from()) {
-                    found.put(candidate.place(), new RecordEvidence.Later(Optional.empty(), false));
+                        candidate.version().isPresent()
+                                ? 0
+                                : candidate.position().offset());
+                if (candidate.position().offset() + 1 < all.from()) {
+                    found.put(candidate.position(), new RecordEvidence.Later(Optional.empty(), false));
                 }
             }
             records.read(List.of(all.notBefore(first)), batch -> compare(batch, byName, assess, writtenAfter));
@@ -91,9 +94,9 @@ final class LaterRecords {
     Assessment withResult(Assessment record) {
         RecordEvidence facts = record.facts()
                 .with(
-                        Optional.ofNullable(found.get(record.place())),
+                        Optional.ofNullable(found.get(record.position())),
                         record.facts().context());
-        return added.contains(record.place())
+        return added.contains(record.position())
                 ? new Assessment(record.event(), record.correction(), facts, true)
                 : record;
     }
@@ -102,9 +105,9 @@ final class LaterRecords {
             List<ConsumerRecord<byte[], byte[]>> batch,
             Map<Object, List<Candidate>> byName,
             Function<List<ConsumerRecord<byte[], byte[]>>, List<Assessment>> assess,
-            Set<Place> writtenAfter) {
+            Set<RecordPosition> writtenAfter) {
         List<ConsumerRecord<byte[], byte[]>> others = batch.stream()
-                .filter(record -> !writtenAfter.contains(Place.of(record)))
+                .filter(record -> !writtenAfter.contains(RecordPosition.of(record)))
                 .filter(record -> writeSetOf(record).touches().stream().anyMatch(byName::containsKey))
                 .toList();
         for (Assessment other : assess.apply(others)) {
@@ -126,15 +129,15 @@ final class LaterRecords {
     /** The search for a candidate stops once a consumed record is found that writes the same key. */
     private void note(Assessment other, WriteSet writes, Map<Object, List<Candidate>> byName) {
         RecordEvidence.Later later =
-                new RecordEvidence.Later(Optional.of(other.place()), other.state() == State.NOT_READ_YET);
+                new RecordEvidence.Later(Optional.of(other.position()), other.state() == RecordState.NOT_READ_YET);
         for (Object name : writes.touches()) {
             for (Iterator<Candidate> each = byName.getOrDefault(name, List.of()).iterator(); each.hasNext(); ) {
                 Candidate candidate = each.next();
                 if (candidate.precedes(other, writes)) {
                     if (later.unread()) {
-                        found.putIfAbsent(candidate.place(), later);
+                        found.putIfAbsent(candidate.position(), later);
                     } else {
-                        found.put(candidate.place(), later);
+                        found.put(candidate.position(), later);
                         each.remove();
                     }
                 }

@@ -1,6 +1,6 @@
 package io.effectivelyonce.cli.sink;
 
-import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.Row;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.sink.inspect.Evidence;
@@ -14,26 +14,26 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
  * @param unreadable why a converter or a transform fails, whatever the target shows
  * @param content a hash of the value that the sink gets
  */
-public record Event(
+public record InspectedRecord(
         ConsumerRecord<byte[], byte[]> raw,
         Optional<String> id,
         Evidence evidence,
         Optional<String> unreadable,
         int content) {
 
-    public Place place() {
-        return Place.of(raw);
+    public RecordPosition position() {
+        return RecordPosition.of(raw);
     }
 
     /** A copy that needs little memory. */
-    public Event withoutValue() {
-        return new Event(
-                place().record(raw.timestamp(), raw.key(), null, List.of()), id, evidence, unreadable, content);
+    public InspectedRecord withoutValue() {
+        return new InspectedRecord(
+                position().record(raw.timestamp(), raw.key(), null, List.of()), id, evidence, unreadable, content);
     }
 
     /** The beginning of a row about the event. */
     public Row row() {
-        return new Row().cell("record", place()).cell("id", id);
+        return new Row().cell("record", position()).cell("id", id);
     }
 
     public Row addValuesTo(Row row) {

@@ -24,14 +24,14 @@ import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /** Reads records of Kafka as one connector does, and asks its sink about them. */
-public final class Events {
+public final class RecordInspector {
     private static final int BATCH = 2_000;
     private static final Pattern TEXT_CONVERTER = Pattern.compile("(?i)json|string|bytearray");
 
     private final RecordDecoder decoder;
     private final SinkInspector<?> inspector;
 
-    Events(RecordDecoder decoder, SinkInspector<?> inspector) {
+    RecordInspector(RecordDecoder decoder, SinkInspector<?> inspector) {
         this.decoder = decoder;
         this.inspector = inspector;
     }
@@ -91,11 +91,11 @@ public final class Events {
     }
 
     /** An event for each record, in their order. */
-    public List<Event> lookUp(List<ConsumerRecord<byte[], byte[]>> records) {
-        List<Event> events = new ArrayList<>();
+    public List<InspectedRecord> lookUp(List<ConsumerRecord<byte[], byte[]>> records) {
+        List<InspectedRecord> events = new ArrayList<>();
         for (int from = 0; from < records.size(); from += BATCH) {
             List<SinkRecord> decoded = new ArrayList<>();
-            List<Function<Iterator<Evidence>, Event>> waiting =
+            List<Function<Iterator<Evidence>, InspectedRecord>> waiting =
                     records.subList(from, Math.min(records.size(), from + BATCH)).stream()
                             .map(raw -> decodeInto(decoded, raw))
                             .toList();
@@ -143,21 +143,21 @@ public final class Events {
     }
 
     /** Why the sink has not recognised the retry of a record, which differs from the record only in its offset. */
-    public Repetition repetition(ConsumerRecord<byte[], byte[]> record, ConsumerRecord<byte[], byte[]> retry) {
+    public UnrecognisedRetry repetition(ConsumerRecord<byte[], byte[]> record, ConsumerRecord<byte[], byte[]> retry) {
         if (!id(record).equals(id(retry))) {
-            return new Repetition(
+            return new UnrecognisedRetry(
                     "the event id comes from the offset, or a transform makes a new one each time; set event.id.from to an id that the producer gives each event, such as header.id",
                     false);
         }
         if (!writeSet(record).map(WriteSet::touches).equals(writeSet(retry).map(WriteSet::touches))) {
-            return new Repetition(
+            return new UnrecognisedRetry(
                     "the key of its row or document comes from the offset, or is new each time; take the key from the record",
                     false);
         }
         Evidence evidence = lookUp(List.of(retry)).get(0).evidence();
         if (evidence.finding() == Finding.REPEATABLE
                 && evidence.protectedUntil().isPresent()) {
-            return new Repetition(
+            return new UnrecognisedRetry(
                     "the request was sent again with the same idempotency key, because there is no delivery.table; only the service prevents a second effect",
                     true);
         }
@@ -165,7 +165,7 @@ public final class Events {
                 || !writeSet(record)
                         .map(WriteSet::version)
                         .equals(writeSet(retry).map(WriteSet::version));
-        return new Repetition(
+        return new UnrecognisedRetry(
                 versioned
                         ? "the version comes from the offset, so a late retry replaces newer data; set version.from to a version that the producer gives each event"
                         : evidence.reason(),
@@ -173,13 +173,13 @@ public final class Events {
     }
 
     /** Adds the record to the list if it reaches the sink. Returns what makes its event from the sink's answers for that list. */
-    private Function<Iterator<Evidence>, Event> decodeInto(
+    private Function<Iterator<Evidence>, InspectedRecord> decodeInto(
             List<SinkRecord> decoded, ConsumerRecord<byte[], byte[]> raw) {
         try {
             Optional<SinkRecord> record = decoder.decode(raw);
             record.ifPresent(decoded::add);
             Optional<String> id = record.flatMap(inspector::eventId);
-            return found -> new Event(
+            return found -> new InspectedRecord(
                     raw,
                     id,
                     record.isPresent() ? found.next() : new Evidence(Finding.FILTERED, "a transform drops it"),
@@ -188,7 +188,8 @@ public final class Events {
         } catch (RecordException e) {
             Optional<String> id = id(raw);
             Evidence evidence = id.flatMap(this::stored).orElseGet(() -> new Evidence(Finding.INVALID, e.getMessage()));
-            return found -> new Event(raw, id, evidence, Optional.of(e.getMessage()), Arrays.hashCode(raw.value()));
+            return found ->
+                    new InspectedRecord(raw, id, evidence, Optional.of(e.getMessage()), Arrays.hashCode(raw.value()));
         }
     }
 }

@@ -19,7 +19,7 @@ import org.apache.kafka.common.config.ConfigDef;
  * Replaces what config providers have put into a sink's output with the references to it. A URL, body or statement in which each such value
  * can't be found exactly where it belongs is shown as it is configured.
  */
-public final class Secrets {
+public final class SecretMasker {
     /** The options of a request's address, with the names that other sinks give them. */
     private static final Pattern OF_URL = Pattern.compile("http\\.(api\\.)?url|connect\\.http\\.endpoint");
 
@@ -34,19 +34,19 @@ public final class Secrets {
             Set.of(ConfigDef.Type.INT, ConfigDef.Type.LONG, ConfigDef.Type.DOUBLE, ConfigDef.Type.BOOLEAN);
 
     private final Map<String, String> config;
-    private final List<Secret> secrets = new ArrayList<>();
+    private final List<ResolvedSecret> secrets = new ArrayList<>();
 
-    Secrets(Map<String, String> config, ConfigDef definitions, WorkerConfig worker) {
+    SecretMasker(Map<String, String> config, ConfigDef definitions, WorkerConfig worker) {
         this.config = config;
         config.forEach((option, text) -> {
             ConfigDef.ConfigKey definition = definitions.configKeys().get(option);
             if (!OF_CLIENTS.matcher(option).find() && (definition == null || !NO_TEXT.contains(definition.type))) {
                 WorkerConfig.referencesIn(text)
-                        .forEach(reference -> Secret.of(option, reference, worker.resolve(option, reference))
+                        .forEach(reference -> ResolvedSecret.of(option, reference, worker.resolve(option, reference))
                                 .ifPresent(secrets::add));
             }
         });
-        secrets.sort(Comparator.comparingInt(Secret::length).reversed());
+        secrets.sort(Comparator.comparingInt(ResolvedSecret::length).reversed());
     }
 
     /** For a message, which may quote any option. */
@@ -79,10 +79,10 @@ public final class Secrets {
      * text, from which a reader could tell it.
      */
     private String hiddenInPart(String text, Predicate<String> isMadeFrom) {
-        List<Secret> own = secrets.stream()
+        List<ResolvedSecret> own = secrets.stream()
                 .filter(secret -> isMadeFrom.test(secret.option()))
                 .toList();
-        List<String> references = own.stream().map(Secret::reference).toList();
+        List<String> references = own.stream().map(ResolvedSecret::reference).toList();
         if (text.isEmpty()
                 || own.stream()
                         .allMatch(secret ->
@@ -94,7 +94,7 @@ public final class Secrets {
                             .toList());
         }
         return own.stream()
-                .map(Secret::option)
+                .map(ResolvedSecret::option)
                 .distinct()
                 .map(option -> option + "=" + config.get(option))
                 .collect(Collectors.joining(", ", "[hidden] made from ", ""));
@@ -105,11 +105,11 @@ public final class Secrets {
     }
 
     /** A reference that is put in is not searched for the shorter values. */
-    private static String replaced(String text, List<Secret> longestFirst) {
+    private static String replaced(String text, List<ResolvedSecret> longestFirst) {
         if (longestFirst.isEmpty()) {
             return text;
         }
-        Secret first = longestFirst.get(0);
+        ResolvedSecret first = longestFirst.get(0);
         return Arrays.stream(first.forms().split(text, -1))
                 .map(between -> replaced(between, longestFirst.subList(1, longestFirst.size())))
                 .collect(Collectors.joining(first.reference()));

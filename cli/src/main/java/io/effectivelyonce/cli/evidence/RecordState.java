@@ -1,7 +1,7 @@
 package io.effectivelyonce.cli.evidence;
 
 /** What became of a record, in the words that every command prints. */
-public enum State {
+public enum RecordState {
     APPLIED,
     DUPLICATE,
     /** The target has its id or version from something with other contents, so it was dropped. */

@@ -1,7 +1,7 @@
 package io.effectivelyonce.cli.sink;
 
 import io.effectivelyonce.cli.kafka.OffsetRange;
-import io.effectivelyonce.cli.kafka.Place;
+import io.effectivelyonce.cli.kafka.RecordPosition;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
@@ -12,12 +12,12 @@ import org.apache.kafka.common.TopicPartition;
  * @param reset the consumer's {@code auto.offset.reset}, which applies where no offset is committed or the topic no longer has it
  * @param running whether the connector has tasks that read, or have failed while reading
  */
-public record Positions(Map<TopicPartition, Long> committed, String reset, boolean running) {
+public record SinkOffsets(Map<TopicPartition, Long> committed, String reset, boolean running) {
 
     public static final String EARLIEST = "earliest";
 
     /** Where a record lies. */
-    public enum Position {
+    public enum ReadProgress {
         /** Below the committed offset. */
         PASSED,
         UNCOMMITTED,
@@ -29,20 +29,20 @@ public record Positions(Map<TopicPartition, Long> committed, String reset, boole
         EXPIRED
     }
 
-    public Position of(Place place) {
-        Long commit = committed.get(place.partition());
+    public ReadProgress of(RecordPosition position) {
+        Long commit = committed.get(position.partition());
         if (commit != null) {
-            return place.offset() < commit ? Position.PASSED : Position.UNCOMMITTED;
+            return position.offset() < commit ? ReadProgress.PASSED : ReadProgress.UNCOMMITTED;
         }
         if (!reset.equals(EARLIEST)) {
-            return Position.NO_OFFSET;
+            return ReadProgress.NO_OFFSET;
         }
         // the offsets of a topic expire together
         if (committed.keySet().stream()
-                .anyMatch(other -> other.topic().equals(place.partition().topic()))) {
-            return Position.UNCOMMITTED;
+                .anyMatch(other -> other.topic().equals(position.partition().topic()))) {
+            return ReadProgress.UNCOMMITTED;
         }
-        return running ? Position.STARTING : Position.NO_OFFSET;
+        return running ? ReadProgress.STARTING : ReadProgress.NO_OFFSET;
     }
 
     /** Whether a task that starts now takes its offset from {@code auto.offset.reset}, given all that the partition has. */
@@ -65,9 +65,9 @@ public record Positions(Map<TopicPartition, Long> committed, String reset, boole
     }
 
     /** The same, had the sink committed this offset. */
-    public Positions committedAt(Place place) {
+    public SinkOffsets committedAt(RecordPosition position) {
         Map<TopicPartition, Long> changed = new HashMap<>(committed);
-        changed.put(place.partition(), place.offset());
-        return new Positions(changed, reset, running);
+        changed.put(position.partition(), position.offset());
+        return new SinkOffsets(changed, reset, running);
     }
 }

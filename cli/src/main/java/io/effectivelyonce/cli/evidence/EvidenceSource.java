@@ -1,7 +1,7 @@
 package io.effectivelyonce.cli.evidence;
 
 import io.effectivelyonce.cli.kafka.OffsetRange;
-import io.effectivelyonce.cli.sink.Event;
+import io.effectivelyonce.cli.sink.InspectedRecord;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.WriteSet;
 import java.util.List;
@@ -10,10 +10,10 @@ import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /** A sink's topics and its target, as far as an assessment asks them. */
-interface Records {
+interface EvidenceSource {
 
     /** An event for each record, in their order. */
-    List<Event> lookUp(List<ConsumerRecord<byte[], byte[]>> records);
+    List<InspectedRecord> lookUp(List<ConsumerRecord<byte[], byte[]>> records);
 
     /** What the sink's table has for an id. */
     Optional<Evidence> stored(String id);
