@@ -1,24 +1,60 @@
 package io.effectivelyonce.cli.command;
 
 import io.effectivelyonce.cli.decisions.Decision;
-import io.effectivelyonce.cli.repair.RepairSteps;
+import io.effectivelyonce.cli.evidence.SinkEvidence;
+import io.effectivelyonce.cli.output.Report;
+import io.effectivelyonce.cli.repair.LiveRepairSteps;
 import io.effectivelyonce.cli.repair.Repairs;
-import java.util.Map;
+import io.effectivelyonce.cli.sink.Cluster;
+import io.effectivelyonce.cli.sink.Sink;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
-/** A command that carries out a decision. It only prints its plan unless it gets {@code --execute}, and it keeps who decided and why. */
+/** A subcommand that changes one sink, and stores who decided that and why. Without {@code --execute} it only prints its plan. */
 abstract class AbstractRepairCommand extends AbstractCommand {
-    @Option(names = "--note", paramLabel = "TEXT", description = "Why. It is kept with the decision.")
+    @Parameters(
+            index = "0",
+            paramLabel = "CONNECTOR",
+            description = NAME_OR_FILE + " replay and skip take only a name.")
+    String connector;
+
+    @Option(names = "--note", paramLabel = "TEXT", description = "The reason, which is stored with the decision.")
     String note = "";
 
     @Option(names = "--by", paramLabel = "NAME", description = "Who decides. Default: the login name.")
     String by = System.getenv().getOrDefault("SUDO_USER", System.getProperty("user.name"));
 
     @Mixin
-    Execution execution = new Execution();
+    ExecuteOption execute = new ExecuteOption();
 
-    Repairs repairs(RepairSteps steps, Map<String, Long> queueEnds) {
-        return new Repairs(steps, new Decision.Author(by, note), queueEnds);
+    Sink sink;
+    Report report;
+    LiveRepairSteps steps;
+
+    /** Returns the exit code. */
+    abstract int repair();
+
+    /** A subcommand that stops the connector takes no file, because only the configuration that Connect has counts. */
+    boolean stopsConnector() {
+        return false;
+    }
+
+    @Override
+    final int run(Cluster cluster, Report report) {
+        this.sink = stopsConnector() ? cluster.deployedSink(connector) : cluster.sink(connector);
+        this.report = report;
+        try (LiveRepairSteps opened = new LiveRepairSteps(sink, report)) {
+            this.steps = opened;
+            return repair();
+        }
+    }
+
+    Decision.Author author() {
+        return new Decision.Author(by, note);
+    }
+
+    Repairs repairs(SinkEvidence evidence) {
+        return new Repairs(steps, author(), evidence.queue().ends());
     }
 }

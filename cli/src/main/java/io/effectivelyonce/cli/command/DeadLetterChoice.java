@@ -1,6 +1,6 @@
 package io.effectivelyonce.cli.command;
 
-import io.effectivelyonce.cli.evidence.Assessment;
+import io.effectivelyonce.cli.evidence.RecordEvidence;
 import io.effectivelyonce.cli.evidence.RecordState;
 import io.effectivelyonce.cli.evidence.ReplayPlan;
 import io.effectivelyonce.cli.evidence.SinkEvidence;
@@ -68,25 +68,26 @@ final class DeadLetterChoice {
     }
 
     /** The chosen dead letters, open or not. */
-    List<Assessment> of(SinkEvidence evidence) {
+    List<RecordEvidence> of(SinkEvidence evidence) {
         return evidence.deadLetters().stream()
-                .filter(each -> each.facts().rejection().orElseThrow().reason().contains(reason))
+                .filter(each -> each.rejection().orElseThrow().reason().contains(reason))
                 .toList();
     }
 
     /** The same for a command that changes them, which must know what was decided before. */
-    List<Assessment> toChange(SinkEvidence evidence) {
-        evidence.decisionsReadError().ifPresent(why -> {
+    List<RecordEvidence> toChange(SinkEvidence evidence) {
+        evidence.decisions().readError().ifPresent(why -> {
             throw CommandException.refused("nothing was changed: " + why);
         });
         return of(evidence);
     }
 
     /** Says that nothing was done. That is success only if nothing was named, or an earlier run has done it all. */
-    int noneIsOpen(List<Assessment> chosen, Predicate<RecordState> wanted, Report report) {
+    int noneIsOpen(List<RecordEvidence> chosen, Predicate<RecordState> wanted, Report report) {
         report.table("found", ReplayPlan.states(chosen));
         report.note("No such dead letter is open.");
         return ExitCodes.okIf((search.isEmpty() && reason.isEmpty())
-                || (!chosen.isEmpty() && chosen.stream().map(Assessment::state).allMatch(wanted)));
+                || (!chosen.isEmpty()
+                        && chosen.stream().map(RecordEvidence::state).allMatch(wanted)));
     }
 }

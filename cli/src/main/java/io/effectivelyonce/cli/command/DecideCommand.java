@@ -1,19 +1,14 @@
 package io.effectivelyonce.cli.command;
 
-import io.effectivelyonce.cli.evidence.Assessor;
+import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.evidence.RecordEvidence;
 import io.effectivelyonce.cli.evidence.RecordState;
+import io.effectivelyonce.cli.evidence.SinkEvidence;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ExitCodes;
-import io.effectivelyonce.cli.output.Report;
-import io.effectivelyonce.cli.repair.LiveRepairSteps;
-import io.effectivelyonce.cli.repair.Repairs;
-import io.effectivelyonce.cli.sink.Cluster;
-import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.sink.inspect.RequestsInDoubt;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -27,8 +22,6 @@ import picocli.CommandLine.Parameters;
         footer =
                 "  effectively-once unknown decide sink-emails sent \\%n    --id 0197a3f0-7c1e-7d2a-9b44-3f5a6b7c8d9e --execute")
 final class DecideCommand extends AbstractRepairCommand {
-    @Parameters(index = "0", paramLabel = "CONNECTOR", description = NAME_OR_FILE)
-    String connector;
 
     @Parameters(
             index = "1",
@@ -40,24 +33,22 @@ final class DecideCommand extends AbstractRepairCommand {
     Set<String> ids;
 
     @Override
-    int run(Cluster cluster, Report report) {
+    int repair() {
         boolean done = decision.equals("sent");
         if (!done && !decision.equals("not-done")) {
             throw CommandException.usage("the decision must be sent or not-done");
         }
-        Sink sink = cluster.sink(connector);
         ids = ids.stream().map(sink.inspector()::storedId).collect(Collectors.toCollection(LinkedHashSet::new));
         RequestsInDoubt requests = ListUnknownCommand.requests(sink);
         List<RequestsInDoubt.Request> all = requests.list();
         List<RequestsInDoubt.Request> chosen =
                 all.stream().filter(request -> ids.contains(request.eventId())).toList();
-        ids.stream()
-                .filter(id ->
-                        chosen.stream().noneMatch(request -> request.eventId().equals(id)))
-                .forEach(id -> requireDecided(sink, id, done, report));
+        Set<String> notInDoubt = new LinkedHashSet<>(ids);
+        chosen.forEach(request -> notInDoubt.remove(request.eventId()));
+        notInDoubt.forEach(id -> requireDecided(id, done));
         boolean restarts =
                 chosen.size() == all.size() && !sink.connector().failures().isEmpty();
-        if (!execution.follows(
+        if (!execute.confirms(
                 "record " + chosen.size() + " of " + all.size() + " requests in doubt as " + decision
                         + (restarts ? ", and restart the failed tasks" : ""),
                 report)) {
@@ -69,9 +60,12 @@ final class DecideCommand extends AbstractRepairCommand {
                         "a task has tried event " + request.eventId() + " again meanwhile; see 'unknown list'");
             }
         }
-        keep(sink, chosen, done, report);
+        // The delivery table has the result, and the decisions only add who decided and why. So Kafka may be down.
+        steps.store(chosen.stream()
+                .map(request -> Decision.aboutRequest(request.eventId(), done, author()))
+                .toList());
         if (restarts) {
-            cluster.connect().restartFailed(sink.name());
+            sink.connect().restartFailed(sink.name());
         }
         report.field("decided", chosen.size());
         if (!done) {
@@ -81,24 +75,14 @@ final class DecideCommand extends AbstractRepairCommand {
         return ExitCodes.OK;
     }
 
-    /** The table has the result; this adds who and why. It needs Kafka, which this command can do without. */
-    private void keep(Sink sink, List<RequestsInDoubt.Request> chosen, boolean done, Report report) {
-        try (LiveRepairSteps steps = new LiveRepairSteps(sink, report)) {
-            Repairs repairs = repairs(steps, Map.of());
-            repairs.store(chosen.stream()
-                    .map(request -> repairs.answered(request.eventId(), done))
-                    .toList());
-        }
-    }
-
     /** An earlier run may have recorded the decision, and a request that was not done may have been sent since. */
-    private static void requireDecided(Sink sink, String id, boolean done, Report report) {
-        RecordEvidence facts = Assessor.ofTable(sink, id)
+    private void requireDecided(String id, boolean done) {
+        RecordEvidence stored = SinkEvidence.ofTable(sink, id)
                 .orElseThrow(() ->
                         new CommandException(sink.name() + " has no request of event " + id + "; see 'unknown list'"));
         String state =
-                "Event " + id + " is not in doubt: it is " + facts.target().reason() + ".";
-        if (facts.state() == RecordState.UNKNOWN || (done && facts.state() != RecordState.APPLIED)) {
+                "Event " + id + " is not in doubt: it is " + stored.target().reason() + ".";
+        if (stored.state() == RecordState.UNKNOWN || (done && stored.state() != RecordState.APPLIED)) {
             throw CommandException.refused(state);
         }
         report.note(state);

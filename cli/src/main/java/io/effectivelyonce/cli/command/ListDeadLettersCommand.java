@@ -1,14 +1,13 @@
 package io.effectivelyonce.cli.command;
 
 import io.effectivelyonce.cli.deadletters.DeadLetter;
-import io.effectivelyonce.cli.evidence.Assessment;
+import io.effectivelyonce.cli.evidence.RecordEvidence;
 import io.effectivelyonce.cli.evidence.SinkEvidence;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.output.Row;
 import io.effectivelyonce.cli.sink.Cluster;
-import io.effectivelyonce.cli.sink.InspectedRecord;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.cli.status.Notice;
 import io.effectivelyonce.cli.status.QueueRetention;
@@ -32,11 +31,11 @@ import picocli.CommandLine.Parameters;
             "  effectively-once dead-letters list sink-business --reason 23514 --values"
         })
 final class ListDeadLettersCommand extends AbstractCommand {
-    private record Open(DeadLetter letter, Assessment record) {
+    private record Open(DeadLetter letter, RecordEvidence record) {
 
         /** That of the last attempt, which may have been a command's. */
         String reason() {
-            return record.facts().rejection().orElseThrow().reason();
+            return record.rejection().orElseThrow().reason();
         }
     }
 
@@ -55,20 +54,19 @@ final class ListDeadLettersCommand extends AbstractCommand {
         boolean known = true;
         for (Sink sink : cluster.sinks(connectors)) {
             SinkEvidence evidence = choice.read(sink, report);
-            List<Assessment> chosen = choice.of(evidence);
-            if (evidence.decisionsReadError().isPresent() && !chosen.isEmpty()) {
+            List<RecordEvidence> chosen = choice.of(evidence);
+            if (evidence.decisions().readError().isPresent() && !chosen.isEmpty()) {
                 known = false;
                 report.note("cannot-know which dead letters of " + sink.name() + " are open, so all are counted: "
-                        + evidence.decisionsReadError().get() + ".");
+                        + evidence.decisions().readError().get() + ".");
             }
             // with no letter taken for open, only the letters that are gone are urgent
             Optional<Notice> removed = QueueRetention.of(sink, false).filter(Notice::urgent);
             removed.ifPresent(notice -> report.note(notice.text() + "."));
             known &= removed.isEmpty();
             chosen.stream()
-                    .filter(Assessment::isOpen)
-                    .map(each ->
-                            new Open(evidence.queue().of(each.event().raw()).orElseThrow(), each))
+                    .filter(RecordEvidence::isOpen)
+                    .map(each -> new Open(evidence.queue().of(each.raw()).orElseThrow(), each))
                     .forEach(open::add);
         }
         report.field("open", open.size());
@@ -104,11 +102,12 @@ final class ListDeadLettersCommand extends AbstractCommand {
     }
 
     private Row row(Open open) {
-        InspectedRecord event = open.record().event();
-        Row row = event.row()
+
+        Row row = open.record()
+                .row()
                 .cell("connector", open.letter().connector())
                 .cell("outcome", open.record().state())
                 .below("why", values ? open.letter().message() : open.reason());
-        return values ? event.addValuesTo(row) : row;
+        return values ? open.record().inspected().addValuesTo(row) : row;
     }
 }

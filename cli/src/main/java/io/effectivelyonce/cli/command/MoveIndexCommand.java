@@ -54,7 +54,7 @@ final class MoveIndexCommand extends AbstractCommand {
     boolean removeOld;
 
     @Mixin
-    Execution execution = new Execution();
+    ExecuteOption execute = new ExecuteOption();
 
     @Override
     int run(Cluster cluster, Report report) {
@@ -90,7 +90,7 @@ final class MoveIndexCommand extends AbstractCommand {
             copy.requireUnchanged();
         }
         report.field("documents", copy.count(from));
-        if (!execution.follows(plan(moved, begun), report)) {
+        if (!execute.confirms(plan(moved, begun), report)) {
             return ExitCodes.OK;
         }
         if (!begun) {

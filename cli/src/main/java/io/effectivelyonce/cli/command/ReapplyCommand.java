@@ -1,24 +1,19 @@
 package io.effectivelyonce.cli.command;
 
 import io.effectivelyonce.cli.decisions.Decision;
-import io.effectivelyonce.cli.evidence.Assessment;
-import io.effectivelyonce.cli.evidence.Assessor;
+import io.effectivelyonce.cli.evidence.RecordEvidence;
 import io.effectivelyonce.cli.evidence.RecordState;
-import io.effectivelyonce.cli.evidence.ReplayEffect;
+import io.effectivelyonce.cli.evidence.RepairAdvice;
 import io.effectivelyonce.cli.evidence.ReplayPlan;
 import io.effectivelyonce.cli.evidence.SinkEvidence;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ExitCodes;
-import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.output.Row;
 import io.effectivelyonce.cli.output.Texts;
-import io.effectivelyonce.cli.repair.LiveRepairSteps;
 import io.effectivelyonce.cli.repair.Repairs;
-import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.EventSearch;
 import io.effectivelyonce.cli.sink.Preview;
-import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.inspect.EventTable;
 import java.time.Instant;
@@ -37,7 +32,6 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 @Command(
         name = "reapply",
@@ -46,9 +40,7 @@ import picocli.CommandLine.Parameters;
             "  effectively-once reapply sink-business --key order-17 --values",
             "  effectively-once reapply sink-business --key order-17 --execute"
         })
-final class ReapplyCommand extends AbstractRepairCommand {
-    @Parameters(paramLabel = "CONNECTOR", description = NAME_OR_FILE)
-    String connector;
+final class ReapplyCommand extends AbstractWriteCommand {
 
     @Mixin
     EventSearch search = new EventSearch();
@@ -71,15 +63,11 @@ final class ReapplyCommand extends AbstractRepairCommand {
     @Option(names = "--values", description = VALUES)
     boolean values;
 
-    @Option(names = "--force", description = "Accept the risks that the plan names.")
-    boolean force;
-
     @Override
-    int run(Cluster cluster, Report report) {
+    int repair() {
         search.requireChoice();
-        Sink sink = cluster.sink(connector);
-        if (!repeated.isEmpty()
-                && sink.inspector().table().filter(EventTable::canForget).isEmpty()) {
+
+        if (!repeated.isEmpty() && !canRemoveClaims()) {
             throw CommandException.usage(sink.name() + " has no claims to remove; leave out --repeat");
         }
         if (appliedBefore
@@ -96,10 +84,9 @@ final class ReapplyCommand extends AbstractRepairCommand {
         }
         Set<RecordPosition> chosen = records.stream().map(RecordPosition::of).collect(Collectors.toSet());
         SinkEvidence evidence = new SinkEvidence(sink, original -> chosen.contains(RecordPosition.of(original)));
-        Assessor assessor = evidence.assessor();
-        List<Assessment> found = assessor.assess(records);
+        List<RecordEvidence> found = evidence.assess(records);
         report.table("found", ReplayPlan.states(found));
-        List<Assessment> due = due(sink, assessor, found, report);
+        List<RecordEvidence> due = due(evidence, found);
         if (due.isEmpty()) {
             return ExitCodes.okIf(found.stream().allMatch(each -> each.state().isDone() || wasApplied(each)));
         }
@@ -112,81 +99,77 @@ final class ReapplyCommand extends AbstractRepairCommand {
                         .flatMap(each -> preview.of(each.corrected()).orElseThrow().stream())
                         .toList(),
                 row -> false);
-        Execution.refuseRisks(rows, force);
-        List<Assessment> claimed = due.stream().filter(Assessment::isClaimed).toList();
+        refuseRisks(rows);
+        List<RecordEvidence> claimed =
+                due.stream().filter(RecordEvidence::isClaimed).toList();
         if (!claimed.stream().allMatch(this::wasApplied)) {
             report.note("Nothing was changed. To run ALL of this a second time, add: " + confirmation(claimed));
-            return execution.execute ? ExitCodes.USAGE : ExitCodes.OK;
+            return execute.given ? ExitCodes.USAGE : ExitCodes.OK;
         }
-        return execution.follows("write all of this as " + sink.name() + " from this machine", report)
-                ? write(sink, evidence, due, report)
+        return execute.confirms("write all of this as " + sink.name() + " from this machine", report)
+                ? write(evidence, due)
                 : ExitCodes.OK;
     }
 
-    private Row row(Assessment record) {
-        return record.event()
-                .row()
+    private boolean canRemoveClaims() {
+        return sink.inspector().table().filter(EventTable::canForget).isPresent();
+    }
+
+    private Row row(RecordEvidence record) {
+        RepairAdvice advice = new RepairAdvice(record);
+        return record.row()
                 .cell("outcome", record.state())
                 .field("state", record.state())
-                .cell("at", record.isClaimed() ? record.facts().target().at() : Optional.empty())
-                .below("risk", record.isClaimed() || wasApplied(record) ? record.riskOfRepeating() : record.risk())
+                .cell("at", record.isClaimed() ? record.target().at() : Optional.empty())
+                .below(
+                        "risk",
+                        record.isClaimed() || wasApplied(record) ? advice.riskOfRepeating() : advice.riskOfWriting())
                 .below("correction", record.correction().map(value -> "it is written with its corrected value"));
     }
 
     /** The table can't tell this after a run was killed between removing the claim and writing. */
-    private boolean wasApplied(Assessment record) {
+    private boolean wasApplied(RecordEvidence record) {
         return appliedBefore.isPresent() && repeated.contains(record.position());
     }
 
-    private static String confirmation(List<Assessment> claimed) {
-        Instant last = Collections.max(claimed.stream()
-                .flatMap(each -> each.facts().target().at().stream())
-                .toList());
+    private static String confirmation(List<RecordEvidence> claimed) {
+        Instant last = Collections.max(
+                claimed.stream().flatMap(each -> each.target().at().stream()).toList());
         return "--applied-before " + last.plus(1, ChronoUnit.MICROS) + " --repeat "
                 + claimed.stream().map(each -> each.position().toString()).collect(Collectors.joining(","))
                 + " --execute";
     }
 
     /** The chosen events that would have an effect, each once. */
-    private List<Assessment> due(Sink sink, Assessor assessor, List<Assessment> found, Report report) {
-        List<Assessment> possible = new ArrayList<>();
+    private List<RecordEvidence> due(SinkEvidence evidence, List<RecordEvidence> found) {
+        List<RecordEvidence> possible = new ArrayList<>();
         List<Row> leftOut = new ArrayList<>();
-        for (Assessment each : found) {
-            obstacle(sink, each)
+        for (RecordEvidence each : found) {
+            obstacle(each)
                     .ifPresentOrElse(
-                            why -> leftOut.add(each.event().row().below("why", "it is left out: " + why)),
+                            why -> leftOut.add(each.row().below("why", "it is left out: " + why)),
                             () -> possible.add(each));
         }
         report.summary("omitted", leftOut, row -> false);
-        Map<String, Assessment> due = new LinkedHashMap<>();
-        for (Assessment each : assessor.forWriting(possible)) {
-            due.putIfAbsent(
-                    each.facts()
-                            .consumer()
-                            .flatMap(table -> each.id())
-                            .orElse(each.position().toString()),
-                    each);
-        }
+        evidence.prepareWriting(possible);
+        Map<Object, RecordEvidence> due = new LinkedHashMap<>();
+        possible.forEach(each -> due.putIfAbsent(each.consumer().isPresent() ? each.id() : each.position(), each));
         return List.copyOf(due.values());
     }
 
     /** A claim is removed only for an event that the sink would write. */
-    private Optional<String> obstacle(Sink sink, Assessment record) {
-        if (!record.state().isDone()
-                && record.facts().dismissal().isPresent()
-                && !search.names(record.event(), sink.records())) {
-            return Optional.of(
-                    "it was " + record.facts().dismissal().get() + ". To revoke that, name it with --record");
+    private Optional<String> obstacle(RecordEvidence record) {
+        if (!record.state().isDone() && record.dismissal().isPresent() && !search.names(record.raw(), sink.records())) {
+            return Optional.of("it was " + record.dismissal().get() + ". To revoke that, name it with --record");
         }
         if (record.isClaimed() && record.state() == RecordState.SUPERSEDED) {
             return Optional.of(record.why());
         }
-        if (record.ifWritten() == ReplayEffect.DUPLICATE) {
-            Optional<Instant> at = record.facts().target().at();
-            if (at.isEmpty()
-                    || sink.inspector().table().filter(EventTable::canForget).isEmpty()) {
+        if (record.wouldBeDropped()) {
+            Optional<Instant> at = record.target().at();
+            if (at.isEmpty() || !canRemoveClaims()) {
                 return Optional.of("this sink would take it for a duplicate ("
-                        + record.facts().target().reason() + ")");
+                        + record.target().reason() + ")");
             }
             if (appliedBefore.isPresent()
                     && !at.get().isBefore(appliedBefore.get().toInstant())) {
@@ -202,20 +185,18 @@ final class ReapplyCommand extends AbstractRepairCommand {
         }
     }
 
-    private int write(Sink sink, SinkEvidence evidence, List<Assessment> due, Report report) {
-        try (LiveRepairSteps steps = new LiveRepairSteps(sink, report)) {
-            if (due.stream().anyMatch(each -> !each.facts().decisions().isEmpty())) {
-                steps.requireDecisions();
-            }
-            // the plan has refused what is too old and has no claim, unless that is forced
-            steps.startTask(true);
-            Repairs repairs = repairs(steps, evidence.queue().ends());
-            return Outcomes.ofWriting(
-                    due,
-                    each -> wasApplied(each)
-                            ? repairs.repeat(each, appliedBefore.orElseThrow().toInstant())
-                            : repairs.write(each, Decision.Kind.REAPPLIED, force),
-                    report);
+    private int write(SinkEvidence evidence, List<RecordEvidence> due) {
+        if (due.stream().anyMatch(each -> !each.decisions().isEmpty())) {
+            steps.requireDecisions();
         }
+        // The task may apply records that are too old, because the plan has already refused those without a claim
+        // unless they are forced.
+        steps.startTask(true);
+        Repairs repairs = repairs(evidence);
+        return writeEach(
+                due,
+                each -> wasApplied(each)
+                        ? repairs.repeat(each, appliedBefore.orElseThrow().toInstant())
+                        : repairs.write(each, Decision.Kind.REAPPLIED, force));
     }
 }

@@ -1,24 +1,16 @@
 package io.effectivelyonce.cli.command;
 
-import io.effectivelyonce.cli.connect.ConnectClient;
 import io.effectivelyonce.cli.decisions.Decision;
-import io.effectivelyonce.cli.evidence.Assessment;
-import io.effectivelyonce.cli.evidence.Assessor;
+import io.effectivelyonce.cli.evidence.RecordEvidence;
 import io.effectivelyonce.cli.evidence.ReplayPlan;
 import io.effectivelyonce.cli.evidence.ReplayRanges;
 import io.effectivelyonce.cli.evidence.SinkEvidence;
-import io.effectivelyonce.cli.evidence.Verdict;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ExitCodes;
-import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.output.Row;
-import io.effectivelyonce.cli.repair.LiveRepairSteps;
-import io.effectivelyonce.cli.repair.Repairs;
-import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.OffsetMove;
-import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.cli.sink.SinkOffsets;
 import io.effectivelyonce.cli.status.RemovedRecords;
 import java.time.Instant;
@@ -31,7 +23,6 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 @Command(
         name = "replay",
@@ -41,8 +32,6 @@ import picocli.CommandLine.Parameters;
             "  effectively-once replay sink-business --from beginning --execute"
         })
 final class ReplayCommand extends AbstractRepairCommand {
-    @Parameters(paramLabel = "CONNECTOR", description = "A connector's name.")
-    String connector;
 
     @Option(
             names = "--from",
@@ -54,61 +43,61 @@ final class ReplayCommand extends AbstractRepairCommand {
     @Option(names = "--force", description = "Replay although it is not known to be safe.")
     boolean force;
 
+    /** These decisions mark the dead letters and earlier decisions that the replay makes outdated. */
+    private final List<Decision> replayed = new ArrayList<>();
+
     @Override
-    int run(Cluster cluster, Report report) {
-        Sink sink = cluster.deployedSink(connector);
+    boolean stopsConnector() {
+        return true;
+    }
+
+    @Override
+    int repair() {
         SinkEvidence evidence = new SinkEvidence(sink);
-        Assessor assessor = evidence.assessor();
-        ReplayRanges rewind =
-                ReplayRanges.of(assessor.offsets(), sink.ranges(), sink.reader().ranges(sink.topics(), from));
-        try (LiveRepairSteps steps = new LiveRepairSteps(sink, report)) {
-            Repairs repairs = repairs(steps, evidence.queue().ends());
-            List<Decision> replayed = new ArrayList<>();
-            Consumer<Assessment> noting = each -> {
-                if (each.isOutdatedByReplay()) {
-                    replayed.add(repairs.replayed(each));
-                }
-            };
-            ReplayPlan plan =
-                    assessor.ifRead(sink.connector().isStandingStill() ? rewind.toTheEnd() : rewind.moved(), noting);
-            print(plan, rewind, sink, assessor.offsets(), report);
-            if (plan.verdict() != Verdict.SAFE && !force) {
-                throw CommandException.refused(
-                        "nothing was changed; choose a later --from, or accept the above with --force");
+        ReplayRanges ranges =
+                ReplayRanges.of(evidence.offsets(), sink.ranges(), sink.reader().ranges(sink.topics(), from));
+        List<OffsetRange> moved = ranges.moved();
+        Consumer<RecordEvidence> noting = each -> {
+            if (each.isOutdatedByReplay()) {
+                replayed.add(repairs(evidence).replayed(each));
             }
-            if (!execution.follows(steps(rewind, sink.connector().is("PAUSED")), report)) {
-                return ExitCodes.OK;
-            }
-            if (!rewind.moved().isEmpty()) {
-                cluster.connect().stop(connector);
-                new RemovedRecords(cluster.deployedSink(connector)).keep().ifPresent(report::note);
-                checkAgain(cluster.connect(), sink, rewind.moved(), noting, report);
-            }
-            repairs.store(replayed);
+        };
+        ReplayPlan plan = evidence.planReading(sink.connector().isStandingStill() ? ranges.toTheEnd() : moved, noting);
+        plan.print(report);
+        printOffsets(moved, evidence.offsets());
+        if (!plan.isSafe() && !force) {
+            throw CommandException.refused(
+                    "nothing was changed; choose a later --from, or accept the above with --force");
         }
-        if (!rewind.moved().isEmpty()) {
-            OffsetMove.to(rewind.moved().stream().map(OffsetRange::first).toList(), sink, cluster.connect());
+        if (!execute.confirms(describe(moved, sink.connector().is("PAUSED")), report)) {
+            return ExitCodes.OK;
+        }
+        if (!moved.isEmpty()) {
+            sink.connect().stop(connector);
+            new RemovedRecords(sink.cluster().deployedSink(connector)).keep().ifPresent(report::note);
+            checkAgain(moved, noting);
+        }
+        steps.store(replayed);
+        if (!moved.isEmpty()) {
+            OffsetMove.to(moved.stream().map(OffsetRange::first).toList(), sink);
         }
         report.note(
-                cluster.connect().restore(sink.connector())
+                sink.connect().restore(sink.connector())
                         ? "Resumed. Follow it with: effectively-once status " + connector
                         : connector + " stays paused, and reads from there when you resume it.");
         return ExitCodes.OK;
     }
 
-    private void print(ReplayPlan plan, ReplayRanges rewind, Sink sink, SinkOffsets offsets, Report report) {
-        plan.print(report);
-        report.summary(
-                "offsets",
-                rewind.moved().stream()
-                        .map(range -> new Row()
-                                .cell("partition", range.partition())
-                                .cell("committed", offsets.committed().get(range.partition()))
-                                .cell("new", range.from()))
-                        .toList(),
-                row -> false);
+    private void printOffsets(List<OffsetRange> moved, SinkOffsets offsets) {
+        List<Row> rows = moved.stream()
+                .map(range -> new Row()
+                        .cell("partition", range.partition())
+                        .cell("committed", offsets.committed().get(range.partition()))
+                        .cell("new", range.from()))
+                .toList();
+        report.summary("offsets", rows, row -> false);
         List<OffsetRange> all = sink.ranges();
-        rewind.moved().stream()
+        moved.stream()
                 .filter(range -> from.isAfter(Instant.EPOCH)
                         && range.from() > 0
                         && all.stream().anyMatch(whole -> whole.first().equals(range.first())))
@@ -117,25 +106,22 @@ final class ReplayCommand extends AbstractRepairCommand {
                 .ifPresent(first -> report.note("Kafka has removed the records before " + RecordPosition.of(first)
                         + " of " + Instant.ofEpochMilli(first.timestamp())
                         + ", so the replay begins later than --from."));
-        if (sink.connector().isStandingStill()
-                && offsets.committed().isEmpty()
-                && rewind.moved().isEmpty()) {
+        if (sink.connector().isStandingStill() && offsets.committed().isEmpty() && moved.isEmpty()) {
             report.note(
                     connector + " has no committed offsets: it is new, or they have expired. Kafka lets it begin at "
                             + offsets.reset() + " (auto.offset.reset), whatever --from says.");
         }
     }
 
-    private String steps(ReplayRanges rewind, boolean paused) {
-        if (rewind.moved().isEmpty()) {
+    private String describe(List<OffsetRange> moved, boolean paused) {
+        if (moved.isEmpty()) {
             return (paused ? "leave " + connector + " paused" : "only resume " + connector) + ", and move no offset";
         }
         return "stop " + connector + ", move its offsets back, and " + (paused ? "pause it again" : "resume it");
     }
 
     /** What the tasks have committed during the check and at their stop would be read again too. */
-    private void checkAgain(
-            ConnectClient connect, Sink sink, List<OffsetRange> checked, Consumer<Assessment> noting, Report report) {
+    private void checkAgain(List<OffsetRange> checked, Consumer<RecordEvidence> noting) {
         Map<TopicPartition, Long> committed = sink.offsets().committed();
         List<OffsetRange> later = checked.stream()
                 .map(range -> new OffsetRange(
@@ -145,9 +131,9 @@ final class ReplayCommand extends AbstractRepairCommand {
         if (later.isEmpty()) {
             return;
         }
-        ReplayPlan plan = new SinkEvidence(sink).assessor().ifRead(later, noting);
-        if (plan.verdict() != Verdict.SAFE && !force) {
-            connect.restore(sink.connector());
+        ReplayPlan plan = new SinkEvidence(sink).planReading(later, noting);
+        if (!plan.isSafe() && !force) {
+            sink.connect().restore(sink.connector());
             plan.print(report);
             throw CommandException.refused("the offsets were not moved, because of what " + connector
                     + " has read since the check; it goes on as before. Accept the above with --force");

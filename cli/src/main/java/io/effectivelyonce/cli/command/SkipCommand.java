@@ -1,28 +1,19 @@
 package io.effectivelyonce.cli.command;
 
-import io.effectivelyonce.cli.connect.ConnectClient;
-import io.effectivelyonce.cli.evidence.Assessment;
-import io.effectivelyonce.cli.evidence.Assessor;
+import io.effectivelyonce.cli.evidence.RecordEvidence;
 import io.effectivelyonce.cli.evidence.RecordState;
 import io.effectivelyonce.cli.evidence.ReplayEffect;
 import io.effectivelyonce.cli.evidence.ReplayPlan;
 import io.effectivelyonce.cli.evidence.SinkEvidence;
-import io.effectivelyonce.cli.evidence.Verdict;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ExitCodes;
-import io.effectivelyonce.cli.output.Report;
-import io.effectivelyonce.cli.repair.LiveRepairSteps;
-import io.effectivelyonce.cli.repair.RepairSteps;
-import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.OffsetMove;
-import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.cli.sink.SinkOffsets;
 import io.effectivelyonce.cli.sink.SinkOffsets.ReadProgress;
 import io.effectivelyonce.cli.status.RemovedRecords;
 import io.effectivelyonce.sink.Outcome;
-import io.effectivelyonce.sink.replay.TooOldBehavior;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -31,7 +22,6 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 @Command(
         name = "skip",
@@ -46,9 +36,6 @@ final class SkipCommand extends AbstractRepairCommand {
 
     private static final int WRITTEN_AT_ONCE = 500;
 
-    @Parameters(paramLabel = "CONNECTOR", description = "A connector's name.")
-    String connector;
-
     @Option(
             names = "--record",
             paramLabel = "RECORD",
@@ -60,20 +47,24 @@ final class SkipCommand extends AbstractRepairCommand {
     boolean force;
 
     @Override
-    int run(Cluster cluster, Report report) {
-        Sink sink = cluster.deployedSink(connector);
+    boolean stopsConnector() {
+        return true;
+    }
+
+    @Override
+    int repair() {
         SinkEvidence evidence = new SinkEvidence(sink);
-        SinkOffsets offsets = evidence.assessor().offsets();
+        SinkOffsets offsets = evidence.offsets();
         List<OffsetRange> all = sink.ranges();
-        List<RecordPosition> culprits = culprits(sink, offsets, all);
+        List<RecordPosition> culprits = culprits(offsets, all);
         RecordPosition position = given.or(() -> culprits.stream().findFirst())
                 .orElseThrow(() -> new CommandException(
                         "no task of " + connector + " has stopped at a record; see status, or give --record"));
         if (!sink.topics().contains(position.partition().topic())) {
             throw new CommandException(connector + " doesn't read " + position + "; its topics are " + sink.topics());
         }
-        Assessment record =
-                evidence.assessor().assess(List.of(sink.reader().at(position))).get(0);
+        RecordEvidence record =
+                evidence.assess(List.of(sink.reader().at(position))).get(0);
         report.field("record", position);
         report.field("id", record.id());
         boolean passed = offsets.of(position) == ReadProgress.PASSED;
@@ -85,35 +76,33 @@ final class SkipCommand extends AbstractRepairCommand {
                 .findAny()
                 .orElseThrow();
         if (!passed && offsets.resets(own)) {
-            offsets = withoutOffset(sink, offsets, own, position, culprits.contains(position), report);
+            offsets = withoutOffset(offsets, own, position, culprits.contains(position));
         }
-        ReplayPlan plan = evidence.assessor(offsets)
-                .ifRead(
-                        passed && !sink.connector().isStandingStill() ? List.of() : around(position, offsets, all),
-                        each -> {});
+        boolean keepsRunning = passed && !sink.connector().isStandingStill();
+        List<OffsetRange> read = keepsRunning ? List.of() : around(position, offsets, all);
+        ReplayPlan plan = evidence.withOffsets(offsets).planReading(read, each -> {});
         plan.print(report);
-        boolean unsafe = plan.verdict() != Verdict.SAFE && !force;
+        boolean unsafe = !plan.isSafe() && !force;
         if (given.isEmpty()) {
             report.note("Nothing was changed. To pass it" + (unsafe ? ", and accept the above" : "")
                     + ": effectively-once skip " + connector + " --record " + position
-                    + (plan.verdict() == Verdict.SAFE ? "" : " --force") + " --execute");
-            return execution.execute ? ExitCodes.USAGE : ExitCodes.okIf(!unsafe);
+                    + (plan.isSafe() ? "" : " --force") + " --execute");
+            return execute.given ? ExitCodes.USAGE : ExitCodes.okIf(!unsafe);
         }
         if (unsafe) {
             throw CommandException.refused(
                     "nothing was changed, because the sink would also read the records above; accept that with --force");
         }
-        if (execution.follows(
-                passed
-                        ? "only resume " + connector + ", which is past it"
-                        : "stop " + connector
-                                + ", write the uncommitted records before it from this machine, and resume after it",
-                report)) {
+        String action = passed
+                ? "only resume " + connector + ", which is past it"
+                : "stop " + connector
+                        + ", write the uncommitted records before it from this machine, and resume after it";
+        if (execute.confirms(action, report)) {
             new RemovedRecords(sink).keep().ifPresent(report::note);
             if (!passed) {
-                pass(cluster.connect(), sink, record, own, report);
+                pass(record, own);
             }
-            report.note((cluster.connect().restore(sink.connector()) ? "Resumed" : "Paused") + " after " + position
+            report.note((sink.connect().restore(sink.connector()) ? "Resumed" : "Paused") + " after " + position
                     + ". A replay would meet the record again.");
         }
         return ExitCodes.OK;
@@ -121,12 +110,7 @@ final class SkipCommand extends AbstractRepairCommand {
 
     /** Where a task without an offset has begun follows from {@code auto.offset.reset}. Unless that is the beginning, it is unknown. */
     private SinkOffsets withoutOffset(
-            Sink sink,
-            SinkOffsets offsets,
-            OffsetRange own,
-            RecordPosition position,
-            boolean failedThere,
-            Report report) {
+            SinkOffsets offsets, OffsetRange own, RecordPosition position, boolean failedThere) {
         if (sink.offsetReset().isEmpty()) {
             throw CommandException.usage(connector + " has no offset in " + position.partition()
                     + ", so the worker's auto.offset.reset says where it begins; give --worker-config");
@@ -163,44 +147,32 @@ final class SkipCommand extends AbstractRepairCommand {
     }
 
     /** A failed task also drops the records that came in the same batch, and the new offset would pass them. */
-    private void pass(ConnectClient connect, Sink sink, Assessment record, OffsetRange own, Report report) {
+    private void pass(RecordEvidence record, OffsetRange own) {
         RecordPosition position = record.position();
-        try (LiveRepairSteps steps = new LiveRepairSteps(sink, report)) {
-            steps.startTask(false);
-            connect.stop(connector);
-            SinkEvidence evidence = new SinkEvidence(sink);
-            Assessor assessor = evidence.assessor();
-            SinkOffsets offsets = assessor.offsets();
-            if (offsets.of(position) == ReadProgress.PASSED) {
-                return;
-            }
-            long first = offsets.jumps(own) ? position.offset() : offsets.start(own);
-            for (long from = first; from < position.offset(); from += WRITTEN_AT_ONCE) {
-                List<ConsumerRecord<byte[], byte[]>> earlier = new ArrayList<>();
-                OffsetRange part = own.notBefore(from).before(Math.min(from + WRITTEN_AT_ONCE, position.offset()));
-                sink.reader().read(List.of(part), earlier::addAll);
-                assessor.assess(earlier).forEach(each -> write(steps, sink, assessor, each));
-            }
-            repairs(steps, evidence.queue().ends())
-                    .skip(
-                            record,
-                            () -> OffsetMove.to(
-                                    List.of(new RecordPosition(position.partition(), position.offset() + 1)),
-                                    sink,
-                                    connect));
-        }
-    }
-
-    private void write(RepairSteps steps, Sink sink, Assessor assessor, Assessment record) {
-        if (record.facts().rejection().isPresent()
-                || record.state().isDone()
-                || record.state() == RecordState.DISMISSED) {
+        steps.startTask(false);
+        sink.connect().stop(connector);
+        SinkEvidence evidence = new SinkEvidence(sink);
+        SinkOffsets offsets = evidence.offsets();
+        if (offsets.of(position) == ReadProgress.PASSED) {
             return;
         }
-        boolean mayBePassed = switch (assessor.ifRead(record)) {
-            case PASSED ->
-                record.ifWritten() == ReplayEffect.PASSED
-                        || sink.option(TooOldBehavior.OPTION).equalsIgnoreCase("skip");
+        long first = offsets.jumps(own) ? position.offset() : offsets.start(own);
+        for (long from = first; from < position.offset(); from += WRITTEN_AT_ONCE) {
+            List<ConsumerRecord<byte[], byte[]>> earlier = new ArrayList<>();
+            OffsetRange part = own.notBefore(from).before(Math.min(from + WRITTEN_AT_ONCE, position.offset()));
+            sink.reader().read(List.of(part), earlier::addAll);
+            evidence.assess(earlier).forEach(this::write);
+        }
+        RecordPosition next = new RecordPosition(position.partition(), position.offset() + 1);
+        repairs(evidence).skip(record, () -> OffsetMove.to(List.of(next), sink));
+    }
+
+    private void write(RecordEvidence record) {
+        if (record.rejection().isPresent() || record.state().isDone() || record.state() == RecordState.DISMISSED) {
+            return;
+        }
+        boolean mayBePassed = switch (ReplayEffect.of(record)) {
+            case FILTERED -> true;
             case INVALID, STOP -> false;
             default -> steps.write(record.corrected(), Optional.empty()).outcome() != Outcome.REJECTED;
         };
@@ -210,7 +182,7 @@ final class SkipCommand extends AbstractRepairCommand {
         }
     }
 
-    private static List<RecordPosition> culprits(Sink sink, SinkOffsets offsets, List<OffsetRange> all) {
+    private List<RecordPosition> culprits(SinkOffsets offsets, List<OffsetRange> all) {
         List<RecordPosition> found =
                 new ArrayList<>(sink.connector().stoppedAt().keySet());
         if (!found.isEmpty() || !sink.connector().failedBeforeTheSink()) {

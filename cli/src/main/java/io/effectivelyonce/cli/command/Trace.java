@@ -1,10 +1,9 @@
 package io.effectivelyonce.cli.command;
 
 import io.effectivelyonce.cli.decisions.Decision;
-import io.effectivelyonce.cli.evidence.Assessment;
-import io.effectivelyonce.cli.evidence.Assessor;
 import io.effectivelyonce.cli.evidence.RecordEvidence;
 import io.effectivelyonce.cli.evidence.RecordState;
+import io.effectivelyonce.cli.evidence.RepairAdvice;
 import io.effectivelyonce.cli.evidence.SinkEvidence;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.Row;
@@ -43,36 +42,37 @@ final class Trace {
                 original -> records.containsKey(RecordPosition.of(original))
                         || search.chooses(original, List.of(sink.records())));
         evidence.queue()
-                .letters()
+                .deadLetters()
                 .forEach(letter -> records.putIfAbsent(RecordPosition.of(letter.original()), letter.original()));
-        Assessor assessor = evidence.assessor();
         List<Row> rows = new ArrayList<>();
         Set<String> otherIds = new LinkedHashSet<>(search.ids(sink.records()));
-        for (Assessment each : assessor.assess(List.copyOf(records.values()))) {
-            Row row = row(Optional.of(each.position()), each.id(), each.facts())
+        for (RecordEvidence each : evidence.assess(List.copyOf(records.values()))) {
+            Row row = row(Optional.of(each.position()), each.id(), each)
                     .below(
                             "invalid",
-                            each.event().unreadable().filter(why -> !each.why().contains(why)))
-                    .below("first", each.precaution(sink.name()))
-                    .below("next", each.remedy(sink.name()));
-            rows.add(values ? each.event().addValuesTo(row) : row);
+                            each.inspected()
+                                    .unreadable()
+                                    .filter(why -> !each.why().contains(why)))
+                    .below("first", new RepairAdvice(each).precaution(sink.name()))
+                    .below("next", new RepairAdvice(each).remedy(sink.name()));
+            rows.add(values ? each.inspected().addValuesTo(row) : row);
             each.id().ifPresent(otherIds::remove);
         }
         Set<RecordPosition> described = new HashSet<>(records.keySet());
-        for (Decision decision : assessor.decisions().all()) {
+        for (Decision decision : evidence.decisions().all()) {
             Optional<RecordPosition> position = decision.position();
             if (position.isPresent()
                     && decision.kind() != Decision.Kind.REJECTED
                     && (search.recordPositions().contains(position.get())
                             || decision.eventId().filter(otherIds::contains).isPresent())
                     && described.add(position.get())) {
-                assessor.expired(decision.record(), decision.eventId())
-                        .ifPresent(facts -> rows.add(row(position, decision.eventId(), facts)));
+                evidence.expired(decision.record(), decision.eventId())
+                        .ifPresent(record -> rows.add(row(position, decision.eventId(), record)));
                 decision.eventId().ifPresent(otherIds::remove);
             }
         }
-        otherIds.forEach(id -> assessor.expired(Optional.empty(), Optional.of(id))
-                .ifPresent(facts -> rows.add(row(Optional.empty(), Optional.of(id), facts))));
+        otherIds.forEach(id -> evidence.expired(Optional.empty(), Optional.of(id))
+                .ifPresent(record -> rows.add(row(Optional.empty(), Optional.of(id), record))));
         return rows;
     }
 
@@ -81,12 +81,12 @@ final class Trace {
         return row(Optional.empty(), Optional.empty(), RecordState.CANNOT_KNOW, Optional.empty(), reason);
     }
 
-    private Row row(Optional<RecordPosition> position, Optional<String> id, RecordEvidence facts) {
-        String why = facts.judgement().why();
-        return row(position, id, facts.state(), facts.at(), why)
+    private Row row(Optional<RecordPosition> position, Optional<String> id, RecordEvidence record) {
+        String why = record.why();
+        return row(position, id, record.state(), record.at(), why)
                 .below(
                         "decisions",
-                        facts.decisions().stream()
+                        record.decisions().stream()
                                 .map(Decision::toString)
                                 .filter(decision -> !why.contains(decision))
                                 .collect(Collectors.joining("; ")));

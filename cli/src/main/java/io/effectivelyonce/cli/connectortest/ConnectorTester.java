@@ -5,8 +5,6 @@ import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.output.Row;
 import io.effectivelyonce.cli.sink.Sink;
-import io.effectivelyonce.sink.Outcome;
-import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.task.DetachedTask;
 import io.effectivelyonce.sink.task.DetachedTask.Result;
 import java.nio.file.Path;
@@ -98,13 +96,8 @@ public final class ConnectorTester {
 
     private Result deliver(DetachedTask task, TestRecord line, ConsumerRecord<byte[], byte[]> raw) {
         try {
-            return sink.records()
-                    .decode(raw)
-                    .map(record -> task.write(record, timeout))
-                    .map(result -> new Result(result.outcome(), readable(result.reason())))
-                    .orElse(new Result(Outcome.FILTERED, ""));
-        } catch (RecordException e) {
-            return new Result(Outcome.REJECTED, readable(e.getMessage()));
+            Result result = sink.records().write(task, raw, timeout);
+            return new Result(result.outcome(), readable(result.reason()));
         } catch (ConnectException e) {
             throw CommandException.refused(
                     "the task has stopped at the record in line " + line.line() + ": " + readable(e.getMessage()));

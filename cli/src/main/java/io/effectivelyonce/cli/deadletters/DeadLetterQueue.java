@@ -30,12 +30,18 @@ public final class DeadLetterQueue {
     private long withoutHeaders;
     private boolean whole = true;
 
-    /** Reads the queue, if there is one, and keeps the contents of the dead letters whose original record is wanted. */
-    public DeadLetterQueue(Sink sink, Predicate<ConsumerRecord<byte[], byte[]>> wanted) {
-        this.connector = sink.name();
+    /** Creates an empty queue. */
+    public DeadLetterQueue(String connector) {
+        this.connector = connector;
+    }
+
+    /** Reads the sink's queue, if it has one, and keeps the contents of the dead letters whose original record is wanted. */
+    public static DeadLetterQueue read(Sink sink, Predicate<ConsumerRecord<byte[], byte[]>> wanted) {
+        DeadLetterQueue queue = new DeadLetterQueue(sink.name());
         List<OffsetRange> ranges = ranges(sink);
-        ranges.forEach(range -> ends.put(range.partition().toString(), range.until()));
-        sink.reader().read(ranges, batch -> batch.forEach(queued -> add(queued, wanted)));
+        ranges.forEach(range -> queue.ends.put(range.partition().toString(), range.until()));
+        sink.reader().read(ranges, batch -> batch.forEach(queued -> queue.add(queued, wanted)));
+        return queue;
     }
 
     /** The offsets that each partition of the sink's queue has now; empty if there is no queue. */
@@ -54,7 +60,7 @@ public final class DeadLetterQueue {
                 .ifPresent(letter -> add(letter, RecordPosition.of(queued), wanted.test(letter.original())));
     }
 
-    private void add(DeadLetter letter, RecordPosition queuedAt, boolean wanted) {
+    public void add(DeadLetter letter, RecordPosition queuedAt, boolean wanted) {
         String identity = DeadLetter.identity(letter.original());
         if (wanted) {
             letters.put(identity, letter);
@@ -78,7 +84,7 @@ public final class DeadLetterQueue {
     }
 
     /** The wanted ones. */
-    public Collection<DeadLetter> letters() {
+    public Collection<DeadLetter> deadLetters() {
         return letters.values();
     }
 
@@ -86,9 +92,13 @@ public final class DeadLetterQueue {
         return Optional.ofNullable(letters.get(DeadLetter.identity(original)));
     }
 
-    /** By {@link DeadLetter#identity}. */
-    public Map<String, Rejection> rejections() {
-        return rejections;
+    /** Returns what the dead letters say of the record with this {@link DeadLetter#identity}. */
+    public Optional<Rejection> rejection(String identity) {
+        return Optional.ofNullable(rejections.get(identity));
+    }
+
+    public boolean isEmpty() {
+        return rejections.isEmpty();
     }
 
     /** Refuses a queue that is too long to know the dead letter of every record. */

@@ -16,7 +16,7 @@ public record Rejection(RecordPosition queuedAt, String reason, Optional<String>
         return new Rejection(queuedAt, newer, eventId, times, inDoubt);
     }
 
-    public Rejection followedBy(Rejection next) {
+    Rejection followedBy(Rejection next) {
         return new Rejection(next.queuedAt, next.reason, next.eventId, times + next.times, inDoubt || next.inDoubt);
     }
 }

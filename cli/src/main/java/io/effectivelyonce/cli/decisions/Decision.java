@@ -1,5 +1,6 @@
 package io.effectivelyonce.cli.decisions;
 
+import io.effectivelyonce.cli.deadletters.DeadLetter;
 import io.effectivelyonce.cli.deadletters.Rejection;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
@@ -98,6 +99,13 @@ public record Decision(
         return aboutLoss(Kind.ACKNOWLEDGED, removed, author);
     }
 
+    /** Returns the decision that a request in doubt was carried out by the service, or was not. */
+    public static Decision aboutRequest(String eventId, boolean sent, Author author) {
+        Kind kind = sent ? Kind.SENT : Kind.NOT_DONE;
+        return intended(kind, Optional.empty(), Optional.of(eventId), Instant.now(), author, Map.of())
+                .done();
+    }
+
     private static Decision aboutLoss(Kind kind, OffsetRange gap, Author author) {
         return intended(kind, Optional.empty(), Optional.empty(), Instant.now(), author, Map.of())
                 .finished(kind, Optional.of(gap), Optional.empty());
@@ -128,6 +136,11 @@ public record Decision(
         return new Decision(key, kind, finished, record, eventId, at, author, bytes, row, queueEnds, removed, reason);
     }
 
+    public boolean isFinishedWriteOrDismissal() {
+        return finished && (kind.writes() || kind == Kind.DISMISSED);
+    }
+
+    /** Returns whether version 0.2.0 stored the decision, which kept no author, event id, claim or corrected value. */
     public boolean lacksDetails() {
         return author.isEmpty();
     }

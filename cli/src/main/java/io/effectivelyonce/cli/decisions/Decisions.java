@@ -1,5 +1,8 @@
 package io.effectivelyonce.cli.decisions;
 
+import io.effectivelyonce.cli.deadletters.DeadLetter;
+import io.effectivelyonce.cli.deadletters.DeadLetterQueue;
+import io.effectivelyonce.cli.deadletters.Rejection;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -7,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /** The decisions about the records of one connector, the oldest first. */
 public final class Decisions {
@@ -51,16 +55,30 @@ public final class Decisions {
         return related.indexOf(decision) == related.size() - 1;
     }
 
-    /** The last write of this record by a command that the sink has rejected. */
-    public Optional<Decision> lastRejected(String record) {
-        return Optional.ofNullable(rejected.get(record));
+    /** Returns the record's dead letter, with the reason of a later write by the CLI that was rejected too. Such a write leaves none. */
+    public Optional<Rejection> latestRejection(String identity, DeadLetterQueue queue) {
+        return queue.rejection(identity)
+                .map(queued -> Optional.ofNullable(rejected.get(identity))
+                        .filter(attempt -> !attempt.precedes(queued) && !queued.inDoubt())
+                        .flatMap(Decision::reason)
+                        .map(queued::because)
+                        .orElse(queued));
+    }
+
+    /** Returns the last value with which an operator has corrected the record, or an identical record with the same event id. */
+    public Optional<byte[]> correction(ConsumerRecord<byte[], byte[]> record, Optional<String> eventId) {
+        if (all.isEmpty()) {
+            return Optional.empty();
+        }
+        return about(Optional.of(DeadLetter.identity(record)), eventId).stream()
+                .filter(decision -> decision.record().orElse("").endsWith(":" + DeadLetter.checksum(record)))
+                .flatMap(decision -> decision.value().stream())
+                .reduce((earlier, later) -> later);
     }
 
     /** Those about a record, or about another record of the same event, without rejected writes: they have changed nothing. */
     public List<Decision> about(Optional<String> record, Optional<String> eventId) {
-        if (all.isEmpty()) {
-            return all;
-        }
+
         return Stream.concat(record.map(byRecord::get).stream(), eventId.map(byId::get).stream())
                 .flatMap(List::stream)
                 .distinct()

@@ -9,32 +9,33 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/** A sink's topics and its target, as far as an assessment asks them. */
+/** The questions that {@link SinkEvidence} asks of a sink's topics, target and connector. Tests implement it with a simulated sink. */
 interface EvidenceSource {
 
-    /** An event for each record, in their order. */
+    /** Returns what the target shows of each record, in the order of the records. */
     List<InspectedRecord> lookUp(List<ConsumerRecord<byte[], byte[]>> records);
 
-    /** What the sink's table has for an id. */
+    /** Returns what the sink's table of claims or deliveries has for an event id. */
     Optional<Evidence> stored(String id);
+
+    /** Returns the consumer name under which the sink records events, or empty if the sink has no table of claims or deliveries. */
+    Optional<String> consumer();
 
     Optional<WriteSet> writeSet(ConsumerRecord<byte[], byte[]> record);
 
-    /** Whether a configuration that the connector had at the record's time, and no longer has, excludes the record. */
-    default boolean wasFiltered(ConsumerRecord<byte[], byte[]> record) {
-        return false;
-    }
+    /** Returns the error with which a task has stopped at this record, if a task has. */
+    Optional<String> failure(InspectedRecord record);
 
-    /** Whether the connector has had today's delivery table ever since the record's time. */
-    default boolean hadDeliveryTable(ConsumerRecord<byte[], byte[]> record) {
-        return false;
-    }
+    /** Returns whether the connector has {@code errors.tolerance=all}. */
+    boolean toleratesErrors();
 
-    /** All that a topic has now. */
+    ConfigHistory configHistory();
+
+    /** Returns the offsets that each partition of the topic has now. */
     List<OffsetRange> ranges(String topic);
 
     void read(List<OffsetRange> ranges, Consumer<List<ConsumerRecord<byte[], byte[]>>> action);
 
-    /** Tells the operator how many offsets are assessed. */
+    /** Tells the operator how many offsets have been checked. */
     default void progress(long done, long total) {}
 }

@@ -3,59 +3,43 @@ package io.effectivelyonce.cli.evidence;
 import io.effectivelyonce.cli.deadletters.Rejection;
 import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.decisions.Decision.Kind;
-import io.effectivelyonce.cli.evidence.RecordEvidence.Context;
 import io.effectivelyonce.sink.inspect.Finding;
 import java.util.Optional;
 
 /**
- * What became of a record, and why. The first case that holds decides: the target's own state, then dead letters and decisions, then
- * offsets.
+ * The conclusion about what became of a record, with its reason. The first rule that applies decides: the target's own state counts most,
+ * then dead letters and decisions, then offsets.
  *
- * @param why contains no value of the record, and is empty where the state says all
+ * @param why contains no value of the record, and is empty if the state needs no explanation
  */
 public record Judgement(RecordState state, String why, Gap gap) {
 
-    /** Why the target shows nothing of a record that the sink has passed. */
+    /** Says why the target shows nothing of a record that the sink has passed. */
     public enum Gap {
         NONE,
-        /** There should be a claim, a delivery or a document. */
+        /** The target should have a claim, a delivery or a document for the record. */
         MISSING,
-        /** None is to be expected, because the sink records nothing, or began after the record. */
+        /** No trace is to be expected, because the sink records nothing, or began to record after this record. */
         UNRECORDED
     }
 
-    static Judgement of(RecordEvidence facts) {
-        return byTarget(facts).or(() -> byDecisions(facts)).orElseGet(() -> byOffsets(facts));
+    static Judgement of(RecordEvidence record) {
+        return byTarget(record)
+                .or(() -> byDecisions(record))
+                .or(() -> byOffsets(record))
+                .orElseGet(() -> ofPassed(record));
     }
 
-    private static Optional<Judgement> byTarget(RecordEvidence facts) {
-        String shown = facts.target().reason();
-        if (facts.decisionsReadError().isPresent()
-                && !facts.shows(Finding.IN_DOUBT)
-                && !(facts.target().finding().isDone() && facts.consumer().isEmpty())) {
-            return is(RecordState.CANNOT_KNOW, facts.decisionsReadError().get());
+    private static Optional<Judgement> byTarget(RecordEvidence record) {
+        String shown = record.target().reason();
+        Optional<String> readError = record.sink.decisions().readError();
+        if (readError.isPresent()
+                && !record.shows(Finding.IN_DOUBT)
+                && !(record.target().finding().isDone() && record.consumer().isEmpty())) {
+            return is(RecordState.CANNOT_KNOW, readError.get());
         }
-        if (facts.shows(Finding.APPLIED)) {
-            return facts.dismissalOfClaim()
-                    .flatMap(dismissal -> is(RecordState.DISMISSED, dismissal.toString()))
-                    .or(() -> facts.dismissalNearClaim()
-                            .flatMap(dismissal -> is(
-                                    RecordState.CANNOT_KNOW,
-                                    "its claim may stand for the record that was " + dismissal)))
-                    .or(() -> switch (facts.context()) {
-                        case REPEATS_OTHER -> is(RecordState.DUPLICATE, "");
-                        case DIFFERS_FROM_OTHER ->
-                            is(
-                                    RecordState.CONFLICTING,
-                                    "it was dropped as a duplicate, but an earlier record with its id has another value");
-                        case REPAIRED_BY_OTHER ->
-                            is(
-                                    RecordState.SUPERSEDED,
-                                    "it had no effect, and was sent again under its id with another value");
-                        default -> is(RecordState.APPLIED, facts.target().at().isPresent() ? "" : shown);
-                    });
-        }
-        return switch (facts.target().finding()) {
+        return switch (record.target().finding()) {
+            case APPLIED -> byClaim(record);
             case SUPERSEDED -> is(RecordState.SUPERSEDED, shown);
             case OTHER_CONTENT -> is(RecordState.CONFLICTING, shown);
             case IN_DOUBT -> is(RecordState.UNKNOWN, "its request has no clear answer: " + shown);
@@ -63,84 +47,111 @@ public record Judgement(RecordState state, String why, Gap gap) {
         };
     }
 
-    private static Optional<Judgement> byDecisions(RecordEvidence facts) {
+    /** The claim or version that the target has may come from a dismissal, from another record with the same id, or from this record. */
+    private static Optional<Judgement> byClaim(RecordEvidence record) {
+        return record.dismissalOfClaim()
+                .flatMap(dismissal -> is(RecordState.DISMISSED, dismissal.toString()))
+                .or(() -> record.dismissalWithin(RecordEvidence.CLOCK_SKEW)
+                        .flatMap(near ->
+                                is(RecordState.CANNOT_KNOW, "its claim may stand for the record that was " + near)))
+                .or(() -> switch (record.sharedId) {
+                    case SAME_VALUE -> is(RecordState.DUPLICATE, "");
+                    case OTHER_VALUE ->
+                        is(
+                                RecordState.CONFLICTING,
+                                "it was dropped as a duplicate, but an earlier record with its id has another value");
+                    case REPAIRED_BY_OTHER ->
+                        is(
+                                RecordState.SUPERSEDED,
+                                "it had no effect, and was sent again under its id with another value");
+                    case NONE ->
+                        is(
+                                RecordState.APPLIED,
+                                record.target().at().isPresent()
+                                        ? ""
+                                        : record.target().reason());
+                });
+    }
+
+    private static Optional<Judgement> byDecisions(RecordEvidence record) {
         Optional<String> rejected =
-                facts.rejection().filter(letter -> facts.isRejected()).map(Rejection::reason);
-        if (rejected.isPresent() && facts.mayBeDelivered()) {
+                record.rejection().filter(any -> record.isRejected()).map(Rejection::reason);
+        if (rejected.isPresent() && record.mayBeDelivered()) {
             return is(RecordState.UNKNOWN, "its request has no clear answer: " + rejected.get());
         }
-        return facts.unresolvedWrite()
+        String shown = record.target().reason();
+        return record.unresolvedWrite()
                 .flatMap(write -> is(RecordState.CANNOT_KNOW, write + "; run that command again"))
                 .or(() -> rejected.flatMap(reason -> is(RecordState.REJECTED, reason)))
-                .or(() -> facts.last(Decision::finished)
-                        .filter(last -> last.kind() == Kind.REPLAYED && !facts.targetCovers(last))
-                        .flatMap(replay -> is(
-                                RecordState.CANNOT_KNOW,
-                                "it was " + replay + ", and " + facts.target().reason())))
-                .or(() -> facts.dismissal().flatMap(dismissal -> is(RecordState.DISMISSED, dismissal.toString())))
-                .or(() -> facts.choice()
-                        .filter(write -> facts.targetIsSilent())
+                .or(() -> record.last(Decision::finished)
+                        .filter(last -> last.kind() == Kind.REPLAYED && !record.targetCovers(last))
+                        .flatMap(replay -> is(RecordState.CANNOT_KNOW, "it was " + replay + ", and " + shown)))
+                .or(() -> record.dismissal().flatMap(dismissal -> is(RecordState.DISMISSED, dismissal.toString())))
+                .or(() -> record.lastWriteOrDismissal()
+                        .filter(write -> record.targetIsSilent())
                         .flatMap(write -> is(RecordState.APPLIED, write.toString())));
     }
 
-    private static Judgement byOffsets(RecordEvidence facts) {
-        String shown = facts.target().reason();
-        if (facts.failure().isPresent() && !facts.isPassed()) {
-            return new Judgement(
-                    RecordState.FAILED, "it stops its task: " + facts.failure().get(), Gap.NONE);
+    /** Judges a record that the sink has not passed yet. */
+    private static Optional<Judgement> byOffsets(RecordEvidence record) {
+        if (record.isPassed()) {
+            return Optional.empty();
         }
-        if (facts.isUnread()) {
-            return new Judgement(RecordState.NOT_READ_YET, "its offset is not committed; " + shown, Gap.NONE);
+        String shown = record.target().reason();
+        Optional<String> failure = record.sink.source().failure(record.inspected());
+        if (failure.isPresent()) {
+            return is(RecordState.FAILED, "it stops its task: " + failure.get());
         }
-        if (!facts.isPassed()) {
-            String why = "the connector's group has no offset: it is new, or its offsets have expired; " + shown;
-            return new Judgement(RecordState.CANNOT_KNOW, why, Gap.UNRECORDED);
-        }
-        Optional<Decision> skip = facts.skipWithoutEffect();
+        return record.isUnread()
+                ? is(RecordState.NOT_READ_YET, "its offset is not committed; " + shown)
+                : Optional.of(cannotKnow(
+                        "the connector's group has no offset: it is new, or its offsets have expired; " + shown,
+                        Gap.UNRECORDED));
+    }
+
+    /** Judges a record that the sink has passed, and that has left no claim, dead letter or write by the CLI. */
+    private static Judgement ofPassed(RecordEvidence record) {
+        String shown = record.target().reason();
+        Optional<Decision> skip = record.skipWithoutEffect();
         if (skip.isPresent()) {
             return new Judgement(RecordState.NOT_APPLIED, skip.get().toString(), Gap.MISSING);
         }
-        if (facts.context() == Context.FILTERED_EARLIER) {
+        if (record.filteredEarlier) {
             return new Judgement(RecordState.FILTERED, "the configuration of its time excluded it", Gap.NONE);
         }
-        if (facts.context() == Context.HAD_DELIVERY_TABLE) {
-            String why =
-                    shown + ", but the sink had the table by then; it was passed without an effect, or rows were lost";
-            return new Judgement(RecordState.CANNOT_KNOW, why, Gap.MISSING);
+        if (record.hadDeliveryTable) {
+            return cannotKnow(
+                    shown + ", but the sink had the table by then; it was passed without an effect, or rows were lost",
+                    Gap.MISSING);
         }
-        if (facts.shows(Finding.ABSENT_OR_DELETED)
-                && facts.later().flatMap(RecordEvidence.Later::position).isPresent()) {
-            return new Judgement(
-                    RecordState.SUPERSEDED, shown + ", and " + facts.later().get(), Gap.NONE);
-        }
-        return switch (facts.target().finding()) {
-            case ABSENT, ABSENT_OR_DELETED -> new Judgement(RecordState.NOT_APPLIED, shown, Gap.MISSING);
+        return switch (record.target().finding()) {
+            case ABSENT, ABSENT_OR_DELETED ->
+                record.later
+                        .filter(later -> record.shows(Finding.ABSENT_OR_DELETED)
+                                && later.position().isPresent())
+                        .flatMap(later -> is(RecordState.SUPERSEDED, shown + ", and " + later))
+                        .orElse(new Judgement(RecordState.NOT_APPLIED, shown, Gap.MISSING));
             case DELETED -> new Judgement(RecordState.APPLIED, shown, Gap.NONE);
             case FILTERED -> new Judgement(RecordState.FILTERED, "", Gap.NONE);
             case NOT_APPLIED ->
-                new Judgement(
-                        RecordState.CANNOT_KNOW,
+                cannotKnow(
                         shown
                                 + "; it was passed without an effect, or applied under another id, or the record of its effect was deleted",
                         Gap.MISSING);
-            case INVALID ->
-                new Judgement(
-                        RecordState.CANNOT_KNOW,
-                        "it has no dead letter, and can't be read here: " + shown,
-                        Gap.MISSING);
+            case INVALID -> cannotKnow("it has no dead letter, and can't be read here: " + shown, Gap.MISSING);
             default ->
-                facts.last(any -> true)
+                record.last(any -> true)
                         .filter(last -> last.kind() == Kind.SKIPPED)
-                        .map(last -> new Judgement(
-                                RecordState.CANNOT_KNOW, "it was " + last + ", and " + shown, Gap.MISSING))
-                        .orElse(new Judgement(
-                                RecordState.CANNOT_KNOW,
-                                "it was read and has no dead letter, but " + shown,
-                                Gap.UNRECORDED));
+                        .map(last -> cannotKnow("it was " + last + ", and " + shown, Gap.MISSING))
+                        .orElse(cannotKnow("it was read and has no dead letter, but " + shown, Gap.UNRECORDED));
         };
     }
 
     private static Optional<Judgement> is(RecordState state, String why) {
         return Optional.of(new Judgement(state, why, Gap.NONE));
+    }
+
+    private static Judgement cannotKnow(String why, Gap gap) {
+        return new Judgement(RecordState.CANNOT_KNOW, why, gap);
     }
 }

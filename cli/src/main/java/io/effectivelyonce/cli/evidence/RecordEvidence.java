@@ -1,9 +1,12 @@
 package io.effectivelyonce.cli.evidence;
 
+import io.effectivelyonce.cli.deadletters.DeadLetter;
 import io.effectivelyonce.cli.deadletters.Rejection;
 import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.decisions.Decision.Kind;
 import io.effectivelyonce.cli.kafka.RecordPosition;
+import io.effectivelyonce.cli.output.Row;
+import io.effectivelyonce.cli.sink.InspectedRecord;
 import io.effectivelyonce.cli.sink.SinkOffsets.ReadProgress;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.Finding;
@@ -13,54 +16,30 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
- * All the evidence about one record in one sink.
- *
- * @param target what the target shows of the record, with its corrected value if it has one
- * @param asRead the same for the record as its topic has it
- * @param consumer the name under which the sink's table would record it; empty without a table or an id
- * @param decisions the oldest first
- * @param decisionsReadError why there may be further decisions
- * @param failure why a task has stopped at it
- * @param later a later record that it would undo
+ * The evidence about one record in one sink: what the target shows, the record's dead letter, the operators' decisions about it, and
+ * whether its offset is committed. {@link Judgement}, {@link ReplayEffect} and {@link RepairAdvice} draw the conclusions.
  */
-public record RecordEvidence(
-        Evidence target,
-        Evidence asRead,
-        Optional<String> id,
-        Optional<String> consumer,
-        List<Decision> decisions,
-        Optional<String> decisionsReadError,
-        Optional<Rejection> rejection,
-        ReadProgress progress,
-        Optional<String> failure,
-        Optional<Later> later,
-        Context context) {
+public final class RecordEvidence {
 
-    /** What other records with its id, or the connector's earlier configurations, say about the record. */
-    enum Context {
+    /** The result of comparing the record with an earlier record that has the same event id. */
+    enum SharedId {
         NONE,
-        REPEATS_OTHER,
-        DIFFERS_FROM_OTHER,
-        REPAIRED_BY_OTHER,
-        FILTERED_EARLIER,
-        /** It is older than the rows of the delivery table, but not than the table's use. */
-        HAD_DELIVERY_TABLE
+        SAME_VALUE,
+        OTHER_VALUE,
+        /** This record was rejected or skipped, and the producer sent the event again with another value. */
+        REPAIRED_BY_OTHER
     }
 
-    /** How far the database's clock may be from the operator's before a claim is certainly no dismissal's. */
-    static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
-
-    private static final Duration SAME_MOMENT = Duration.ofSeconds(2);
-
     /**
-     * A record that comes later and writes the same row, document or resource.
+     * A later record that writes the same row, document or resource.
      *
-     * @param position empty if it is unknown, because records have expired
-     * @param unread whether the sink has yet to read it
+     * @param position is empty if Kafka has removed the records that followed, so that any of them may have written it
+     * @param unread whether the sink has yet to read the later record
      */
-    public record Later(Optional<RecordPosition> position, boolean unread) {
+    record Later(Optional<RecordPosition> position, boolean unread) {
         @Override
         public String toString() {
             return position.map(known -> "the later record " + known + " writes the same key")
@@ -68,9 +47,138 @@ public record RecordEvidence(
         }
     }
 
-    RecordEvidence with(Optional<Later> found, Context seen) {
-        return new RecordEvidence(
-                target, asRead, id, consumer, decisions, decisionsReadError, rejection, progress, failure, found, seen);
+    /** The database's clock may differ this much from the clock of the operator who dismissed a record. */
+    static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
+
+    private static final Duration SAME_MOMENT = Duration.ofSeconds(2);
+
+    final SinkEvidence sink;
+
+    /** The decisions about the record or its event, the oldest first. */
+    private final List<Decision> decisions;
+
+    private final Evidence target;
+    private final Optional<String> id;
+    private final ReadProgress progress;
+    private Optional<InspectedRecord> inspected = Optional.empty();
+    private Optional<byte[]> correction = Optional.empty();
+    private Optional<Rejection> rejection = Optional.empty();
+
+    /** {@link ConfigHistory} sets this if the configuration at the record's time filtered the record out. */
+    boolean filteredEarlier;
+
+    /** {@link ConfigHistory} sets this if the record is older than all rows of the delivery table, but the sink had the table by then. */
+    boolean hadDeliveryTable;
+
+    /** {@link SharedIdComparison} sets this if an earlier record has the same event id. */
+    SharedId sharedId = SharedId.NONE;
+
+    /** {@link LaterRecordSearch} sets this for a record whose order among the records of its key matters. */
+    boolean overwrites;
+
+    /** {@link LaterRecordSearch} sets this to the later record that this record would undo. */
+    Optional<Later> later = Optional.empty();
+
+    /** Collects the evidence for a record, with the value that an operator has given it in place of its own. */
+    RecordEvidence(SinkEvidence sink, InspectedRecord record, Optional<byte[]> correction) {
+        InspectedRecord corrected = correction
+                .map(value -> sink.source()
+                        .lookUp(List.of(RecordPosition.withValue(record.raw(), value)))
+                        .get(0))
+                .orElse(record);
+        // The identity is a checksum of the record, which most sinks have nothing to compare with.
+        Optional<String> identity =
+                sink.decisions().all().isEmpty() && sink.queue().isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(DeadLetter.identity(record.raw()));
+        this.sink = sink;
+        this.target = corrected.evidence();
+        this.id = record.id().or(corrected::id);
+        this.progress = sink.offsets().of(record.position());
+        this.decisions = sink.decisions().about(identity, id);
+        this.inspected = Optional.of(
+                new InspectedRecord(record.raw(), id, record.evidence(), record.unreadable(), corrected.content()));
+        this.correction = correction;
+        this.rejection = identity.flatMap(known -> sink.decisions().latestRejection(known, sink.queue()));
+        sink.source().configHistory().explain(this);
+    }
+
+    /** Collects the evidence for an event whose record Kafka has removed. The methods that need the record then throw. */
+    RecordEvidence(SinkEvidence sink, Evidence target, Optional<String> id, List<Decision> decisions) {
+        this.sink = sink;
+        this.target = target;
+        this.id = id;
+        this.progress = ReadProgress.EXPIRED;
+        this.decisions = decisions;
+    }
+
+    /** Returns the record with the value that it has in its topic. */
+    public InspectedRecord inspected() {
+        return inspected.orElseThrow();
+    }
+
+    public ConsumerRecord<byte[], byte[]> raw() {
+        return inspected().raw();
+    }
+
+    public RecordPosition position() {
+        return inspected().position();
+    }
+
+    public Optional<String> id() {
+        return id;
+    }
+
+    /** Returns the first cells of an output row about the record. */
+    public Row row() {
+        return new Row().cell("record", position()).cell("id", id);
+    }
+
+    public Optional<byte[]> correction() {
+        return correction;
+    }
+
+    /** Returns the record as the CLI would write it, that is, with its corrected value if it has one. */
+    public ConsumerRecord<byte[], byte[]> corrected() {
+        return correction.map(value -> RecordPosition.withValue(raw(), value)).orElse(raw());
+    }
+
+    /** Frees the memory of the value, unless the decision that a replay stores about the record will need the value's checksum. */
+    void releaseValue() {
+        if (!isOutdatedByReplay()) {
+            inspected = inspected.map(InspectedRecord::withoutValue);
+            correction = Optional.empty();
+        }
+    }
+
+    /** Returns what the target shows of the record, with its corrected value if it has one. */
+    public Evidence target() {
+        return target;
+    }
+
+    /** Returns what the target shows of the record as a task would read it, without a correction. */
+    Evidence asRead() {
+        return inspected()
+                .unreadable()
+                .map(why -> new Evidence(Finding.INVALID, why))
+                .orElse(inspected().evidence());
+    }
+
+    /** Returns the consumer name under which the sink would record the event, or empty if the sink has no table or the event no id. */
+    public Optional<String> consumer() {
+        return id.flatMap(known -> sink.source().consumer());
+    }
+
+    public List<Decision> decisions() {
+        return decisions;
+    }
+
+    public Optional<Rejection> rejection() {
+        return rejection;
+    }
+
+    ReadProgress progress() {
+        return progress;
     }
 
     public Judgement judgement() {
@@ -81,11 +189,26 @@ public record RecordEvidence(
         return judgement().state();
     }
 
-    /** When the target recorded it, or else when it was dismissed or written. */
+    public String why() {
+        return judgement().why();
+    }
+
+    /** Returns whether the sink has passed the record, and the target lacks the claim, delivery or document that it should have. */
+    public boolean isMissing() {
+        return judgement().gap() == Judgement.Gap.MISSING;
+    }
+
+    /** Returns whether the record has a dead letter, and has since neither had its effect nor been dismissed. */
+    public boolean isOpen() {
+        return rejection.isPresent() && !state().isDone() && state() != RecordState.DISMISSED;
+    }
+
+    /** Returns when the target recorded the event, or else when an operator dismissed or wrote the record. */
     public Optional<Instant> at() {
         return target.at()
                 .filter(time -> !shows(Finding.UNCOVERED))
-                .or(() -> choice().map(Decision::at)
+                .or(() -> lastWriteOrDismissal()
+                        .map(Decision::at)
                         .filter(time -> state() == RecordState.DISMISSED || state() == RecordState.APPLIED));
     }
 
@@ -93,142 +216,173 @@ public record RecordEvidence(
         return target.finding() == finding;
     }
 
-    /** Whether the target would not show the effect if there had been one. */
+    /** Returns whether the sink's table has a claim or a completed delivery for the event. */
+    public boolean isClaimed() {
+        return shows(Finding.APPLIED) && consumer().isPresent();
+    }
+
+    /** Returns whether the sink would drop the record as a duplicate or as stale if the CLI wrote it now. */
+    public boolean wouldBeDropped() {
+        return target.finding().isDone() || shows(Finding.DELETED);
+    }
+
+    /** Returns whether the record is superseded only because the target's document has a higher version. */
+    public boolean hasNewerDocument() {
+        return shows(Finding.SUPERSEDED) && state() == RecordState.SUPERSEDED;
+    }
+
+    /** Returns the error with which the sink would refuse the {@link #corrected} record as invalid. */
+    public Optional<String> invalid() {
+        return Optional.of(target.reason()).filter(reason -> shows(Finding.INVALID));
+    }
+
+    /** Returns whether the record's document is absent, so that its state depends on whether a later record deletes the document. */
+    boolean mayBeDeletedLater() {
+        return shows(Finding.ABSENT_OR_DELETED) && state() == RecordState.NOT_APPLIED;
+    }
+
+    /** Returns whether a replay may give the record its effect, after which its dead letter or its last decision would mislead. */
+    public boolean isOutdatedByReplay() {
+        Finding finding = asRead().finding();
+        return (rejection.isPresent() || !decisions.isEmpty())
+                && !finding.isDone()
+                && finding != Finding.INVALID
+                && finding != Finding.FILTERED
+                && !state().isDone();
+    }
+
+    /** Returns whether the target would show nothing even if the record had had its effect. */
     boolean targetIsSilent() {
         return switch (target.finding()) {
             case APPLIED, OTHER_CONTENT, SUPERSEDED, IN_DOUBT, NOT_APPLIED, ABSENT, ABSENT_OR_DELETED, DELETED -> false;
-            case INVALID, FILTERED -> consumer.isEmpty();
+            case INVALID, FILTERED -> consumer().isEmpty();
             case UNCOVERED, REPEATABLE, OVERWRITES, UNPROTECTED, TOO_OLD, STOPS_TASK -> true;
         };
     }
 
-    /** Whether the target would show an effect that followed this decision. It doesn't if the ids or the consumer have changed since. */
+    /** Returns whether the target would show an effect that followed the decision. It would not after a change of the ids or consumer. */
     boolean targetCovers(Decision decision) {
         return !targetIsSilent() && (decision.lacksDetails() || hasIdAndConsumerOf(decision));
     }
 
     private boolean hasIdAndConsumerOf(Decision decision) {
         return decision.eventId().equals(id)
-                && decision.claim().map(Decision.Claim::consumer).equals(consumer);
+                && decision.claim().map(Decision.Claim::consumer).equals(consumer());
     }
 
+    /** Returns whether the record had another event id when it was rejected or written. It may have had its effect under that id. */
+    boolean hadAnotherId() {
+        Optional<String> rejectedAs = rejection.flatMap(Rejection::eventId);
+        return consumer().isPresent()
+                && (rejectedAs
+                                .filter(then -> !(id.orElseThrow() + ": ").startsWith(then + ": "))
+                                .isPresent()
+                        || hasDecision(each -> each.kind().writes()
+                                && !each.lacksDetails()
+                                && !each.eventId().equals(id)));
+    }
+
+    /** Returns whether the sink has committed an offset behind the record, or Kafka has removed the record. */
     public boolean isPassed() {
         return progress == ReadProgress.PASSED || progress == ReadProgress.EXPIRED;
     }
 
-    /** Whether the sink has yet to read it for the first time, apart from what a task had in flight. */
+    /** Returns whether the sink has yet to read the record for the first time, unless a task has read it without committing. */
     boolean isUnread() {
-        // rows that are younger than the record show that the sink has run before, and lost its offsets
+        // Rows that are younger than the record show that the sink has run before and has lost its offsets.
         return progress == ReadProgress.UNCOMMITTED
                 || (progress == ReadProgress.STARTING
                         && !(shows(Finding.UNCOVERED) && target.at().isPresent()));
     }
 
-    Optional<Decision> last(Predicate<Decision> kind) {
-        return decisions.stream().filter(kind).reduce((earlier, later) -> later);
+    Optional<Decision> last(Predicate<Decision> condition) {
+        return decisions.stream().filter(condition).reduce((first, second) -> second);
     }
 
-    /** The last finished decision to write the record or to dismiss it. */
-    Optional<Decision> choice() {
-        return last(RecordEvidence::isChoice);
+    boolean hasDecision(Predicate<Decision> condition) {
+        return decisions.stream().anyMatch(condition);
     }
 
-    private static boolean isChoice(Decision decision) {
-        return decision.finished() && (decision.kind().writes() || decision.kind() == Kind.DISMISSED);
+    /** Returns the last finished decision to write the record or to dismiss it. */
+    Optional<Decision> lastWriteOrDismissal() {
+        return last(Decision::isFinishedWriteOrDismissal);
     }
 
-    /** The dismissal that no later decision has revoked. */
+    /** Returns the record's dismissal, unless a later write has revoked it. */
     public Optional<Decision> dismissal() {
-        return choice().filter(decision -> decision.kind() == Kind.DISMISSED);
+        return lastWriteOrDismissal().filter(decision -> decision.kind() == Kind.DISMISSED);
     }
 
-    /** The interrupted write whose result the target can't tell, because it records nothing or the command has removed the claim. */
+    /** Returns an interrupted write whose result is unknown, because the target records nothing or the CLI had removed the claim. */
     Optional<Decision> unresolvedWrite() {
-        return last(decision -> decision.kind().writes() || (decision.finished() && decision.kind() == Kind.DISMISSED))
+        return last(decision -> decision.kind().writes() || decision.isFinishedWriteOrDismissal())
                 .filter(write -> !write.finished())
                 .filter(write -> !targetCovers(write)
                         || (write.kind() == Kind.REAPPLIED
                                 && (write.claim().flatMap(Decision.Claim::at).isPresent() || write.lacksDetails())));
     }
 
-    /** The dismissal that was interrupted, if nothing was decided or replayed since. A skip leaves its claim as it is. */
+    /** Returns an interrupted dismissal that no other decision has followed. A skip doesn't count, because it changes no claim. */
     public Optional<Decision> interruptedDismissal() {
         return last(decision -> decision.kind() != Kind.SKIPPED)
                 .filter(decision -> decision.kind() == Kind.DISMISSED && !decision.finished());
     }
 
-    /** Whether it was rejected after all that was decided or replayed. */
+    /** Returns whether the record's dead letter is newer than every write, every dismissal, and every replay whose result is unknown. */
     boolean isRejected() {
         return rejection.isPresent()
                 && decisions.stream()
-                        .filter(decision ->
-                                decision.kind() == Kind.REPLAYED ? !targetCovers(decision) : isChoice(decision))
-                        .allMatch(decision -> decision.precedes(rejection.get()));
+                        .filter(each ->
+                                each.kind() == Kind.REPLAYED ? !targetCovers(each) : each.isFinishedWriteOrDismissal())
+                        .allMatch(each -> each.precedes(rejection.get()));
     }
 
-    /** Whether it had another id when it was rejected or written, under which it may have had its effect. */
-    boolean hadAnotherId() {
-        return consumer.isPresent()
-                && (rejection
-                                .flatMap(Rejection::eventId)
-                                .filter(then -> !(id.orElseThrow() + ": ").startsWith(then + ": "))
-                                .isPresent()
-                        || last(decision -> decision.kind().writes()
-                                        && !decision.lacksDetails()
-                                        && !decision.eventId().equals(id))
-                                .isPresent());
-    }
-
-    /** Whether it is known to have had no effect. Without a record in the target, only an unreadable one is. */
+    /** Returns whether the record is known to have had no effect. If the target records nothing, only an unreadable record is. */
     boolean certainlyHadNoEffect() {
         return state().hadNoEffect()
                 && (shows(Finding.INVALID) || !(targetIsSilent() || hadAnotherId()))
-                && last(decision -> decision.kind().writes()).isEmpty();
+                && !hasDecision(decision -> decision.kind().writes());
     }
 
-    /** Whether a dead letter says that the request may have been carried out, and the target doesn't deny it. */
+    /** Returns whether a dead letter says that the service may have carried out the request, and the delivery table doesn't deny it. */
     boolean mayBeDelivered() {
         return rejection.filter(Rejection::inDoubt).isPresent() && !shows(Finding.ABSENT);
     }
 
-    /** The skip that certainly left it without an effect: the table that would record one was in use, or the sink can't read the record. */
+    /** Returns the skip that certainly left the record without an effect, because the target would show one or the record is invalid. */
     Optional<Decision> skipWithoutEffect() {
         return last(decision -> decision.kind() == Kind.SKIPPED)
                 .filter(skip -> shows(Finding.INVALID)
                         || shows(Finding.ABSENT)
                         || ((shows(Finding.NOT_APPLIED) || shows(Finding.UNCOVERED)) && hasIdAndConsumerOf(skip)))
-                .filter(skip -> choice().isEmpty());
+                .filter(skip -> lastWriteOrDismissal().isEmpty());
     }
 
-    /** The dismissal that wrote the claim which the target shows. */
+    /** Returns the dismissal that wrote the event's claim, if the claim stands for a dismissal and not for an effect. */
     public Optional<Decision> dismissalOfClaim() {
         return dismissalWithin(SAME_MOMENT)
                 .filter(decision -> progress != ReadProgress.EXPIRED || !decision.lacksDetails());
     }
 
-    /** A dismissal that may have written it. */
-    Optional<Decision> dismissalNearClaim() {
-        return dismissalWithin(CLOCK_SKEW);
+    /**
+     * Returns the dismissal that may have written the event's claim. A finished dismissal stores the exact time of its claim. Of an
+     * interrupted dismissal, or one by version 0.2.0, only its own time is known, which the claim may follow by the tolerance.
+     */
+    Optional<Decision> dismissalWithin(Duration tolerance) {
+        return Stream.concat(interruptedDismissal().stream(), dismissal().stream())
+                .filter(dismissal -> isClaimed() && mayHaveWrittenClaim(dismissal, tolerance))
+                .findFirst();
     }
 
-    /** A finished dismissal has the time of its claim. Of the others, only their own time is known. */
-    private Optional<Decision> dismissalWithin(Duration tolerance) {
-        if (!shows(Finding.APPLIED) || consumer.isEmpty()) {
-            return Optional.empty();
+    private boolean mayHaveWrittenClaim(Decision dismissal, Duration tolerance) {
+        if (!dismissal.lacksDetails()
+                && !dismissal.claim().map(Decision.Claim::consumer).equals(consumer())) {
+            return false;
         }
-        return Stream.concat(interruptedDismissal().stream(), dismissal().stream())
-                .filter(dismissal -> {
-                    if (!dismissal.lacksDetails()
-                            && !dismissal.claim().map(Decision.Claim::consumer).equals(consumer)) {
-                        return false;
-                    }
-                    if (dismissal.finished() && !dismissal.lacksDetails()) {
-                        return dismissal.claim().flatMap(Decision.Claim::at).equals(target.at());
-                    }
-                    Instant latest =
-                            dismissal.at().plus(dismissal.finished() ? tolerance : CLOCK_SKEW.multipliedBy(10));
-                    return target.at().filter(latest::isBefore).isEmpty();
-                })
-                .findFirst();
+        if (dismissal.finished() && !dismissal.lacksDetails()) {
+            return dismissal.claim().flatMap(Decision.Claim::at).equals(target.at());
+        }
+        Instant latest = dismissal.at().plus(dismissal.finished() ? tolerance : CLOCK_SKEW.multipliedBy(10));
+        return target.at().filter(latest::isBefore).isEmpty();
     }
 }

@@ -1,178 +1,130 @@
 package io.effectivelyonce.cli.evidence;
 
-import io.effectivelyonce.cli.sink.SinkOffsets;
 import io.effectivelyonce.sink.inspect.Finding;
 
-/** What a record would do if the sink got it now. */
+/** The effect that a record would have if the connector's tasks read it from its topic now, together with the records that follow it. */
 public enum ReplayEffect {
     DUPLICATE(Verdict.SAFE, "have no second effect"),
-    PASSED(Verdict.SAFE, "be filtered"),
+    FILTERED(Verdict.SAFE, "be filtered"),
     TOO_OLD(Verdict.SAFE, "be ignored, as they are too old"),
     FIRST(Verdict.SAFE, "be written for the first time"),
     TRIED_AGAIN(Verdict.SAFE, "be tried again, as they were rejected"),
     INVALID(Verdict.SAFE, "be refused, as they would be anyway"),
-    UNEXPLAINED(Verdict.CANNOT_KNOW, "be applied; twice if the consumer or the ids have changed"),
+    /** The sink has no claim for the record, but may have applied it under another event id or consumer name. */
+    MAY_REPEAT(Verdict.CANNOT_KNOW, "be applied; twice if the consumer or the ids have changed"),
     UNCOMMITTED(Verdict.CANNOT_KNOW, "be written; twice if a task has written them without committing"),
     RESENT_WITH_KEY(
             Verdict.CANNOT_KNOW, "be sent again, with a second effect if the service has forgotten their keys by then"),
     UNREADABLE(Verdict.CANNOT_KNOW, "be rejected, unless they are unreadable only on this machine"),
     IN_DOUBT(Verdict.CANNOT_KNOW, "be in doubt again; see 'unknown list'"),
     OVERWRITE(Verdict.CANNOT_KNOW, "bring back an old state until later events follow"),
-    OVERTAKE(Verdict.CANNOT_KNOW, "come before earlier records that the sink has yet to read, and be undone by them"),
     UNDO(Verdict.UNSAFE, "undo a later event"),
     DISMISSED(Verdict.UNSAFE, "have their effect, although they were dismissed"),
     UNCORRECTED(Verdict.UNSAFE, "be written without their correction"),
     STOP(Verdict.UNSAFE, "stop the task"),
     REPEAT(Verdict.UNSAFE, "have their effect again");
 
-    private final Verdict verdict;
-    private final String text;
+    /** Says whether records can be read without doubling or undoing an effect. The constants go from the best to the worst. */
+    enum Verdict {
+        SAFE,
+        CANNOT_KNOW,
+        UNSAFE
+    }
+
+    final Verdict verdict;
+
+    /** This text completes the sentence "The records would …" in a plan. */
+    final String text;
 
     ReplayEffect(Verdict verdict, String text) {
         this.verdict = verdict;
         this.text = text;
     }
 
-    public Verdict verdict() {
-        return verdict;
-    }
-
-    /** Follows "they would". */
-    public String text() {
-        return text;
-    }
-
-    /** If the connector's tasks read the record, and all that follows it, from the topic. */
-    static ReplayEffect ofReading(RecordEvidence facts, boolean toleratesErrors) {
-        return switch (facts.asRead().finding()) {
+    public static ReplayEffect of(RecordEvidence record) {
+        return switch (record.asRead().finding()) {
             case APPLIED, OTHER_CONTENT, SUPERSEDED, DELETED -> DUPLICATE;
-            case FILTERED -> PASSED;
+            case FILTERED -> FILTERED;
             case TOO_OLD -> TOO_OLD;
-            case STOPS_TASK -> facts.isUnread() ? INVALID : STOP;
-            case INVALID -> ofInvalid(facts, toleratesErrors);
-            case IN_DOUBT -> facts.isUnread() ? FIRST : IN_DOUBT;
+            case STOPS_TASK -> record.isUnread() ? INVALID : STOP;
+            case INVALID -> record.isUnread() ? INVALID : ofInvalid(record);
+            case IN_DOUBT -> record.isUnread() ? FIRST : IN_DOUBT;
             case NOT_APPLIED, UNCOVERED, ABSENT, ABSENT_OR_DELETED, REPEATABLE, OVERWRITES, UNPROTECTED ->
-                ofWrittenByTask(facts);
+                ofWritten(record);
         };
     }
 
-    private static ReplayEffect ofInvalid(RecordEvidence facts, boolean toleratesErrors) {
-        if (facts.isUnread()) {
-            return INVALID;
-        }
-        if (!toleratesErrors) {
+    private static ReplayEffect ofInvalid(RecordEvidence record) {
+        if (!record.sink.source().toleratesErrors()) {
             return STOP;
         }
-        return facts.rejection().isPresent() || !facts.decisions().isEmpty() ? TRIED_AGAIN : UNREADABLE;
+        return record.rejection().isPresent() || !record.decisions().isEmpty() ? TRIED_AGAIN : UNREADABLE;
     }
 
-    private static ReplayEffect ofWrittenByTask(RecordEvidence facts) {
-        if (facts.dismissal().isPresent()) {
+    private static ReplayEffect ofWritten(RecordEvidence record) {
+        if (record.dismissal().isPresent()) {
             return DISMISSED;
         }
-        if (facts.last(decision -> decision.value().isPresent()).isPresent()) {
+        if (record.hasDecision(decision -> decision.value().isPresent())) {
             return UNCORRECTED;
         }
-        if (facts.decisionsReadError().isPresent()) {
-            return UNEXPLAINED;
+        if (record.sink.decisions().readError().isPresent()) {
+            return MAY_REPEAT;
         }
-        return switch (facts.asRead().finding()) {
-            case UNPROTECTED -> facts.isPassed() ? REPEAT : UNCOMMITTED;
-            // nothing bounds how long the sink takes, so the window may end before the request is sent
-            case REPEATABLE -> facts.asRead().protectedUntil().isPresent() ? RESENT_WITH_KEY : DUPLICATE;
-            case OVERWRITES, ABSENT_OR_DELETED -> facts.isUnread() ? FIRST : OVERWRITE;
+        return switch (record.asRead().finding()) {
+            case UNPROTECTED -> record.isPassed() ? REPEAT : UNCOMMITTED;
+            // Nothing bounds how long the sink takes, so the key window may end before the request is sent.
+            case REPEATABLE -> record.asRead().protectedUntil().isPresent() ? RESENT_WITH_KEY : DUPLICATE;
+            case OVERWRITES, ABSENT_OR_DELETED -> record.isUnread() ? FIRST : OVERWRITE;
             default ->
-                facts.later().filter(later -> !later.unread()).isPresent()
-                                && !facts.state().equals(RecordState.CANNOT_KNOW)
+                record.later.filter(later -> !later.unread()).isPresent() && record.state() != RecordState.CANNOT_KNOW
                         ? UNDO
-                        : ofUnrecorded(facts);
+                        : ofUnclaimed(record);
         };
     }
 
-    /** The sink will record it, and has not done so. */
-    private static ReplayEffect ofUnrecorded(RecordEvidence facts) {
-        // the table has a row for each request that was rejected while it was in use
-        boolean rejectedBeforeTheTable = facts.shows(Finding.UNCOVERED)
-                && facts.rejection().isPresent()
-                && (facts.asRead().finding() != Finding.INVALID
-                        || facts.last(decision -> decision.kind().writes()).isPresent());
-        if (rejectedBeforeTheTable || facts.hadAnotherId()) {
-            return UNEXPLAINED;
+    /** Returns the effect of a record that the sink would record in its target, and that the target doesn't show. */
+    static ReplayEffect ofUnclaimed(RecordEvidence record) {
+        // The delivery table has a row for each request that was rejected while the table was in use.
+        boolean rejectedBeforeTheTable = record.shows(Finding.UNCOVERED)
+                && record.rejection().isPresent()
+                && (record.asRead().finding() != Finding.INVALID
+                        || record.hasDecision(each -> each.kind().writes()));
+        if (rejectedBeforeTheTable || record.hadAnotherId()) {
+            return MAY_REPEAT;
         }
-        return switch (facts.state()) {
+        return switch (record.state()) {
             case REJECTED -> TRIED_AGAIN;
             case UNKNOWN -> IN_DOUBT;
             case NOT_READ_YET, FAILED, NOT_APPLIED, DISMISSED -> FIRST;
             case APPLIED -> REPEAT;
-            default -> facts.shows(Finding.ABSENT) ? FIRST : UNEXPLAINED;
+            default -> record.shows(Finding.ABSENT) ? FIRST : MAY_REPEAT;
         };
     }
 
-    /**
-     * If the command writes it, with its correction and after the records that followed it. The command enforces {@code protectedUntil}.
-     *
-     * @param overwrites whether its order among the records of its key matters
-     */
-    static ReplayEffect ofWriting(RecordEvidence facts, boolean overwrites) {
-        Finding finding = facts.target().finding();
-        if (finding.isDone() || finding == Finding.DELETED) {
-            return DUPLICATE;
-        }
-        if (finding == Finding.FILTERED || finding == Finding.INVALID) {
-            return finding == Finding.FILTERED ? PASSED : INVALID;
-        }
-        if (finding == Finding.IN_DOUBT || facts.mayBeDelivered()) {
-            return IN_DOUBT;
-        }
-        if (finding == Finding.UNPROTECTED || finding == Finding.TOO_OLD || finding == Finding.STOPS_TASK) {
-            return REPEAT;
-        }
-        if (facts.later().isPresent()) {
-            return UNDO;
-        }
-        if (overwrites && !facts.isPassed()) {
-            return OVERTAKE;
-        }
-        if (facts.decisionsReadError().isPresent()
-                || (facts.progress() == SinkOffsets.ReadProgress.STARTING
-                        && facts.state() == RecordState.NOT_READ_YET)) {
-            return UNEXPLAINED;
-        }
-        // the lack of a claim says nothing if the ids have changed since a task wrote it
-        if (facts.state() == RecordState.NOT_READ_YET && facts.consumer().isPresent()) {
-            return UNCOMMITTED;
-        }
-        return switch (finding) {
-            case REPEATABLE -> facts.target().protectedUntil().isPresent() ? ofKeyed(facts) : FIRST;
-            case OVERWRITES, ABSENT, ABSENT_OR_DELETED -> FIRST;
-            default -> ofUnrecorded(facts);
-        };
+    /** Returns whether the record may undo a later one. Tasks write in order, so they undo only a record that they drop as a duplicate. */
+    static boolean mayUndoLater(RecordEvidence record) {
+        ReplayEffect effect = of(record);
+        return record.consumer().isPresent()
+                && record.invalid().isEmpty()
+                && (effect == TRIED_AGAIN || effect == FIRST)
+                && (record.state() != RecordState.NOT_READ_YET
+                        || !record.decisions().isEmpty());
     }
 
-    /** That the sink sends keys today doesn't show that an earlier request had one, unless the command itself has sent it. */
-    private static ReplayEffect ofKeyed(RecordEvidence facts) {
-        if (facts.state() == RecordState.REJECTED || facts.unresolvedWrite().isPresent()) {
-            return TRIED_AGAIN;
-        }
-        return facts.state().hadNoEffect() ? FIRST : RESENT_WITH_KEY;
-    }
-
-    /** The reason for one record. */
-    String why(RecordEvidence facts) {
+    /** Returns the reason why the record would have this effect. */
+    String why(RecordEvidence record) {
         return switch (this) {
-            case UNDO -> facts.later().orElseThrow().toString();
-            case DISMISSED -> facts.dismissal().orElseThrow().toString();
+            case UNDO -> record.later.orElseThrow().toString();
+            case DISMISSED -> record.dismissal().orElseThrow().toString();
             case UNCORRECTED ->
-                facts.last(decision -> decision.value().isPresent())
-                        .orElseThrow()
-                        .toString();
-            case UNEXPLAINED ->
-                facts.state() == RecordState.REJECTED
+                record.last(each -> each.value().isPresent()).orElseThrow().toString();
+            case MAY_REPEAT ->
+                record.state() == RecordState.REJECTED
                         ? "the sink's table or ids are newer than its dead letter"
-                        : facts.judgement().why();
-            case IN_DOUBT -> facts.judgement().why();
-            case OVERTAKE -> "its offset is not committed; wait until the sink has passed it";
-            default -> facts.asRead().reason();
+                        : record.why();
+            case IN_DOUBT -> record.why();
+            default -> record.asRead().reason();
         };
     }
 }

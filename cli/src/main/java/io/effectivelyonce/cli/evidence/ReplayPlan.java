@@ -1,6 +1,5 @@
 package io.effectivelyonce.cli.evidence;
 
-import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.output.Row;
 import java.util.Comparator;
@@ -8,45 +7,47 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** Counts records by what became of them, and by what they would do. */
+/** Counts the records that a sink would read, by their state and by their {@link ReplayEffect}. The worst effect gives the verdict. */
 public final class ReplayPlan {
-
-    private record Example(RecordPosition position, String why) {}
-
     private final Map<RecordState, Long> states = new EnumMap<>(RecordState.class);
     private final Map<ReplayEffect, Long> effects = new EnumMap<>(ReplayEffect.class);
-    private final Map<ReplayEffect, Example> examples = new EnumMap<>(ReplayEffect.class);
+    private final Map<ReplayEffect, RecordEvidence> examples = new EnumMap<>(ReplayEffect.class);
 
-    void add(Assessment assessment, ReplayEffect effect) {
-        states.merge(assessment.state(), 1L, Long::sum);
+    void add(RecordEvidence record) {
+        ReplayEffect effect = ReplayEffect.of(record);
+        states.merge(record.state(), 1L, Long::sum);
         effects.merge(effect, 1L, Long::sum);
-        examples.computeIfAbsent(effect, absent -> new Example(assessment.position(), effect.why(assessment.facts())));
+        examples.putIfAbsent(effect, record);
     }
 
-    public Verdict verdict() {
+    public boolean isSafe() {
+        return verdict() == ReplayEffect.Verdict.SAFE;
+    }
+
+    private ReplayEffect.Verdict verdict() {
         return effects.keySet().stream()
-                .map(ReplayEffect::verdict)
+                .map(effect -> effect.verdict)
                 .max(Comparator.naturalOrder())
-                .orElse(Verdict.SAFE);
+                .orElse(ReplayEffect.Verdict.SAFE);
     }
 
     public void print(Report report) {
         report.field("verdict", verdict());
         report.table("found", stateRows());
-        report.table(
-                "records",
-                effects.keySet().stream()
-                        .map(effect -> new Row()
-                                .cell("records", effects.get(effect))
-                                .cell("verdict", effect.verdict())
-                                .cell("first", examples.get(effect).position())
-                                .below("would", effect.text())
-                                .below("why", examples.get(effect).why()))
-                        .toList());
+        report.table("records", effects.keySet().stream().map(this::row).toList());
     }
 
-    /** A row for each state that the records are in, with their number. */
-    public static List<Row> states(List<Assessment> records) {
+    private Row row(ReplayEffect effect) {
+        return new Row()
+                .cell("records", effects.get(effect))
+                .cell("verdict", effect.verdict)
+                .cell("first", examples.get(effect).position())
+                .below("would", effect.text)
+                .below("why", effect.why(examples.get(effect)));
+    }
+
+    /** Returns a row for each state that the records are in, with the number of those records. */
+    public static List<Row> states(List<RecordEvidence> records) {
         ReplayPlan plan = new ReplayPlan();
         records.forEach(each -> plan.states.merge(each.state(), 1L, Long::sum));
         return plan.stateRows();

@@ -1,7 +1,7 @@
 package io.effectivelyonce.cli.evidence;
 
 import io.effectivelyonce.cli.decisions.Decision;
-import io.effectivelyonce.cli.evidence.RecordEvidence.Context;
+import io.effectivelyonce.cli.evidence.RecordEvidence.SharedId;
 import io.effectivelyonce.cli.output.Texts;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -10,47 +10,42 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Tells apart the records that share one claim. The first that can have made the claim is the applied one; the others are compared with it. */
+/** Compares the records that share one claim. The first record that can have made the claim counts as applied, and the others as dropped. */
 final class SharedIdComparison {
-    /** A record that follows its event by more records than this is not compared with it. */
+    /** Only this many event ids are remembered, so records that are further apart are not compared. */
     private static final int REMEMBERED = 100_000;
 
-    /** Two hashes, of which one is enough: producers may spell a value differently, and a transform may add the record's offset to it. */
+    /** Two records are equal if either hash is: producers may format a value differently, and a transform may add the offset to it. */
     private record Content(int written, int converted) {}
 
     private final Map<String, Content> contents = new LinkedHashMap<>();
 
-    /** A record that was rejected or skipped may owe its claim to a later one, so it must be compared after all others. */
-    static boolean comesLast(Assessment record) {
-        RecordEvidence facts = record.facts();
-        List<Decision> own = facts.decisions().stream()
+    /** A record that was rejected or skipped may owe its claim to a later record, so it must be compared after all other records. */
+    static boolean comesLast(RecordEvidence record) {
+        List<Decision> own = record.decisions().stream()
                 .filter(each -> each.position().equals(Optional.of(record.position())))
                 .toList();
         return record.isClaimed()
-                && (facts.rejection().isPresent() || !own.isEmpty())
+                && (record.rejection().isPresent() || !own.isEmpty())
                 && own.stream().noneMatch(each -> each.kind().writes());
     }
 
-    Assessment compare(Assessment record) {
+    /** Adds to the record's evidence whether an earlier record has its id, and whether that record has the same value. */
+    void compare(RecordEvidence record) {
         if (!record.isClaimed()) {
-            return record;
+            return;
         }
         if (contents.size() == REMEMBERED) {
             contents.remove(contents.keySet().iterator().next());
         }
-        int written = Objects.hash(
-                Arrays.hashCode(record.corrected().value()),
-                Texts.header(record.event().raw(), "eventType"));
-        Content first = contents.putIfAbsent(
-                record.id().orElseThrow(), new Content(written, record.event().content()));
-        if (first == null) {
-            return record;
+        int written =
+                Objects.hash(Arrays.hashCode(record.corrected().value()), Texts.header(record.raw(), "eventType"));
+        int converted = record.inspected().content();
+        Content first = contents.putIfAbsent(record.id().orElseThrow(), new Content(written, converted));
+        if (first != null) {
+            SharedId differing = comesLast(record) ? SharedId.REPAIRED_BY_OTHER : SharedId.OTHER_VALUE;
+            record.sharedId =
+                    first.written() == written || first.converted() == converted ? SharedId.SAME_VALUE : differing;
         }
-        Context differing = comesLast(record) ? Context.REPAIRED_BY_OTHER : Context.DIFFERS_FROM_OTHER;
-        return record.with(
-                first.written() == written
-                                || first.converted() == record.event().content()
-                        ? Context.REPEATS_OTHER
-                        : differing);
     }
 }

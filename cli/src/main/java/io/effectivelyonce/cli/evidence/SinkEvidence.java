@@ -7,142 +7,213 @@ import io.effectivelyonce.cli.decisions.DecisionTopic;
 import io.effectivelyonce.cli.decisions.Decisions;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
-import io.effectivelyonce.cli.sink.EarlierConfigurations;
-import io.effectivelyonce.cli.sink.InspectedRecord;
+import io.effectivelyonce.cli.kafka.TopicReader;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.cli.sink.SinkOffsets;
-import io.effectivelyonce.sink.inspect.EventTable;
 import io.effectivelyonce.sink.inspect.Evidence;
-import io.effectivelyonce.sink.inspect.WriteSet;
+import io.effectivelyonce.sink.inspect.Finding;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/** Reads a sink's offsets, decisions and dead letters from its servers, in this order. */
+/**
+ * Gathers the {@link RecordEvidence} for records of one sink. The sink's offsets, decisions and dead letters are read once, in this order
+ * and before the target is queried, so every record below those offsets has its claim or its dead letter by then. Not thread-safe.
+ */
 public final class SinkEvidence {
+    /** This many offsets are read between two searches for later records, which bounds the memory of the records that wait for one. */
+    private static final int SLICE = 50_000;
 
-    private final Sink sink;
+    private final EvidenceSource source;
     private final SinkOffsets offsets;
     private final Decisions decisions;
     private final DeadLetterQueue queue;
-    private EarlierConfigurations earlier;
 
-    /** For any records of the sink. */
+    /** Prepares for checking any records of the sink. */
     public SinkEvidence(Sink sink) {
         this(sink, original -> false);
         queue.requireWhole();
     }
 
-    /** For the wanted records, whose dead letters are kept whole. */
+    /** Prepares for checking the wanted records, and keeps the contents of their dead letters. */
     public SinkEvidence(Sink sink, Predicate<ConsumerRecord<byte[], byte[]>> wanted) {
-        this.sink = sink;
-        this.offsets = sink.offsets();
-        this.decisions = DecisionTopic.read(sink);
-        this.queue = new DeadLetterQueue(sink, wanted);
+        this(
+                new LiveEvidenceSource(sink),
+                sink.offsets(),
+                DecisionTopic.read(sink),
+                DeadLetterQueue.read(sink, wanted));
+    }
+
+    SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions decisions, DeadLetterQueue queue) {
+        this.source = source;
+        this.offsets = offsets;
+        this.decisions = decisions;
+        this.queue = queue;
+    }
+
+    /** Returns the evidence that the sink's table alone has for an event, or empty if the table has no row. This needs no Kafka. */
+    public static Optional<RecordEvidence> ofTable(Sink sink, String id) {
+        return new SinkEvidence(
+                        new LiveEvidenceSource(sink),
+                        new SinkOffsets(Map.of(), SinkOffsets.EARLIEST, false),
+                        new Decisions(List.of(), Optional.empty()),
+                        new DeadLetterQueue(sink.name()))
+                .expired(Optional.empty(), Optional.of(id));
+    }
+
+    /** Returns the same evidence as if the sink had committed other offsets. */
+    public SinkEvidence withOffsets(SinkOffsets assumed) {
+        return new SinkEvidence(source, assumed, decisions, queue);
+    }
+
+    EvidenceSource source() {
+        return source;
+    }
+
+    public SinkOffsets offsets() {
+        return offsets;
+    }
+
+    public Decisions decisions() {
+        return decisions;
     }
 
     public DeadLetterQueue queue() {
         return queue;
     }
 
-    public Assessor assessor() {
-        return assessor(offsets);
+    /** Returns the evidence for each record, in the order of the records. */
+    public List<RecordEvidence> assess(List<ConsumerRecord<byte[], byte[]>> records) {
+        List<RecordEvidence> all = gather(records);
+        SharedIdComparison ids = new SharedIdComparison();
+        all.stream().sorted(Comparator.comparing(SharedIdComparison::comesLast)).forEach(ids::compare);
+        LaterRecordSearch search = new LaterRecordSearch(this);
+        all.stream().filter(RecordEvidence::mayBeDeletedLater).forEach(search::add);
+        search.finish(Set.of());
+        return all;
     }
 
-    /** As if the sink were at other positions. */
-    public Assessor assessor(SinkOffsets assumed) {
-        earlier = Objects.requireNonNullElseGet(earlier, () -> new EarlierConfigurations(sink));
-        return new Assessor(
-                new Live(sink, earlier),
-                new Snapshot(
-                        assumed,
-                        decisions,
-                        queue.rejections(),
-                        sink.inspector().table().map(EventTable::consumer),
-                        sink.connector().stoppedAt(),
-                        sink.connector().failedBeforeTheSink(),
-                        sink.option("errors.tolerance").equalsIgnoreCase("all")));
+    /** Adds to each record's evidence the later record that it would undo if the CLI wrote all of these records, in this order. */
+    public void prepareWriting(List<RecordEvidence> records) {
+        LaterRecordSearch search = new LaterRecordSearch(this);
+        records.forEach(search::add);
+        search.finish(records.stream().map(RecordEvidence::position).collect(Collectors.toSet()));
     }
 
-    /** The wanted dead letters, open or not, in the order of their offsets. Without any, the sink's target isn't asked. */
-    public List<Assessment> deadLetters() {
-        List<ConsumerRecord<byte[], byte[]>> originals = queue.letters().stream()
+    /** Returns the evidence for the record as if it had this corrected value. */
+    public RecordEvidence corrected(RecordEvidence original, byte[] value) {
+        return new RecordEvidence(this, original.inspected(), Optional.of(value));
+    }
+
+    /** Returns the evidence that is left of an event whose records Kafka has removed, or empty if there is no row and no decision. */
+    public Optional<RecordEvidence> expired(Optional<String> identity, Optional<String> id) {
+        Optional<Evidence> stored = id.flatMap(source::stored);
+        List<Decision> related = new ArrayList<>();
+        // The dismissals of version 0.2.0 have no event id, so only their time connects them with a claim.
+        stored.flatMap(Evidence::at)
+                .ifPresent(at -> decisions.all().stream()
+                        .filter(old -> old.lacksDetails() && old.kind() == Decision.Kind.DISMISSED)
+                        .filter(old -> Duration.between(old.at(), at).abs().compareTo(RecordEvidence.CLOCK_SKEW) <= 0)
+                        .forEach(related::add));
+        related.addAll(decisions.about(identity, id));
+        if (stored.isEmpty() && related.isEmpty()) {
+            return Optional.empty();
+        }
+        Evidence target = stored.orElse(
+                id.isPresent() && source.consumer().isPresent()
+                        ? new Evidence(Finding.NOT_APPLIED, "it has no claim")
+                        : new Evidence(Finding.UNPROTECTED, "its record has expired"));
+        return Optional.of(new RecordEvidence(this, target, id, related));
+    }
+
+    /** Returns the evidence for the wanted dead letters, open or not, in offset order. Without any, the target is not contacted. */
+    public List<RecordEvidence> deadLetters() {
+        List<ConsumerRecord<byte[], byte[]>> originals = queue.deadLetters().stream()
                 .map(DeadLetter::original)
                 .sorted(Comparator.comparingLong(ConsumerRecord::offset))
                 .toList();
-        return originals.isEmpty() ? List.of() : assessor().assess(originals);
+        return originals.isEmpty() ? List.of() : assess(originals);
     }
 
-    /** The records that were skipped, and have since neither had their effect nor been given up. Kafka may have removed some of them. */
-    public List<RecordPosition> openSkips() {
+    /** Returns the skipped records that have since neither had their effect nor been given up. Kafka may have removed some of them. */
+    public List<RecordPosition> openSkips(TopicReader reader) {
         LostOffsets losses = new LostOffsets(decisions);
         return decisions.all().stream()
                 .filter(skip -> skip.kind() == Decision.Kind.SKIPPED && decisions.isLast(skip))
-                .filter(skip -> !losses.isAcknowledged(skip.position().orElseThrow()))
-                .filter(skip -> !isSettled(skip))
+                .filter(skip -> !losses.isAcknowledged(skip.position().orElseThrow()) && !isSettled(skip, reader))
                 .map(skip -> skip.position().orElseThrow())
                 .toList();
     }
 
-    private boolean isSettled(Decision skip) {
-        Assessor assessor = assessor();
-        RecordState state = sink.reader()
-                .find(skip.position().orElseThrow())
-                .map(record -> assessor.assess(List.of(record)).get(0).facts())
-                .or(() -> assessor.expired(skip.record(), skip.eventId()))
+    private boolean isSettled(Decision skip, TopicReader reader) {
+        RecordState state = reader.find(skip.position().orElseThrow())
+                .map(record -> assess(List.of(record)).get(0))
+                .or(() -> expired(skip.record(), skip.eventId()))
                 .orElseThrow()
                 .state();
         return state != RecordState.NOT_APPLIED && state != RecordState.CANNOT_KNOW;
     }
 
-    /** The error that kept some decisions from being read. Without them it is unknown which dead letters are open. */
-    public Optional<String> decisionsReadError() {
-        return decisions.readError();
+    /**
+     * Gives the action the evidence for each record in the ranges, in bounded memory. A record whose state depends on later records comes
+     * out of order, and without its value. The action must not read from Kafka.
+     */
+    public void read(List<OffsetRange> ranges, Consumer<RecordEvidence> action) {
+        read(ranges, RecordEvidence::mayBeDeletedLater, action);
     }
 
-    private record Live(Sink sink, EarlierConfigurations earlier) implements EvidenceSource {
-        @Override
-        public boolean wasFiltered(ConsumerRecord<byte[], byte[]> record) {
-            return earlier.filter(record);
-        }
+    /** Returns what would happen if the connector's tasks read these ranges, and gives the action the evidence for each record. */
+    public ReplayPlan planReading(List<OffsetRange> ranges, Consumer<RecordEvidence> action) {
+        ReplayPlan plan = new ReplayPlan();
+        read(ranges, each -> each.mayBeDeletedLater() || ReplayEffect.mayUndoLater(each), action.andThen(plan::add));
+        return plan;
+    }
 
-        @Override
-        public boolean hadDeliveryTable(ConsumerRecord<byte[], byte[]> record) {
-            return earlier.hadDeliveryTable(record);
+    private void read(List<OffsetRange> ranges, Predicate<RecordEvidence> needsLater, Consumer<RecordEvidence> action) {
+        SharedIdComparison ids = new SharedIdComparison();
+        LaterRecordSearch search = new LaterRecordSearch(this);
+        List<RecordEvidence> last = new ArrayList<>();
+        Consumer<RecordEvidence> step = record -> {
+            if (SharedIdComparison.comesLast(record)) {
+                last.add(record);
+                return;
+            }
+            ids.compare(record);
+            if (needsLater.test(record) && search.add(record)) {
+                record.releaseValue();
+            } else {
+                action.accept(record);
+            }
+        };
+        long total = ranges.stream().mapToLong(OffsetRange::size).sum();
+        long done = 0;
+        for (OffsetRange range : ranges) {
+            for (long from = range.from(); from < range.until(); from += SLICE) {
+                OffsetRange slice = range.notBefore(from).before(from + SLICE);
+                source.read(List.of(slice), batch -> gather(batch).forEach(step));
+                if (search.size() >= SLICE / 2 || slice.until() == range.until()) {
+                    search.finish(Set.of()).forEach(action);
+                }
+                done += slice.size();
+                source.progress(done, total);
+            }
         }
+        last.forEach(ids::compare);
+        last.forEach(action);
+    }
 
-        @Override
-        public List<InspectedRecord> lookUp(List<ConsumerRecord<byte[], byte[]>> records) {
-            return sink.records().lookUp(records);
-        }
-
-        @Override
-        public Optional<Evidence> stored(String id) {
-            return sink.records().stored(id);
-        }
-
-        @Override
-        public Optional<WriteSet> writeSet(ConsumerRecord<byte[], byte[]> record) {
-            return sink.records().writeSet(record);
-        }
-
-        @Override
-        public List<OffsetRange> ranges(String topic) {
-            return sink.reader().ranges(List.of(topic));
-        }
-
-        @Override
-        public void read(List<OffsetRange> ranges, Consumer<List<ConsumerRecord<byte[], byte[]>>> action) {
-            sink.reader().read(ranges, action);
-        }
-
-        @Override
-        public void progress(long done, long total) {
-            sink.cluster().report().progress("Checking", done, total);
-        }
+    /** Returns the evidence that each record has by itself, before it is compared with other records. */
+    List<RecordEvidence> gather(List<ConsumerRecord<byte[], byte[]>> records) {
+        return source.lookUp(records).stream()
+                .map(record -> new RecordEvidence(this, record, decisions.correction(record.raw(), record.id())))
+                .toList();
     }
 }

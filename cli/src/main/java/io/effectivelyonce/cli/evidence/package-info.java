@@ -1,7 +1,6 @@
 /**
- * Says what became of a record, and what reading or writing it now would do. Every command takes its answers from here, in four steps.
- * {@code SinkEvidence} reads a sink's offsets, decisions and dead letters. {@code Assessor} adds what the target shows, and makes a
- * {@code RecordEvidence} for each record. {@code Judgement} says from that what became of the record, and {@code ReplayEffect} what it would
- * do now. A {@code ReplayPlan} counts both.
+ * Decides what became of a record, and what reading or writing it now would do, for every subcommand. {@code SinkEvidence} gathers a
+ * {@code RecordEvidence} for each record. From that, {@code Judgement} gives the record's state, {@code ReplayEffect} what a replay would
+ * do, and {@code RepairAdvice} the risk of writing the record from the CLI. A {@code ReplayPlan} counts the states and effects.
  */
 package io.effectivelyonce.cli.evidence;

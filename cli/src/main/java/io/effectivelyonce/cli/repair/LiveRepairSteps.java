@@ -5,8 +5,6 @@ import io.effectivelyonce.cli.decisions.DecisionTopic;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.sink.Sink;
-import io.effectivelyonce.sink.Outcome;
-import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.inspect.EventTable;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.task.DetachedTask;
@@ -15,7 +13,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.connect.sink.SinkRecord;
 
 /** The steps on a sink's real servers. Records are written by a task that runs in the command, so no topic or other connector sees them. */
 public final class LiveRepairSteps implements RepairSteps, AutoCloseable {
@@ -55,7 +52,9 @@ public final class LiveRepairSteps implements RepairSteps, AutoCloseable {
 
     @Override
     public void store(List<Decision> decisions) {
-        onTopic(() -> topic.write(decisions));
+        if (!decisions.isEmpty()) {
+            onTopic(() -> topic.write(decisions));
+        }
     }
 
     @Override
@@ -79,17 +78,11 @@ public final class LiveRepairSteps implements RepairSteps, AutoCloseable {
 
     @Override
     public DetachedTask.Result write(ConsumerRecord<byte[], byte[]> raw, Optional<Instant> deadline) {
-        Optional<SinkRecord> record;
-        try {
-            record = sink.records().decode(raw);
-        } catch (RecordException e) {
-            return new DetachedTask.Result(Outcome.REJECTED, e.getMessage());
-        }
+
         Duration atMost = deadline.map(time -> Duration.between(now(), time))
                 .filter(left -> left.compareTo(PER_RECORD) < 0)
                 .orElse(PER_RECORD);
-        return record.map(decoded -> task.write(decoded, atMost))
-                .orElseGet(() -> new DetachedTask.Result(Outcome.FILTERED, ""));
+        return sink.records().write(task, raw, atMost);
     }
 
     @Override

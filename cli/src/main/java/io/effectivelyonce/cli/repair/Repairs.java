@@ -3,7 +3,7 @@ package io.effectivelyonce.cli.repair;
 import io.effectivelyonce.cli.deadletters.DeadLetter;
 import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.decisions.Decision.Kind;
-import io.effectivelyonce.cli.evidence.Assessment;
+import io.effectivelyonce.cli.evidence.RecordEvidence;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.task.DetachedTask;
@@ -33,18 +33,17 @@ public final class Repairs {
     }
 
     /** Returns why the sink's table can't record the event. */
-    public Optional<String> dismiss(Assessment record) {
+    public Optional<String> dismiss(RecordEvidence record) {
         return dismiss(record, author);
     }
 
-    private Optional<String> dismiss(Assessment record, Decision.Author by) {
+    private Optional<String> dismiss(RecordEvidence record, Decision.Author by) {
         Decision dismissal = intended(Kind.DISMISSED, record, by);
         store(dismissal);
         Optional<String> problem = Optional.empty();
         Optional<Decision.Claim> claim = Optional.empty();
         try {
-            claim = record.facts()
-                    .consumer()
+            claim = record.consumer()
                     .map(consumer ->
                             new Decision.Claim(consumer, steps.claim(record.id().orElseThrow(), record.corrected())));
         } catch (RecordException e) {
@@ -55,12 +54,12 @@ public final class Repairs {
     }
 
     /** Writes a record with its correction. Unless that is forced, it is not sent after the service may have forgotten its key. */
-    public DetachedTask.Result write(Assessment record, Kind kind, boolean forced) {
+    public DetachedTask.Result write(RecordEvidence record, Kind kind, boolean forced) {
         Decision decision = intended(kind, record, author);
         if (kind == Kind.CORRECTED) {
             decision = decision.withValue(record.correction().orElseThrow());
         }
-        Optional<Instant> deadline = record.facts().target().protectedUntil().filter(time -> !forced);
+        Optional<Instant> deadline = record.target().protectedUntil().filter(time -> !forced);
         if (deadline.filter(steps.now()::isAfter).isPresent()) {
             return new DetachedTask.Result(
                     Outcome.REJECTED, "it is not sent, because key.window.ms is over for it; accept that with --force");
@@ -78,13 +77,12 @@ public final class Repairs {
     }
 
     /** Removes an event's claim and writes it. If it is rejected, it gets its claim back: its first effect or its dismissal still holds. */
-    public DetachedTask.Result repeat(Assessment record, Instant appliedBefore) {
+    public DetachedTask.Result repeat(RecordEvidence record, Instant appliedBefore) {
         String id = record.id().orElseThrow();
         Decision decision = intended(Kind.REAPPLIED, record, author)
-                .withClaim(record.facts()
-                        .consumer()
+                .withClaim(record.consumer()
                         .map(consumer -> new Decision.Claim(
-                                consumer, record.facts().target().at().or(() -> Optional.of(appliedBefore)))));
+                                consumer, record.target().at().or(() -> Optional.of(appliedBefore)))));
         store(decision);
         steps.forget(id, appliedBefore);
         DetachedTask.Result result = steps.write(record.corrected(), Optional.empty());
@@ -92,9 +90,8 @@ public final class Repairs {
             store(decision.done());
             return result;
         }
-        Optional<Decision> dismissal = record.facts()
-                .dismissalOfClaim()
-                .or(() -> record.facts().dismissal().filter(earlier -> !record.isClaimed()));
+        Optional<Decision> dismissal =
+                record.dismissalOfClaim().or(() -> record.dismissal().filter(earlier -> !record.isClaimed()));
         if (dismissal.isPresent()) {
             dismiss(record, dismissal.get().author().orElse(author));
         } else {
@@ -105,43 +102,25 @@ public final class Repairs {
     }
 
     /** Keeps the decision around the step that moves the sink's offset behind the record. */
-    public void skip(Assessment record, Runnable passing) {
+    public void skip(RecordEvidence record, Runnable passing) {
         Decision skip = intended(Kind.SKIPPED, record, author);
         store(skip);
         passing.run();
         store(skip.done());
     }
 
-    /** To be {@link #store stored} before the offsets move back. */
-    public Decision replayed(Assessment record) {
+    /** To be stored before the offsets move back. */
+    public Decision replayed(RecordEvidence record) {
         return intended(Kind.REPLAYED, record, author).done();
     }
 
-    /** What the service has said about a request in doubt. */
-    public Decision answered(String eventId, boolean sent) {
-        Kind kind = sent ? Kind.SENT : Kind.NOT_DONE;
-        return Decision.intended(kind, Optional.empty(), Optional.of(eventId), steps.now(), author, queueEnds)
-                .done();
-    }
-
-    public void store(List<Decision> decisions) {
-        if (!decisions.isEmpty()) {
-            steps.store(decisions);
-        }
-    }
-
     private void store(Decision decision) {
-        store(List.of(decision));
+        steps.store(List.of(decision));
     }
 
-    private Decision intended(Kind kind, Assessment record, Decision.Author by) {
+    private Decision intended(Kind kind, RecordEvidence record, Decision.Author by) {
         return Decision.intended(
-                        kind,
-                        Optional.of(DeadLetter.identity(record.event().raw())),
-                        record.id(),
-                        steps.now(),
-                        by,
-                        queueEnds)
-                .withClaim(record.facts().consumer().map(consumer -> new Decision.Claim(consumer, Optional.empty())));
+                        kind, Optional.of(DeadLetter.identity(record.raw())), record.id(), steps.now(), by, queueEnds)
+                .withClaim(record.consumer().map(consumer -> new Decision.Claim(consumer, Optional.empty())));
     }
 }

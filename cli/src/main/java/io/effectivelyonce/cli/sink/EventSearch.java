@@ -67,8 +67,8 @@ public final class EventSearch {
     }
 
     /** Whether this very event is named, and not only its key. */
-    public boolean names(InspectedRecord event, RecordInspector sink) {
-        return recordPositions.contains(event.position()) || (!ids.isEmpty() && hasId(event.raw(), List.of(sink)));
+    public boolean names(ConsumerRecord<byte[], byte[]> record, RecordInspector sink) {
+        return recordPositions.contains(RecordPosition.of(record)) || (!ids.isEmpty() && hasId(record, List.of(sink)));
     }
 
     public Set<String> keys() {

@@ -31,11 +31,6 @@ public record InspectedRecord(
                 position().record(raw.timestamp(), raw.key(), null, List.of()), id, evidence, unreadable, content);
     }
 
-    /** The beginning of a row about the event. */
-    public Row row() {
-        return new Row().cell("record", position()).cell("id", id);
-    }
-
     public Row addValuesTo(Row row) {
         return row.below("key", Texts.of(raw.key())).below("value", Texts.of(raw.value()));
     }

@@ -1,6 +1,5 @@
 package io.effectivelyonce.cli.sink;
 
-import io.effectivelyonce.cli.connect.ConnectClient;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
 import java.time.Instant;
@@ -21,8 +20,8 @@ public final class OffsetMove {
 
     private OffsetMove() {}
 
-    public static void to(List<RecordPosition> targets, Sink sink, ConnectClient connect) {
-        connect.moveOffsets(sink.name(), targets);
+    public static void to(List<RecordPosition> targets, Sink sink) {
+        sink.connect().moveOffsets(sink.name(), targets);
         String note = NOTE + Instant.now().getEpochSecond();
         try {
             sink.admin()

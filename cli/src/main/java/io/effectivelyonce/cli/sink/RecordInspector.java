@@ -2,13 +2,16 @@ package io.effectivelyonce.cli.sink;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.event.SharedIdWarning;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.Finding;
 import io.effectivelyonce.sink.inspect.SinkInspector;
 import io.effectivelyonce.sink.inspect.WriteSet;
+import io.effectivelyonce.sink.task.DetachedTask;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -43,6 +46,17 @@ public final class RecordInspector {
      */
     public Optional<SinkRecord> decode(ConsumerRecord<byte[], byte[]> raw) {
         return decoder.decode(raw);
+    }
+
+    /** Decodes a record, gives it to the task and waits for its outcome. A record that can't be decoded is rejected. */
+    public DetachedTask.Result write(DetachedTask task, ConsumerRecord<byte[], byte[]> raw, Duration timeout) {
+        try {
+            return decode(raw)
+                    .map(record -> task.write(record, timeout))
+                    .orElse(new DetachedTask.Result(Outcome.FILTERED, ""));
+        } catch (RecordException e) {
+            return new DetachedTask.Result(Outcome.REJECTED, e.getMessage());
+        }
     }
 
     /** Whether the converters and transforms take it. */

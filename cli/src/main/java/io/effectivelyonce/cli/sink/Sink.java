@@ -1,5 +1,6 @@
 package io.effectivelyonce.cli.sink;
 
+import io.effectivelyonce.cli.connect.ConnectClient;
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.WorkerConfig;
 import io.effectivelyonce.cli.kafka.KafkaAdmin;
@@ -94,6 +95,10 @@ public final class Sink implements AutoCloseable {
 
     public SecretMasker secrets() {
         return new SecretMasker(connector.config(), provider.connector().config(), worker());
+    }
+
+    public ConnectClient connect() {
+        return cluster.connect();
     }
 
     public KafkaAdmin admin() {
@@ -195,7 +200,7 @@ public final class Sink implements AutoCloseable {
     public void requireWorkersVersion() {
         if (connector.status().isPresent()) {
             SinkConnector own = provider.connector();
-            List<String> installed = cluster.connect().versions(own.getClass().getName());
+            List<String> installed = connect().versions(own.getClass().getName());
             if (!installed.contains(own.version())) {
                 throw CommandException.refused("the workers have the sink in version " + installed
                         + ", and this command in " + own.version() + "; use the command of their version");

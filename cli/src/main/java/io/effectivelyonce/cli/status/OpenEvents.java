@@ -3,7 +3,7 @@ package io.effectivelyonce.cli.status;
 import io.effectivelyonce.cli.deadletters.DeadLetterQueue;
 import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.decisions.DecisionTopic;
-import io.effectivelyonce.cli.evidence.Assessment;
+import io.effectivelyonce.cli.evidence.RecordEvidence;
 import io.effectivelyonce.cli.evidence.SinkEvidence;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.output.CommandException;
@@ -43,7 +43,7 @@ final class OpenEvents {
                     Notice.Kind.SKIPPED,
                     "skipped records that are not settled",
                     "verify",
-                    () -> new SinkEvidence(sink).openSkips().size());
+                    () -> new SinkEvidence(sink).openSkips(sink.reader()).size());
         }
         this.inDoubt =
                 OptionText.text(sink.connector().config(), DELIVERY_TABLE).isEmpty()
@@ -67,10 +67,10 @@ final class OpenEvents {
 
     private long openDeadLetters() {
         SinkEvidence evidence = new SinkEvidence(sink, original -> true);
-        evidence.decisionsReadError().ifPresent(why -> {
+        evidence.decisions().readError().ifPresent(why -> {
             throw new CommandException(why);
         });
-        return evidence.deadLetters().stream().filter(Assessment::isOpen).count()
+        return evidence.deadLetters().stream().filter(RecordEvidence::isOpen).count()
                 + evidence.queue().withoutHeaders();
     }
 

@@ -1,10 +1,10 @@
 package io.effectivelyonce.cli.verify;
 
 import io.effectivelyonce.cli.connect.Connector;
-import io.effectivelyonce.cli.evidence.Assessment;
-import io.effectivelyonce.cli.evidence.Assessor;
 import io.effectivelyonce.cli.evidence.Judgement;
+import io.effectivelyonce.cli.evidence.RecordEvidence;
 import io.effectivelyonce.cli.evidence.RecordState;
+import io.effectivelyonce.cli.evidence.RepairAdvice;
 import io.effectivelyonce.cli.evidence.SinkEvidence;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
@@ -28,7 +28,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/** Checks the records that a sink got or handled in a period, and all older ones that are still open. The {@link Assessor} judges each. */
+/** Checks the records that a sink got or handled in a period, and all older ones that are still open. The {@link SinkEvidence} judges each. */
 final class SinkCheck {
     /** If a followed table has more changed keys than this, all its rows are compared. */
     private static final int MOST_KEYS = 100_000;
@@ -75,23 +75,22 @@ final class SinkCheck {
                 .forEach(gap -> lost(gap, "before the sink had finished it"));
         SinkEvidence evidence = new SinkEvidence(sink, original -> original.timestamp() < since.toEpochMilli());
         evidence.queue().requireWhole();
-        Assessor assessor = evidence.assessor();
         List<OffsetRange> ranges = sink.reader().ranges(sink.topics(), since).stream()
                 .flatMap(period -> all.stream()
                         .filter(whole -> whole.partition().equals(period.partition()))
-                        .map(whole -> widened(period, whole, assessor)))
+                        .map(whole -> widened(period, whole, evidence)))
                 .toList();
-        assessor.read(ranges, this::count);
+        evidence.read(ranges, this::count);
         Predicate<RecordPosition> older = position -> ranges.stream().noneMatch(range -> range.contains(position));
         evidence.deadLetters().stream()
                 .filter(each -> each.isOpen() && older.test(each.position()))
                 .forEach(this::count);
-        evidence.openSkips().stream()
+        evidence.openSkips(sink.reader()).stream()
                 .filter(older)
                 .forEach(skipped -> sink.reader()
                         .find(skipped)
                         .ifPresentOrElse(
-                                record -> assessor.assess(List.of(record)).forEach(this::count),
+                                record -> evidence.assess(List.of(record)).forEach(this::count),
                                 () -> lost(skipped.range(), "after it was skipped")));
         superseded.settle(ranges);
         if (sink.inspector().requestsInDoubt().stream()
@@ -113,7 +112,7 @@ final class SinkCheck {
     }
 
     /** Lets a partition's range also cover the older records that the sink has yet to read, or has handled only in the period. */
-    private OffsetRange widened(OffsetRange period, OffsetRange whole, Assessor assessor) {
+    private OffsetRange widened(OffsetRange period, OffsetRange whole, SinkEvidence evidence) {
         String topic = whole.partition().topic();
         if (since.isAfter(Instant.EPOCH)
                 && whole.from() > 0
@@ -125,12 +124,11 @@ final class SinkCheck {
                     "the beginning of the period in " + topic,
                     "Kafka may have removed records of this period from " + topic + "; begin later with --since");
         }
-        long from = Math.min(period.from(), assessor.offsets().start(whole));
+        long from = Math.min(period.from(), evidence.offsets().start(whole));
         for (long step = 1; from > whole.from(); step *= 2) {
             OffsetRange before = whole.notBefore(from - step).before(from);
-            for (Assessment probe : assessor.assess(sink.reader().firstOfEach(List.of(before)))) {
-                if (!probe.isMissing()
-                        && probe.facts().at().filter(since::isBefore).isEmpty()) {
+            for (RecordEvidence probe : evidence.assess(sink.reader().firstOfEach(List.of(before)))) {
+                if (!probe.isMissing() && probe.at().filter(since::isBefore).isEmpty()) {
                     return whole.notBefore(probe.position().offset() + 1);
                 }
             }
@@ -152,10 +150,10 @@ final class SinkCheck {
                         Map.of()));
     }
 
-    private void count(Assessment record) {
+    private void count(RecordEvidence record) {
         run.rate.take(1);
-        ConsumerRecord<byte[], byte[]> raw = record.event().raw();
-        Judgement judgement = record.facts().judgement();
+        ConsumerRecord<byte[], byte[]> raw = record.raw();
+        Judgement judgement = record.judgement();
         if (judgement.gap() == Judgement.Gap.UNRECORDED && followed.containsKey(raw.topic())) {
             Set<String> keys = changedKeys.computeIfAbsent(raw.topic(), absent -> new HashSet<>());
             if (keys.size() < MOST_KEYS) {
@@ -167,8 +165,8 @@ final class SinkCheck {
             return;
         }
         if (judgement.gap() == Judgement.Gap.UNRECORDED
-                && record.facts().isPassed()
-                && record.facts().consumer().isPresent()) {
+                && record.isPassed()
+                && record.consumer().isPresent()) {
             tally.leaveOut("records from before the rows of its table, which began later or has lost its older rows");
         }
         Outcome outcome = outcome(record, judgement);
@@ -185,21 +183,21 @@ final class SinkCheck {
                             record.position().toString(),
                             record.id(),
                             judgement.why(),
-                            record.precaution(sink.name()),
-                            record.remedy(sink.name()).orElse(""),
+                            new RepairAdvice(record).precaution(sink.name()),
+                            new RepairAdvice(record).remedy(sink.name()).orElse(""),
                             values));
         } else {
             tally.add(outcome, 1);
         }
     }
 
-    private Outcome outcome(Assessment record, Judgement judgement) {
+    private Outcome outcome(RecordEvidence record, Judgement judgement) {
         RecordState state = judgement.state();
-        boolean overdue = record.event().raw().timestamp() < since.toEpochMilli();
+        boolean overdue = record.raw().timestamp() < since.toEpochMilli();
         if (state == RecordState.APPLIED
                 && record.isClaimed()
                 && !overdue
-                && record.facts().at().filter(since.minus(CLOCK_SKEW)::isAfter).isPresent()) {
+                && record.at().filter(since.minus(CLOCK_SKEW)::isAfter).isPresent()) {
             // its claim is that of a record from before the period, with whose value it was not compared
             return new Outcome(Standing.PENDING, RecordState.DUPLICATE, "duplicate");
         }
@@ -215,8 +213,7 @@ final class SinkCheck {
                     case MISSING -> new Outcome(Standing.WRONG, state, "missing");
                     case UNRECORDED ->
                         new Outcome(
-                                sink.connector().hasNoLiveTask()
-                                                && !record.facts().isPassed()
+                                sink.connector().hasNoLiveTask() && !record.isPassed()
                                         ? Standing.DOUBTFUL
                                         : Standing.UNCHECKABLE,
                                 state,

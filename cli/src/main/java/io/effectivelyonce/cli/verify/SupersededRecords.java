@@ -1,6 +1,6 @@
 package io.effectivelyonce.cli.verify;
 
-import io.effectivelyonce.cli.evidence.Assessment;
+import io.effectivelyonce.cli.evidence.RecordEvidence;
 import io.effectivelyonce.cli.evidence.RecordState;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
@@ -31,7 +31,7 @@ final class SupersededRecords {
     }
 
     /** Must see every record. Returns whether this class counts it. */
-    boolean take(Assessment record) {
+    boolean take(RecordEvidence record) {
         boolean superseded = record.hasNewerDocument();
         if (superseded || !held.isEmpty()) {
             Optional<WriteSet> writes = sink.records().writeSet(record.corrected());
@@ -43,7 +43,7 @@ final class SupersededRecords {
         return superseded;
     }
 
-    private void hold(Assessment record, WriteSet writes) {
+    private void hold(RecordEvidence record, WriteSet writes) {
         if (held.containsKey(writes.touches())) {
             tally.add(outcome(Standing.CORRECT), 1);
         } else if (held.size() < MOST_DOCUMENTS) {

@@ -23,7 +23,7 @@ class EvidencePageTest {
         String page = Files.readString(Path.of(System.getProperty("project.root"), "docs/operating/evidence.md"));
 
         assertThat(ReplayEffect.values())
-                .allSatisfy(effect -> assertThat(page)
-                        .contains("| " + effect.text() + " | `" + Texts.word(effect.verdict()) + "` |"));
+                .allSatisfy(effect ->
+                        assertThat(page).contains("| " + effect.text + " | `" + Texts.word(effect.verdict) + "` |"));
     }
 }

@@ -49,13 +49,13 @@ class HistoriesTest {
         SimulatedSink sink = new SimulatedSink(SimulatedSink.Kind.CLAIMED_INSERTS);
         sink.produce(0, new SimulatedSink.Value(0, SimulatedSink.Content.UNREADABLE));
         sink.work(1);
-        Assessment record = sink.assessor().assess(sink.topic).get(0);
+        RecordEvidence record = sink.evidence().assess(sink.topic).get(0);
         sink.stepsUntilKill = 2;
         assertThatThrownBy(() -> sink.repairs().dismiss(record)).isInstanceOf(SimulatedSink.Killed.class);
 
         sink.repairs().skip(record, () -> {});
 
-        assertThat(sink.assessor().assess(sink.topic).get(0).state()).isEqualTo(RecordState.DISMISSED);
+        assertThat(sink.evidence().assess(sink.topic).get(0).state()).isEqualTo(RecordState.DISMISSED);
     }
 
     @Test
@@ -66,10 +66,11 @@ class HistoriesTest {
         sink.idScheme++;
         sink.committed = Optional.of(0L);
 
-        Assessor assessor = sink.assessor();
+        SinkEvidence evidence = sink.evidence();
+        List<RecordEvidence> records = evidence.assess(sink.topic);
+        evidence.prepareWriting(records);
 
-        assertThat(assessor.forWriting(assessor.assess(sink.topic)).get(0).risk())
-                .isPresent();
+        assertThat(new RepairAdvice(records.get(0)).riskOfWriting()).isPresent();
     }
 
     private static List<History> run(SimulatedSink.Kind kind, boolean calm) {

@@ -143,13 +143,13 @@ final class History {
                 + sink.committed + ", " + sink.time);
     }
 
-    private Optional<Assessment> anyOpen(Assessor assessor) {
-        return any(assessor
+    private Optional<RecordEvidence> anyOpen(SinkEvidence evidence) {
+        return any(evidence
                 .assess(sink.letters.stream()
-                        .map(SimulatedSink.Letter::original)
+                        .map(SimulatedSink.Queued::original)
                         .toList())
                 .stream()
-                .filter(Assessment::isOpen)
+                .filter(RecordEvidence::isOpen)
                 .toList());
     }
 
@@ -158,7 +158,7 @@ final class History {
     }
 
     private void dismiss() {
-        anyOpen(sink.assessor()).ifPresent(open -> {
+        anyOpen(sink.evidence()).ifPresent(open -> {
             log.add("dismiss " + open.position());
             sink.finished.add(event(open));
             sink.repairs().dismiss(open);
@@ -166,39 +166,38 @@ final class History {
     }
 
     private void redrive() {
-        Assessor assessor = sink.assessor();
-        anyOpen(assessor).ifPresent(open -> {
+        SinkEvidence evidence = sink.evidence();
+        anyOpen(evidence).ifPresent(open -> {
             boolean corrects = random.nextBoolean();
-            Assessment due = assessor.forWriting(List.of(
-                            corrects
-                                    ? assessor.corrected(open.event(), new Value(event(open), Content.VALID).bytes())
-                                    : open))
-                    .get(0);
-            if (due.riskOfRedriving().isEmpty()) {
+            RecordEvidence due =
+                    corrects ? evidence.corrected(open, new Value(event(open), Content.VALID).bytes()) : open;
+            evidence.prepareWriting(List.of(due));
+            if (new RepairAdvice(due).riskOfRedriving().isEmpty()) {
                 write("redrive", due, corrects ? Decision.Kind.CORRECTED : Decision.Kind.REDRIVEN);
             }
         });
     }
 
-    private void write(String command, Assessment due, Decision.Kind kind) {
+    private void write(String command, RecordEvidence due, Decision.Kind kind) {
         harmless(command + " " + due.position() + " " + kind + " as " + due.state(), sink.topic.size(), () -> {
             written += Repairs.succeeded(sink.repairs().write(due, kind, false)) ? 1 : 0;
         });
     }
 
     private void reapply() {
-        Assessor assessor = sink.assessor();
-        any(assessor.assess(sink.topic.subList(sink.logStart, sink.topic.size())))
-                .ifPresent(chosen -> {
-                    Assessment due = assessor.forWriting(List.of(chosen)).get(0);
+        SinkEvidence evidence = sink.evidence();
+        any(evidence.assess(sink.topic.subList(sink.logStart, sink.topic.size())))
+                .ifPresent(due -> {
+                    evidence.prepareWriting(List.of(due));
                     if (sink.writeSet(due.corrected()).isEmpty()) {
                         return;
                     }
-                    if (due.ifWritten() != ReplayEffect.DUPLICATE && due.risk().isEmpty()) {
+                    if (!due.wouldBeDropped()
+                            && new RepairAdvice(due).riskOfWriting().isEmpty()) {
                         write("reapply", due, Decision.Kind.REAPPLIED);
                     } else if (due.isClaimed()
                             && sink.kind.hasClaims()
-                            && due.riskOfRepeating().isEmpty()) {
+                            && new RepairAdvice(due).riskOfRepeating().isEmpty()) {
                         // the operator has confirmed the second effect, but not that anything is undone
                         Map<Byte, Long> rows = Map.copyOf(sink.rows);
                         log.add("repeat " + due.position() + " as " + due.state());
@@ -209,24 +208,26 @@ final class History {
     }
 
     private void replay(boolean forced) {
-        Assessor assessor = sink.assessor();
+        SinkEvidence evidence = sink.evidence();
         OffsetRange all = sink.all();
         ReplayRanges rewind = ReplayRanges.of(
-                assessor.offsets(), List.of(all), List.of(all.notBefore(random.nextInt(sink.topic.size() + 1))));
+                evidence.offsets(), List.of(all), List.of(all.notBefore(random.nextInt(sink.topic.size() + 1))));
         List<OffsetRange> read = sink.running && sink.failedAt.isEmpty() ? rewind.moved() : rewind.toTheEnd();
         Repairs repairs = sink.repairs();
         List<Decision> replayed = new ArrayList<>();
-        ReplayPlan plan = assessor.ifRead(read, each -> {
+        ReplayPlan plan = evidence.planReading(read, each -> {
             if (each.isOutdatedByReplay()) {
                 replayed.add(repairs.replayed(each));
             }
         });
-        if (read.isEmpty() || (plan.verdict() != Verdict.SAFE && !forced)) {
+        if (read.isEmpty() || (!plan.isSafe() && !forced)) {
             return;
         }
         long seen = sink.committed.orElse((long) sink.topic.size());
         Runnable replay = () -> {
-            repairs.store(replayed);
+            if (!replayed.isEmpty()) {
+                sink.store(replayed);
+            }
             sink.step();
             rewind.moved().forEach(range -> sink.committed = Optional.of(range.from()));
             sink.time = sink.time.plus(random.nextBoolean() ? Duration.ZERO : SimulatedSink.KEY_WINDOW);
@@ -243,9 +244,9 @@ final class History {
 
     private void skip() {
         sink.failedAt.filter(position -> position.offset() >= sink.logStart).ifPresent(position -> {
-            Assessor assessor = sink.assessor();
-            ReplayPlan plan = assessor.ifRead(List.of(sink.all().notBefore(position.offset() + 1)), each -> {});
-            Assessment record = assessor.assess(List.of(sink.topic.get((int) position.offset())))
+            SinkEvidence evidence = sink.evidence();
+            ReplayPlan plan = evidence.planReading(List.of(sink.all().notBefore(position.offset() + 1)), each -> {});
+            RecordEvidence record = evidence.assess(List.of(sink.topic.get((int) position.offset())))
                     .get(0);
             Runnable skip = () -> {
                 sink.finished.add(event(record));
@@ -256,7 +257,7 @@ final class History {
                 });
                 sink.work(sink.topic.size());
             };
-            if (plan.verdict() == Verdict.SAFE) {
+            if (plan.isSafe()) {
                 harmless("skip " + position, position.offset(), skip);
             } else {
                 log.add("forced skip " + position);
@@ -303,10 +304,10 @@ final class History {
 
     /** Asks about every record, as a list and as a stream. */
     private void trace() {
-        Assessor assessor = sink.assessor();
+        SinkEvidence evidence = sink.evidence();
         Map<RecordPosition, RecordState> streamed = new HashMap<>();
-        assessor.read(List.of(sink.all()), each -> streamed.put(each.position(), each.state()));
-        for (Assessment each : assessor.assess(sink.topic.subList(sink.logStart, sink.topic.size()))) {
+        evidence.read(List.of(sink.all()), each -> streamed.put(each.position(), each.state()));
+        for (RecordEvidence each : evidence.assess(sink.topic.subList(sink.logStart, sink.topic.size()))) {
             RecordState state = each.state();
             answers.merge(state, 1, Integer::sum);
             boolean hadEffect = sink.kind == SimulatedSink.Kind.INDEX
@@ -319,7 +320,7 @@ final class History {
                 require(
                         hadEffect
                                 || (sink.kind == SimulatedSink.Kind.INDEX && sink.effects.containsKey(event(each)))
-                                || (each.facts().targetIsSilent() && sink.erased.contains(event(each))),
+                                || (each.targetIsSilent() && sink.erased.contains(event(each))),
                         answer);
             }
             require(state != RecordState.NOT_APPLIED || !hadEffect || sink.unrecognised.contains(event(each)), answer);
@@ -329,9 +330,9 @@ final class History {
     /** Asks what {@code status} asks. If that finds the sink idle and nothing open, each event must be finished. */
     private void status() {
         giveUpWithoutOffset();
-        Assessor assessor = sink.assessor();
+        SinkEvidence evidence = sink.evidence();
         boolean works = sink.running && sink.failedAt.isEmpty();
-        LostOffsets lost = new LostOffsets(assessor.decisions());
+        LostOffsets lost = new LostOffsets(evidence.decisions());
         sink.notedGap.ifPresent(gap -> lost.add(gap, true, part -> true));
         sink.gap().ifPresent(gap -> lost.add(gap, !works, part -> true));
         sink.keep(lost.toKeep());
@@ -340,9 +341,9 @@ final class History {
                 lost.open().forEach(this::acknowledge);
             }
         } else if (works
-                && assessor.offsets().start(sink.all()) == sink.topic.size()
+                && evidence.offsets().start(sink.all()) == sink.topic.size()
                 && !sink.hasLostLetters()
-                && anyOpen(assessor).isEmpty()) {
+                && anyOpen(evidence).isEmpty()) {
             idle++;
             sink.topic.forEach(record -> require(
                     givenUp.contains(record.offset())
@@ -364,8 +365,8 @@ final class History {
         sink.keep(List.of(Decision.acknowledged(gap, new Decision.Author("ann", ""))));
     }
 
-    private static int event(Assessment record) {
-        return Value.of(record.event().raw()).event();
+    private static int event(RecordEvidence record) {
+        return Value.of(record.raw()).event();
     }
 
     private void require(boolean holds, String otherwise) {

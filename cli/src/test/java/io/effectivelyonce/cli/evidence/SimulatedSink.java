@@ -3,7 +3,7 @@ package io.effectivelyonce.cli.evidence;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.effectivelyonce.cli.deadletters.DeadLetter;
-import io.effectivelyonce.cli.deadletters.Rejection;
+import io.effectivelyonce.cli.deadletters.DeadLetterQueue;
 import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.decisions.Decisions;
 import io.effectivelyonce.cli.kafka.OffsetRange;
@@ -93,7 +93,11 @@ final class SimulatedSink implements EvidenceSource, RepairSteps {
         }
     }
 
-    record Letter(ConsumerRecord<byte[], byte[]> original, Rejection rejection) {}
+    record Queued(DeadLetter deadLetter, RecordPosition position) {
+        ConsumerRecord<byte[], byte[]> original() {
+            return deadLetter.original();
+        }
+    }
 
     private record Stored(Finding finding, Instant at) {}
 
@@ -113,7 +117,7 @@ final class SimulatedSink implements EvidenceSource, RepairSteps {
     int logStart;
     Optional<Long> committed = Optional.empty();
     Optional<RecordPosition> failedAt = Optional.empty();
-    final List<Letter> letters = new ArrayList<>();
+    final List<Queued> letters = new ArrayList<>();
     private long queueEnd;
     private final Map<String, Decision> decisions = new LinkedHashMap<>();
     private final Map<String, Stored> table = new HashMap<>();
@@ -151,21 +155,30 @@ final class SimulatedSink implements EvidenceSource, RepairSteps {
                 committed.map(offset -> Map.of(PARTITION, offset)).orElse(Map.of()), "earliest", running);
     }
 
-    Assessor assessor() {
-        Map<String, Rejection> rejections = new HashMap<>();
-        letters.forEach(letter ->
-                rejections.merge(DeadLetter.identity(letter.original()), letter.rejection(), Rejection::followedBy));
-        return new Assessor(
-                this,
-                new Snapshot(
-                        offsets(),
-                        new Decisions(decisions.values(), Optional.empty()),
-                        rejections,
-                        Optional.of("consumer " + consumer).filter(name -> kind.hasTable()),
-                        failedAt.map(position -> Map.of(position, "it is refused"))
-                                .orElse(Map.of()),
-                        false,
-                        tolerates));
+    SinkEvidence evidence() {
+        DeadLetterQueue queue = new DeadLetterQueue("sink");
+        letters.forEach(queued -> queue.add(queued.deadLetter(), queued.position(), false));
+        return new SinkEvidence(this, offsets(), new Decisions(decisions.values(), Optional.empty()), queue);
+    }
+
+    @Override
+    public Optional<String> consumer() {
+        return Optional.of("consumer " + consumer).filter(name -> kind.hasTable());
+    }
+
+    @Override
+    public Optional<String> failure(InspectedRecord record) {
+        return failedAt.filter(record.position()::equals).map(position -> "it is refused");
+    }
+
+    @Override
+    public boolean toleratesErrors() {
+        return tolerates;
+    }
+
+    @Override
+    public ConfigHistory configHistory() {
+        return new ConfigHistory();
     }
 
     Repairs repairs() {
@@ -198,8 +211,9 @@ final class SimulatedSink implements EvidenceSource, RepairSteps {
                 }
                 Optional<String> named = Optional.of(id(record))
                         .filter(id -> kind.hasTable() && Value.of(record).content() != Content.UNREADABLE);
-                letters.add(new Letter(
-                        record, new Rejection(new RecordPosition(QUEUE, queueEnd++), "refused", named, 1, false)));
+                String message = named.map(id -> "event " + id + ": ").orElse("") + "refused";
+                letters.add(new Queued(
+                        new DeadLetter("sink", record, "refused", message), new RecordPosition(QUEUE, queueEnd++)));
             }
             committed = Optional.of(offset + 1);
         }

@@ -1,10 +1,10 @@
 package io.effectivelyonce.cli.command;
 
-import io.effectivelyonce.cli.evidence.Assessment;
+import io.effectivelyonce.cli.evidence.RecordEvidence;
 import io.effectivelyonce.cli.evidence.RecordState;
 import io.effectivelyonce.cli.kafka.RecordPosition;
+import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ExitCodes;
-import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.output.Row;
 import io.effectivelyonce.cli.repair.Repairs;
 import io.effectivelyonce.sink.Outcome;
@@ -12,21 +12,30 @@ import io.effectivelyonce.sink.task.DetachedTask;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import picocli.CommandLine.Option;
 
-/** Writes records one by one, and prints the outcome of each. */
-final class Outcomes {
-    private Outcomes() {}
+/** A subcommand that writes chosen records to the sink's target from this machine, one by one. */
+abstract class AbstractWriteCommand extends AbstractRepairCommand {
+    @Option(names = "--force", description = "Accept the risks that the plan names.")
+    boolean force;
+
+    void refuseRisks(List<Row> events) {
+        long risks = events.stream().filter(row -> row.has("risk")).count();
+        if (risks > 0 && !force) {
+            throw CommandException.refused("nothing was changed, because " + risks + " of " + events.size()
+                    + " events have a risk; leave them out, or accept it with --force");
+        }
+    }
 
     /** Returns the exit code. If a write fails with an exception, the outcomes of the earlier writes are still printed. */
-    static int ofWriting(List<Assessment> records, Function<Assessment, DetachedTask.Result> write, Report report) {
+    int writeEach(List<RecordEvidence> records, Function<RecordEvidence, DetachedTask.Result> write) {
         List<Row> rows = new ArrayList<>();
         int done = 0;
         report.beginProgress("Writing");
         try {
-            for (Assessment record : records) {
+            for (RecordEvidence record : records) {
                 DetachedTask.Result result = write.apply(record);
-                rows.add(record.event()
-                        .row()
+                rows.add(record.row()
                         .cell("outcome", result.outcome() == Outcome.STALE ? RecordState.SUPERSEDED : result.outcome())
                         .field("outcome", result.outcome())
                         .below("why", RecordPosition.removedFrom(result.reason())));

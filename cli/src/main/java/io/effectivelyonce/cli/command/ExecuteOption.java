@@ -1,0 +1,16 @@
+package io.effectivelyonce.cli.command;
+
+import io.effectivelyonce.cli.output.Report;
+import picocli.CommandLine.Option;
+
+/** The option {@code --execute}, without which a subcommand only prints its plan. */
+final class ExecuteOption {
+    @Option(names = "--execute", description = "Carry out the plan. Without this, nothing is changed.")
+    boolean given;
+
+    /** Prints the plan, and returns whether the subcommand is to carry it out. */
+    boolean confirms(String plan, Report report) {
+        report.note("Plan: " + plan + (given ? "." : ". Nothing was changed; add --execute."));
+        return given;
+    }
+}

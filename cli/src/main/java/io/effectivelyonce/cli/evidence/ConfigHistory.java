@@ -1,0 +1,105 @@
+package io.effectivelyonce.cli.evidence;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.effectivelyonce.cli.connect.ConfigFiles;
+import io.effectivelyonce.cli.connect.Connector;
+import io.effectivelyonce.cli.kafka.OffsetRange;
+import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.cli.output.Texts;
+import io.effectivelyonce.cli.sink.Sink;
+import io.effectivelyonce.cli.sink.SinkOffsets;
+import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.inspect.Finding;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.KafkaException;
+
+/**
+ * The configurations that a sink had before its present one, as far as the workers' config topic still has them. They are the only evidence
+ * that a record without a claim was filtered, or that a delivery table is older than its rows.
+ */
+final class ConfigHistory {
+    /** Tasks may go on for this long with a configuration that was replaced. */
+    private static final Duration RESTART = Duration.ofMinutes(10);
+
+    private static final Set<Finding> UNWRITTEN =
+            Set.of(Finding.NOT_APPLIED, Finding.UNCOVERED, Finding.ABSENT, Finding.ABSENT_OR_DELETED);
+
+    /** The key is the time at which the configuration was replaced. */
+    private final NavigableMap<Long, Sink> replaced = new TreeMap<>();
+
+    private long deliveryTableSince = Long.MAX_VALUE;
+
+    /** Returns an empty history if the config topic can't be read, because without a history the verdicts only become more cautious. */
+    static ConfigHistory read(Sink sink) {
+        List<ConsumerRecord<byte[], byte[]>> stored = new ArrayList<>();
+        String key = "connector-" + sink.name();
+        try {
+            List<OffsetRange> ranges =
+                    sink.reader().ranges(sink.worker().configTopic().stream().toList());
+            sink.reader()
+                    .read(
+                            ranges,
+                            batch -> batch.stream()
+                                    .filter(record -> key.equals(Texts.of(record.key())) && record.value() != null)
+                                    .forEach(stored::add));
+            return of(stored, sink);
+        } catch (IOException | CommandException | KafkaException e) {
+            return new ConfigHistory();
+        }
+    }
+
+    private static ConfigHistory of(List<ConsumerRecord<byte[], byte[]>> stored, Sink sink) throws IOException {
+        ConfigHistory history = new ConfigHistory();
+        Map<String, String> today =
+                ConfigFiles.under("delivery.", sink.connector().config());
+        for (int i = 0; i < stored.size(); i++) {
+            Map<String, String> options = ConfigFiles.options(
+                    new ObjectMapper().readTree(stored.get(i).value()).path("properties"));
+            long inForce = stored.get(i).timestamp() + (i == 0 ? 0 : RESTART.toMillis());
+            history.deliveryTableSince = ConfigFiles.under("delivery.", options).equals(today)
+                    ? Math.min(history.deliveryTableSince, inForce)
+                    : Long.MAX_VALUE;
+            if (i + 1 < stored.size()) {
+                long end = stored.get(i + 1).timestamp();
+                sink.cluster()
+                        .asSink(new Connector(options, Optional.empty()))
+                        .ifPresent(earlier -> history.replaced.put(end, earlier));
+            }
+        }
+        return history;
+    }
+
+    /** Adds to a record's evidence what the earlier configurations say about an effect that the target lacks. */
+    void explain(RecordEvidence record) {
+        Finding finding = record.inspected().evidence().finding();
+        record.filteredEarlier = UNWRITTEN.contains(finding) && filtered(record.raw());
+        // A sink that begins at the end of its topics passes the records that arrive while it starts.
+        record.hadDeliveryTable = finding == Finding.UNCOVERED
+                && record.sink.offsets().reset().equals(SinkOffsets.EARLIEST)
+                && record.raw().timestamp() > deliveryTableSince;
+    }
+
+    /** Returns whether an earlier configuration was in force at the record's timestamp, and filters the record out. */
+    private boolean filtered(ConsumerRecord<byte[], byte[]> raw) {
+        try {
+            return Optional.ofNullable(replaced.higherEntry(raw.timestamp()))
+                    .map(Map.Entry::getValue)
+                    .map(then -> then.records()
+                            .decode(raw)
+                            .map(then.inspector()::filters)
+                            .orElse(true))
+                    .orElse(false);
+        } catch (CommandException | RecordException e) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package io.effectivelyonce.cli.evidence;
+
+import io.effectivelyonce.cli.kafka.OffsetRange;
+import io.effectivelyonce.cli.kafka.RecordPosition;
+import io.effectivelyonce.cli.sink.InspectedRecord;
+import io.effectivelyonce.cli.sink.Sink;
+import io.effectivelyonce.sink.inspect.EventTable;
+import io.effectivelyonce.sink.inspect.Evidence;
+import io.effectivelyonce.sink.inspect.WriteSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+
+/** Gets the evidence from a sink's real servers. It loads no plugin and contacts no target until a record is looked up. */
+final class LiveEvidenceSource implements EvidenceSource {
+    private final Sink sink;
+    private final Map<RecordPosition, String> failures;
+    private final boolean failedBeforeTheSink;
+    private final boolean toleratesErrors;
+    private ConfigHistory configHistory;
+
+    LiveEvidenceSource(Sink sink) {
+        this.sink = sink;
+        this.failures = sink.connector().stoppedAt();
+        this.failedBeforeTheSink = sink.connector().failedBeforeTheSink();
+        this.toleratesErrors = sink.option("errors.tolerance").equalsIgnoreCase("all");
+    }
+
+    @Override
+    public List<InspectedRecord> lookUp(List<ConsumerRecord<byte[], byte[]>> records) {
+        return sink.records().lookUp(records);
+    }
+
+    @Override
+    public Optional<Evidence> stored(String id) {
+        return sink.records().stored(id);
+    }
+
+    @Override
+    public Optional<String> consumer() {
+        return sink.inspector().table().map(EventTable::consumer);
+    }
+
+    @Override
+    public Optional<WriteSet> writeSet(ConsumerRecord<byte[], byte[]> record) {
+        return sink.records().writeSet(record);
+    }
+
+    /** Connect names no record when a converter or a transform stops a task, so then any unreadable record counts as the cause. */
+    @Override
+    public Optional<String> failure(InspectedRecord record) {
+        return Optional.ofNullable(failures.get(record.position()))
+                .or(() -> record.unreadable().filter(why -> failedBeforeTheSink));
+    }
+
+    @Override
+    public boolean toleratesErrors() {
+        return toleratesErrors;
+    }
+
+    @Override
+    public ConfigHistory configHistory() {
+        if (configHistory == null) {
+            configHistory = ConfigHistory.read(sink);
+        }
+        return configHistory;
+    }
+
+    @Override
+    public List<OffsetRange> ranges(String topic) {
+        return sink.reader().ranges(List.of(topic));
+    }
+
+    @Override
+    public void read(List<OffsetRange> ranges, Consumer<List<ConsumerRecord<byte[], byte[]>>> action) {
+        // The action needs the history, which can't be read from Kafka while the same consumer reads the ranges.
+        configHistory();
+        sink.reader().read(ranges, action);
+    }
+
+    @Override
+    public void progress(long done, long total) {
+        sink.cluster().report().progress("Checking", done, total);
+    }
+}

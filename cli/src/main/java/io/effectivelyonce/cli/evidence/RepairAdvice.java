@@ -1,0 +1,121 @@
+package io.effectivelyonce.cli.evidence;
+
+import io.effectivelyonce.cli.sink.SinkOffsets.ReadProgress;
+import io.effectivelyonce.sink.inspect.Finding;
+import java.util.Optional;
+
+/** Says which subcommand repairs a record, and which risk of writing the record from the CLI the operator must accept with --force. */
+public record RepairAdvice(RecordEvidence record) {
+    private static final String MAY_REPEAT = "it may have had its effect: ";
+
+    /** Returns the risk of writing the record with its correction, after the records that followed it. */
+    public Optional<String> riskOfWriting() {
+        if (record.wouldBeDropped() || record.shows(Finding.FILTERED) || record.shows(Finding.INVALID)) {
+            return Optional.empty();
+        }
+        if (record.shows(Finding.IN_DOUBT) || record.mayBeDelivered()) {
+            return Optional.of("the service may have carried it out"
+                    + (record.shows(Finding.IN_DOUBT) ? "; see 'unknown list'" : ", as its dead letter says"));
+        }
+        if (record.shows(Finding.UNPROTECTED) || record.shows(Finding.TOO_OLD) || record.shows(Finding.STOPS_TASK)) {
+            return Optional.of(MAY_REPEAT + record.target().reason());
+        }
+        return riskOfUndoing().or(this::riskBeforeItIsRead).or(this::riskOfSecondEffect);
+    }
+
+    private Optional<String> riskOfUndoing() {
+        return record.later.map(
+                later -> "it may undo a later event of its key: " + later
+                        + ". Compare both with preview. An event that adds something, such as a payment, is lost unless you force it");
+    }
+
+    private Optional<String> riskBeforeItIsRead() {
+        boolean unread = record.state() == RecordState.NOT_READ_YET;
+        if (record.overwrites && !record.isPassed()) {
+            return Optional.of(
+                    "earlier records of its key may undo it: its offset is not committed; wait until the sink has passed it");
+        }
+        if (record.sink.decisions().readError().isPresent() || (unread && record.progress() == ReadProgress.STARTING)) {
+            return Optional.of(MAY_REPEAT + record.why());
+        }
+        // A missing claim proves nothing if the event ids have changed since a task wrote the record without committing
+        // it.
+        return Optional.of("the sink has yet to read it; wait until it has passed it")
+                .filter(risk -> unread && record.consumer().isPresent());
+    }
+
+    private Optional<String> riskOfSecondEffect() {
+        if (record.shows(Finding.NOT_APPLIED) || record.shows(Finding.UNCOVERED)) {
+            return Optional.of(ReplayEffect.ofUnclaimed(record))
+                    .filter(effect -> effect.verdict != ReplayEffect.Verdict.SAFE)
+                    .map(effect -> MAY_REPEAT
+                            + (effect == ReplayEffect.REPEAT ? record.target().reason() : effect.why(record)));
+        }
+        // That the sink sends idempotency keys today doesn't show that an earlier request had one, unless the CLI
+        // itself sent it.
+        return record.target()
+                .protectedUntil()
+                .filter(end -> !record.state().hadNoEffect()
+                        && record.unresolvedWrite().isEmpty())
+                .map(end -> MAY_REPEAT + record.why());
+    }
+
+    /** Returns the risk of re-driving the record. A dismissal is one, because only {@code reapply} revokes a dismissal without --force. */
+    public Optional<String> riskOfRedriving() {
+        return riskOfWriting().or(() -> record.dismissal().map(dismissal -> "it was " + dismissal));
+    }
+
+    /** Returns the risk of removing the record's claim and writing the record a second time on purpose. */
+    public Optional<String> riskOfRepeating() {
+        return record.sink
+                .decisions()
+                .readError()
+                .or(this::riskOfUndoing)
+                .or(() -> record.rejection()
+                        .filter(any -> record.decisions().isEmpty())
+                        .map(any -> "it has a dead letter, so its claim may be that of a repaired record with its id"))
+                .or(() -> record.lastWriteOrDismissal()
+                        .filter(write -> write.lacksDetails() && write.kind().writes())
+                        .map(write -> "it was " + write + ", perhaps with a corrected value, which was not kept"));
+    }
+
+    /** Returns what the operator must check before running the {@link #remedy}, if the evidence doesn't show that the remedy is right. */
+    public Optional<String> precaution(String connector) {
+        if (record.state() == RecordState.FAILED) {
+            return Optional.of("repair the cause and restart the task, if you can. A skipped record has no effect");
+        }
+        if (record.state() == RecordState.NOT_APPLIED
+                && record.consumer().isEmpty()
+                && record.decisions().isEmpty()) {
+            return Optional.of(
+                    "go on only if nobody has deleted the document on purpose. An index refuses a deleted one for the time of its index.gc_deletes: wait that long, or lower it meanwhile");
+        }
+        if (record.isMissing() && record.invalid().isPresent()) {
+            return Optional.of(
+                    "look at the target, and at the record with --values. Go on only if the effect is there or is not wanted");
+        }
+        return riskOfRedriving()
+                .filter(risk -> (record.isOpen() || record.isMissing()) && !record.shows(Finding.IN_DOUBT))
+                .map(risk ->
+                        "look at the target. Only if the effect is absent and still wanted, add --force to the next command. Otherwise run only this: effectively-once dead-letters dismiss "
+                                + connector + " --record " + record.position());
+    }
+
+    /** Returns the command line that settles the record or shows more. It never has --force, so it refuses to do anything unsafe. */
+    public Optional<String> remedy(String connector) {
+        String arguments = " " + connector + " --record " + record.position();
+        String command = null;
+        if (record.shows(Finding.IN_DOUBT)) {
+            command = "unknown list " + connector;
+        } else if (record.state() == RecordState.FAILED) {
+            command = "skip " + connector;
+        } else if (record.state() == RecordState.CONFLICTING) {
+            command = "preview" + arguments;
+        } else if (record.isOpen()) {
+            command = "dead-letters redrive" + arguments;
+        } else if (record.isMissing()) {
+            command = (record.invalid().isPresent() ? "dead-letters dismiss" : "reapply") + arguments;
+        }
+        return Optional.ofNullable(command).map(line -> "effectively-once " + line);
+    }
+}
