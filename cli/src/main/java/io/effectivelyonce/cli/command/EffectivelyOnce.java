@@ -109,14 +109,15 @@ public final class EffectivelyOnce {
                 .setUsageHelpLongOptionsMaxWidth(24)
                 .setExpandAtFiles(false) // a key may begin with @
                 .registerConverter(Instant.class, new TimeConverter())
-                .registerConverter(
-                        RecordPosition.class,
-                        text -> RecordPosition.parse(text)
-                                .orElseThrow(
-                                        () -> new TypeConversionException("write a record as TOPIC:PARTITION:OFFSET")))
+                .registerConverter(RecordPosition.class, EffectivelyOnce::position)
                 .setParameterExceptionHandler((problem, given) -> wrongUsage(problem, err));
         line.getCommandSpec().version("effectively-once " + PluginVersion.of(EffectivelyOnce.class));
         return line.execute(arguments);
+    }
+
+    private static RecordPosition position(String text) {
+        return RecordPosition.parse(text)
+                .orElseThrow(() -> new TypeConversionException("write a record as TOPIC:PARTITION:OFFSET"));
     }
 
     /** Has only the command that is named, if one is, because reading the options of all takes noticeable time. */

@@ -176,16 +176,10 @@ final class IndexMove {
 
     /** Lets the server copy. Returns what went wrong. */
     private String reindex(long expected, Report report) {
-        String task = ask(
-                        "POST",
-                        "/_reindex?wait_for_completion=false",
-                        Map.of(
-                                "conflicts",
-                                "proceed",
-                                "source",
-                                Map.of("index", from),
-                                "dest",
-                                Map.of("index", to, "version_type", "external", "pipeline", "_none")))
+        ObjectNode body = json.createObjectNode().put("conflicts", "proceed");
+        body.putObject("source").put("index", from);
+        body.putObject("dest").put("index", to).put("version_type", "external").put("pipeline", "_none");
+        String task = ask("POST", "/_reindex?wait_for_completion=false", body)
                 .path("task")
                 .asText();
         JsonNode result = Polling.until(Duration.ofDays(365), () -> ended(task, expected, report))

@@ -16,8 +16,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -70,18 +70,15 @@ final class ListDeadLettersCommand extends AbstractCommand {
                     .forEach(open::add);
         }
         report.field("open", open.size());
-        report.table(
-                "reasons",
-                open.stream()
-                        .collect(Collectors.groupingBy(
-                                each -> List.of(each.letter().connector(), each.reason()),
-                                LinkedHashMap::new,
-                                Collectors.toList()))
-                        .values()
-                        .stream()
-                        .sorted(Comparator.comparingInt(group -> -group.size()))
-                        .map(ListDeadLettersCommand::summary)
-                        .toList());
+        Map<List<String>, List<Open>> groups = new LinkedHashMap<>();
+        open.forEach(each -> groups.computeIfAbsent(
+                        List.of(each.letter().connector(), each.reason()), absent -> new ArrayList<>())
+                .add(each));
+        List<Row> reasons = groups.values().stream()
+                .sorted(Comparator.comparingInt(group -> -group.size()))
+                .map(ListDeadLettersCommand::summary)
+                .toList();
+        report.table("reasons", reasons);
         if (choice.isGiven() || values) {
             report.table("events", open.stream().map(this::row).toList());
         }

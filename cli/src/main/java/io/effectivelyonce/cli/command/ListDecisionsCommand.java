@@ -4,7 +4,6 @@ import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.decisions.DecisionTopic;
 import io.effectivelyonce.cli.decisions.Decisions;
 import io.effectivelyonce.cli.kafka.OffsetRange;
-import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.output.Row;
@@ -14,6 +13,7 @@ import io.effectivelyonce.cli.sink.Sink;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -56,13 +56,12 @@ final class ListDecisionsCommand extends AbstractCommand {
     }
 
     private Row row(Sink sink, Decision decision) {
+        Optional<String> record = decision.removed()
+                .map(OffsetRange::text)
+                .or(() -> decision.position().map(Object::toString));
         Row row = new Row()
                 .cell("connector", sink.name())
-                .cell(
-                        "record",
-                        decision.removed()
-                                .map(OffsetRange::text)
-                                .or(() -> decision.position().map(RecordPosition::toString)))
+                .cell("record", record)
                 .cell("decision", decision.kind())
                 .cell("at", decision.at())
                 .below("id", decision.eventId())

@@ -5,7 +5,6 @@ import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.output.Row;
 import io.effectivelyonce.cli.sink.Cluster;
-import io.effectivelyonce.cli.sink.SecretMasker;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.sink.inspect.RequestsInDoubt;
 import java.util.ArrayList;
@@ -30,8 +29,8 @@ final class ListUnknownCommand extends AbstractCommand {
         List<Row> rows = new ArrayList<>();
         for (Sink sink : cluster.sinks(connectors)) {
             if (!connectors.isEmpty() || !sink.option("delivery.table").isEmpty()) {
-                SecretMasker secrets = sink.secrets();
-                requests(sink).list().forEach(request -> rows.add(row(sink, request, secrets)));
+
+                requests(sink).list().forEach(request -> rows.add(row(sink, request)));
             }
         }
         report.field("unknown", rows.size());
@@ -39,13 +38,13 @@ final class ListUnknownCommand extends AbstractCommand {
         return ExitCodes.okIf(rows.isEmpty());
     }
 
-    private Row row(Sink sink, RequestsInDoubt.Request request, SecretMasker secrets) {
+    private Row row(Sink sink, RequestsInDoubt.Request request) {
         Row row = new Row()
                 .cell("connector", sink.name())
                 .cell("id", request.eventId())
                 .cell("attempt", request.attempt())
                 .cell("since", request.since());
-        return values ? row.below("body", secrets.hiddenInBody(request.body())) : row;
+        return values ? row.below("body", sink.secrets().hiddenInBody(request.body())) : row;
     }
 
     static RequestsInDoubt requests(Sink sink) {

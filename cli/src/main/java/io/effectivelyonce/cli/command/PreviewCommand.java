@@ -3,6 +3,7 @@ package io.effectivelyonce.cli.command;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.effectivelyonce.cli.connect.ConfigFiles;
+import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ExitCodes;
@@ -22,7 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.header.Header;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -67,7 +68,7 @@ final class PreviewCommand extends AbstractCommand {
         }
         Sink sink = cluster.sink(connector);
         ConsumerRecord<byte[], byte[]> record = valueFile
-                .map(file -> madeUp(sink, file))
+                .map(file -> fromFile(sink, file))
                 .or(() -> position.map(sink.reader()::at))
                 .orElseGet(() -> newest(sink));
         report.field("record", RecordPosition.of(record));
@@ -80,8 +81,7 @@ final class PreviewCommand extends AbstractCommand {
                 report.table(
                         "headers",
                         Arrays.stream(record.headers().toArray())
-                                .map(header ->
-                                        new Row().cell("header", header.key()).cell("value", Texts.of(header.value())))
+                                .map(PreviewCommand::row)
                                 .toList());
             }
             return ExitCodes.OK;
@@ -96,17 +96,18 @@ final class PreviewCommand extends AbstractCommand {
         }
     }
 
-    private ConsumerRecord<byte[], byte[]> madeUp(Sink sink, Path file) {
-        ConsumerRecord<byte[], byte[]> record = position.or(() -> sink.topics().stream()
-                        .findFirst()
-                        .map(topic -> new RecordPosition(new TopicPartition(topic, 0), 0)))
+    private static Row row(Header header) {
+        return new Row().cell("header", header.key()).cell("value", Texts.of(header.value()));
+    }
+
+    private ConsumerRecord<byte[], byte[]> fromFile(Sink sink, Path file) {
+        RecordPosition assumed = position.or(
+                        () -> sink.topics().stream().findFirst().flatMap(topic -> RecordPosition.parse(topic + ":0:0")))
                 .orElseThrow(
-                        () -> CommandException.usage("the connector has no topic; give one with --record TOPIC:0:0"))
-                .record(
-                        System.currentTimeMillis(),
-                        key.map(text -> text.getBytes(UTF_8)).orElse(null),
-                        ConfigFiles.bytes(file),
-                        List.of());
+                        () -> CommandException.usage("the connector has no topic; give one with --record TOPIC:0:0"));
+        byte[] keyBytes = key.map(text -> text.getBytes(UTF_8)).orElse(null);
+        ConsumerRecord<byte[], byte[]> record =
+                assumed.record(System.currentTimeMillis(), keyBytes, ConfigFiles.bytes(file), List.of());
         sink.records().requireFormatOfTopic(file.toString(), record.value());
         headers.forEach((name, text) -> record.headers().add(name, text.getBytes(UTF_8)));
         return record;
@@ -114,12 +115,10 @@ final class PreviewCommand extends AbstractCommand {
 
     private static ConsumerRecord<byte[], byte[]> newest(Sink sink) {
         List<ConsumerRecord<byte[], byte[]>> last = new ArrayList<>();
-        sink.reader()
-                .read(
-                        sink.ranges().stream()
-                                .map(range -> range.notBefore(range.until() - TAIL))
-                                .toList(),
-                        batch -> last.add(batch.get(batch.size() - 1)));
+        List<OffsetRange> tails = sink.ranges().stream()
+                .map(range -> range.notBefore(range.until() - TAIL))
+                .toList();
+        sink.reader().read(tails, batch -> last.add(batch.get(batch.size() - 1)));
         return last.stream()
                 .max(Comparator.comparingLong(ConsumerRecord::timestamp))
                 .orElseThrow(() ->

@@ -66,7 +66,9 @@ final class DecisionFormat {
         String key = String.valueOf(Texts.of(record.key()));
         Matcher old = OLD_KEY.matcher(key);
         if (old.matches()) {
-            return old.group(2).equals(connector) ? Optional.of(word(key, old.group(1), record)) : Optional.empty();
+            return Optional.of(old)
+                    .filter(parts -> parts.group(2).equals(connector))
+                    .map(parts -> object(key, upgraded(parts.group(1), record), record));
         }
         try {
             JsonNode json = JSON.readTree(record.value());
@@ -89,8 +91,8 @@ final class DecisionFormat {
                 text(json, "record"),
                 text(json, "id"),
                 Instant.parse(json.path("at").asText()),
-                Optional.of(new Decision.Author(
-                        json.path("by").asText(), json.path("note").asText())),
+                text(json, "by")
+                        .map(by -> new Decision.Author(by, json.path("note").asText())),
                 Optional.ofNullable(record.headers().lastHeader(VALUE)).map(Header::value),
                 text(json, "consumer")
                         .map(consumer -> new Decision.Claim(
@@ -109,26 +111,19 @@ final class DecisionFormat {
         return Optional.ofNullable(json.path(name).textValue());
     }
 
-    private static Decision word(String key, String identity, ConsumerRecord<byte[], byte[]> record) {
+    /** Returns the JSON form of a decision that version 0.2.0 stored as one word. */
+    private static JsonNode upgraded(String identity, ConsumerRecord<byte[], byte[]> record) {
         String word = Texts.of(record.value());
-        Decision.Kind kind = switch (word) {
-            case "redriven" -> Decision.Kind.REDRIVEN;
-            case "dismissing", "dismissed" -> Decision.Kind.DISMISSED;
-            case "reapplying" -> Decision.Kind.REAPPLIED;
+        String kind = switch (word) {
+            case "redriven" -> word;
+            case "dismissing", "dismissed" -> "dismissed";
+            case "reapplying" -> "reapplied";
             default -> throw new IllegalArgumentException();
         };
-        return new Decision(
-                key,
-                kind,
-                !word.endsWith("ing"),
-                Optional.of(identity),
-                Optional.empty(),
-                Instant.ofEpochMilli(record.timestamp()),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Map.of(),
-                Optional.empty(),
-                Optional.empty());
+        return JSON.createObjectNode()
+                .put("decision", kind)
+                .put("finished", !word.endsWith("ing"))
+                .put("record", identity)
+                .put("at", Instant.ofEpochMilli(record.timestamp()).toString());
     }
 }

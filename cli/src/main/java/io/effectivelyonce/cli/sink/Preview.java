@@ -7,35 +7,26 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/** Shows what a sink makes of records, without the secrets of its configuration. */
-public final class Preview {
-    private final Sink sink;
-    private final boolean showsValues;
-    private final SecretMasker secrets;
-
-    public Preview(Sink sink, boolean showsValues) {
-        this.sink = sink;
-        this.showsValues = showsValues;
-        this.secrets = sink.secrets();
-    }
+/** Shows the statements, documents or requests that a sink makes of a record, with the secrets of its configuration masked. */
+public record Preview(Sink sink, boolean showsValues) {
 
     /**
-     * A row for each effect; empty if the record is filtered.
+     * Returns a row for each statement, document or request, or empty if the record is filtered.
      *
-     * @throws RecordException if it is invalid
+     * @throws RecordException if the record is invalid
      */
     public Optional<List<Row>> of(ConsumerRecord<byte[], byte[]> raw) {
         return sink.records()
                 .decode(raw)
                 .flatMap(sink.inspector()::preview)
                 .map(effects -> effects.stream()
-                        .map(effect -> row(RecordPosition.of(raw), secrets.hiddenIn(effect)))
+                        .map(effect -> row(raw, sink.secrets().hiddenIn(effect)))
                         .toList());
     }
 
-    private Row row(RecordPosition position, Effect effect) {
+    private Row row(ConsumerRecord<byte[], byte[]> raw, Effect effect) {
         Row row = new Row()
-                .cell("record", position)
+                .cell("record", RecordPosition.of(raw))
                 .cell("action", effect.action())
                 .below("sql", effect.sql());
         if (!showsValues) {

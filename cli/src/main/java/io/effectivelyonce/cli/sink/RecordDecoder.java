@@ -39,16 +39,8 @@ final class RecordDecoder {
         this.config = config;
         this.worker = worker;
         this.plugins = plugins;
-        this.keys = converter(
-                Converter.class,
-                "key.converter",
-                Converter::config,
-                (plugin, options) -> plugin.configure(options, true));
-        this.values = converter(
-                Converter.class,
-                "value.converter",
-                Converter::config,
-                (plugin, options) -> plugin.configure(options, false));
+        this.keys = converter("key.converter", true);
+        this.values = converter("value.converter", false);
         this.headers =
                 converter(HeaderConverter.class, "header.converter", HeaderConverter::config, (plugin, options) -> {
                     options.put("converter.type", "header");
@@ -75,8 +67,15 @@ final class RecordDecoder {
 
     /** The record for reading an id that is not in its value. Empty if a transform could change the id, or a converter fails. */
     Optional<SinkRecord> withoutValue(ConsumerRecord<byte[], byte[]> raw) {
+        return transforms.isEmpty()
+                ? unlessInvalid(() -> Optional.of(with(raw, SchemaAndValue.NULL)))
+                : Optional.empty();
+    }
+
+    /** Returns the result of decoding, or empty if a converter or a transform fails. */
+    static <T> Optional<T> unlessInvalid(Supplier<Optional<T>> decoding) {
         try {
-            return transforms.isEmpty() ? Optional.of(with(raw, SchemaAndValue.NULL)) : Optional.empty();
+            return decoding.get();
         } catch (RecordException e) {
             return Optional.empty();
         }
@@ -132,6 +131,10 @@ final class RecordDecoder {
                         .limit(1)
                         .anyMatch(frame -> frame.getClassName().equals(ExactJsonConverter.class.getName()));
         return own ? Optional.of(failure.getMessage()) : ConfigFiles.positionIn(failure);
+    }
+
+    private Converter converter(String option, boolean isKey) {
+        return converter(Converter.class, option, Converter::config, (plugin, own) -> plugin.configure(own, isKey));
     }
 
     /** A connector that names a converter inherits none of the worker's options for it. */

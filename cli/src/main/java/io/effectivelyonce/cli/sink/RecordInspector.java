@@ -61,21 +61,13 @@ public final class RecordInspector {
 
     /** Whether the converters and transforms take it. */
     public boolean isReadable(ConsumerRecord<byte[], byte[]> raw) {
-        try {
-            decoder.decode(raw);
-            return true;
-        } catch (RecordException e) {
-            return false;
-        }
+        return RecordDecoder.unlessInvalid(() -> Optional.of(decoder.decode(raw)))
+                .isPresent();
     }
 
     /** As much of the record as can be read. It identifies the event, and must not be written. */
     public Optional<SinkRecord> readablePart(ConsumerRecord<byte[], byte[]> raw) {
-        try {
-            return decoder.decode(raw);
-        } catch (RecordException e) {
-            return decoder.withoutValue(raw);
-        }
+        return RecordDecoder.unlessInvalid(() -> decoder.decode(raw)).or(() -> decoder.withoutValue(raw));
     }
 
     /** The value is converted only if the id needs it. */
@@ -89,12 +81,9 @@ public final class RecordInspector {
 
     /** The converted key as text. Of a structure, these are its values with commas between them. */
     public Optional<String> key(ConsumerRecord<byte[], byte[]> raw) {
-        try {
-            return Optional.ofNullable(decoder.key(raw).value())
-                    .map(key -> parts(key).map(String::valueOf).collect(Collectors.joining(",")));
-        } catch (RecordException e) {
-            return Optional.empty();
-        }
+        return RecordDecoder.unlessInvalid(
+                        () -> Optional.ofNullable(decoder.key(raw).value()))
+                .map(key -> parts(key).map(String::valueOf).collect(Collectors.joining(",")));
     }
 
     private static Stream<?> parts(Object key) {
@@ -149,11 +138,7 @@ public final class RecordInspector {
 
     /** What a record writes; empty if it writes nothing. */
     public Optional<WriteSet> writeSet(ConsumerRecord<byte[], byte[]> raw) {
-        try {
-            return decoder.decode(raw).flatMap(inspector::writeSet);
-        } catch (RecordException e) {
-            return Optional.empty();
-        }
+        return RecordDecoder.unlessInvalid(() -> decoder.decode(raw)).flatMap(inspector::writeSet);
     }
 
     /** Why the sink has not recognised the retry of a record, which differs from the record only in its offset. */
@@ -163,7 +148,9 @@ public final class RecordInspector {
                     "the event id comes from the offset, or a transform makes a new one each time; set event.id.from to an id that the producer gives each event, such as header.id",
                     false);
         }
-        if (!writeSet(record).map(WriteSet::touches).equals(writeSet(retry).map(WriteSet::touches))) {
+        Optional<WriteSet> first = writeSet(record);
+        Optional<WriteSet> second = writeSet(retry);
+        if (!first.map(WriteSet::touches).equals(second.map(WriteSet::touches))) {
             return new UnrecognisedRetry(
                     "the key of its row or document comes from the offset, or is new each time; take the key from the record",
                     false);
@@ -176,9 +163,7 @@ public final class RecordInspector {
                     true);
         }
         boolean versioned = evidence.finding() == Finding.REPEATABLE
-                || !writeSet(record)
-                        .map(WriteSet::version)
-                        .equals(writeSet(retry).map(WriteSet::version));
+                || !first.map(WriteSet::version).equals(second.map(WriteSet::version));
         return new UnrecognisedRetry(
                 versioned
                         ? "the version comes from the offset, so a late retry replaces newer data; set version.from to a version that the producer gives each event"

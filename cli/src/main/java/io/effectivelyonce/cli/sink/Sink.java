@@ -34,6 +34,7 @@ public final class Sink implements AutoCloseable {
     private final Cluster cluster;
     private SinkInspector<?> inspector;
     private WorkersPlugins plugins;
+    private SecretMasker secrets;
     private RecordInspector records;
 
     Sink(Connector connector, InspectorProvider provider, Cluster cluster) {
@@ -94,7 +95,10 @@ public final class Sink implements AutoCloseable {
     }
 
     public SecretMasker secrets() {
-        return new SecretMasker(connector.config(), provider.connector().config(), worker());
+        if (secrets == null) {
+            secrets = new SecretMasker(connector.config(), provider.connector().config(), worker());
+        }
+        return secrets;
     }
 
     public ConnectClient connect() {
