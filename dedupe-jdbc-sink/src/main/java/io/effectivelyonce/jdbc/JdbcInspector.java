@@ -12,8 +12,8 @@ import io.effectivelyonce.jdbc.dialect.Dialect;
 import io.effectivelyonce.jdbc.offsets.PartitionStarts;
 import io.effectivelyonce.jdbc.writer.JdbcEvent;
 import io.effectivelyonce.jdbc.writer.JdbcRecordConverter;
+import io.effectivelyonce.sink.inspect.DedupeTable;
 import io.effectivelyonce.sink.inspect.Effect;
-import io.effectivelyonce.sink.inspect.EventTable;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.Finding;
 import io.effectivelyonce.sink.inspect.InspectorProvider;
@@ -85,12 +85,12 @@ public final class JdbcInspector extends SinkInspector<JdbcEvent> {
     }
 
     @Override
-    protected List<Effect> effects(Read<JdbcEvent> read) {
+    protected List<Effect> effects(ConvertedRecord<JdbcEvent> read) {
         return new JdbcPreview(config, database).of(read.event());
     }
 
     @Override
-    protected List<Evidence> examine(List<Read<JdbcEvent>> events) {
+    protected List<Evidence> examine(List<ConvertedRecord<JdbcEvent>> events) {
         if (claims.isEmpty()) {
             return Collections.nCopies(events.size(), withoutClaims());
         }
@@ -103,7 +103,7 @@ public final class JdbcInspector extends SinkInspector<JdbcEvent> {
         return events.stream().map(read -> unclaimed(read, cutoff, starts)).toList();
     }
 
-    private Evidence unclaimed(Read<JdbcEvent> read, LocalDate cutoff, Optional<PartitionStarts> starts) {
+    private Evidence unclaimed(ConvertedRecord<JdbcEvent> read, LocalDate cutoff, Optional<PartitionStarts> starts) {
         if (starts.isPresent() && starts.get().claimsBeginAfter(read.record()).isPresent()) {
             return Evidence.tooOld(config.tooOld(), "the claims of this dedupe.consumer begin at a later offset");
         }
@@ -126,7 +126,7 @@ public final class JdbcInspector extends SinkInspector<JdbcEvent> {
     }
 
     @Override
-    protected WriteSet writeSetOf(Read<JdbcEvent> read) {
+    protected WriteSet writeSetOf(ConvertedRecord<JdbcEvent> read) {
         return read.event()
                 .row()
                 .map(row -> WriteSet.of(
@@ -143,8 +143,8 @@ public final class JdbcInspector extends SinkInspector<JdbcEvent> {
     }
 
     @Override
-    public Optional<EventTable> table() {
-        return claims.map(EventTable.class::cast);
+    public Optional<DedupeTable> table() {
+        return claims.map(DedupeTable.class::cast);
     }
 
     @Override

@@ -90,7 +90,7 @@ public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
     }
 
     @Override
-    protected List<Effect> effects(Read<BulkOperation> read) {
+    protected List<Effect> effects(ConvertedRecord<BulkOperation> read) {
         DocumentKey key = read.event().key();
         String note = "";
         try {
@@ -114,14 +114,14 @@ public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
     }
 
     @Override
-    protected List<Evidence> examine(List<Read<BulkOperation>> events) {
+    protected List<Evidence> examine(List<ConvertedRecord<BulkOperation>> events) {
         DocumentAdapter.Request request = new DocumentAdapter(config, indices).newRequest();
         return new StoredVersions(this::ask, config.indexRules())
-                .compare(events.stream().map(Read::event).toList(), i -> document(request, events.get(i)));
+                .compare(events.stream().map(ConvertedRecord::event).toList(), i -> document(request, events.get(i)));
     }
 
     /** Empty if it is unknown what the index would store, because of an ingest pipeline or a mapping that can't be read. */
-    private Optional<String> document(DocumentAdapter.Request request, Read<BulkOperation> read) {
+    private Optional<String> document(DocumentAdapter.Request request, ConvertedRecord<BulkOperation> read) {
         return Optional.of(read.event())
                 .filter(operation ->
                         storesAsSent.computeIfAbsent(operation.key().index(), this::readMapping))
@@ -141,7 +141,7 @@ public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
 
     /** The version protects a document, but the server soon forgets that of a deleted one. */
     @Override
-    protected WriteSet writeSetOf(Read<BulkOperation> read) {
+    protected WriteSet writeSetOf(ConvertedRecord<BulkOperation> read) {
         Set<Object> document = Set.of(read.event().key());
         return new WriteSet(document, document, OptionalLong.of(read.event().version()));
     }

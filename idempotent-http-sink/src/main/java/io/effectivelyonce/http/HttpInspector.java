@@ -12,8 +12,8 @@ import io.effectivelyonce.http.table.Claim;
 import io.effectivelyonce.http.table.ClaimAnswer;
 import io.effectivelyonce.http.table.NoRequestLog;
 import io.effectivelyonce.http.table.StoredRequests;
+import io.effectivelyonce.sink.inspect.DedupeTable;
 import io.effectivelyonce.sink.inspect.Effect;
-import io.effectivelyonce.sink.inspect.EventTable;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.Finding;
 import io.effectivelyonce.sink.inspect.InspectorProvider;
@@ -87,7 +87,7 @@ public final class HttpInspector extends SinkInspector<DeliveryRequest> {
     }
 
     @Override
-    protected List<Effect> effects(Read<DeliveryRequest> read) {
+    protected List<Effect> effects(ConvertedRecord<DeliveryRequest> read) {
         DeliveryRequest request = read.event();
         Map<String, String> headers = new LinkedHashMap<>();
         headers.put("URL", request.uri().toString());
@@ -103,12 +103,12 @@ public final class HttpInspector extends SinkInspector<DeliveryRequest> {
     }
 
     @Override
-    protected List<Evidence> examine(List<Read<DeliveryRequest>> events) {
+    protected List<Evidence> examine(List<ConvertedRecord<DeliveryRequest>> events) {
         Optional<StoredRequests.Coverage> table = stored.map(StoredRequests::coverage);
         return events.stream().map(read -> withoutRow(read, table)).toList();
     }
 
-    private Evidence withoutRow(Read<DeliveryRequest> read, Optional<StoredRequests.Coverage> table) {
+    private Evidence withoutRow(ConvertedRecord<DeliveryRequest> read, Optional<StoredRequests.Coverage> table) {
         Claim claim = Claim.of("", read.event(), read.record());
         Optional<ClaimAnswer.TooOld> tooOld = table.isPresent() ? table.get().tooOld(claim) : noTable.tooOld(claim);
         if (tooOld.isPresent()) {
@@ -143,7 +143,7 @@ public final class HttpInspector extends SinkInspector<DeliveryRequest> {
 
     /** A POST adds something; the other methods replace what is at their address. */
     @Override
-    protected WriteSet writeSetOf(Read<DeliveryRequest> read) {
+    protected WriteSet writeSetOf(ConvertedRecord<DeliveryRequest> read) {
         URI address = read.event().uri();
         return WriteSet.of(
                 read.record().key() == null ? Set.of(address) : Set.of(address, WriteSet.keyOf(read.record())),
@@ -156,8 +156,8 @@ public final class HttpInspector extends SinkInspector<DeliveryRequest> {
     }
 
     @Override
-    public Optional<EventTable> table() {
-        return stored.map(EventTable.class::cast);
+    public Optional<DedupeTable> table() {
+        return stored.map(DedupeTable.class::cast);
     }
 
     @Override

@@ -19,14 +19,14 @@ import picocli.CommandLine.Mixin;
 final class DismissCommand extends AbstractRepairCommand {
 
     @Mixin
-    DeadLetterChoice choice = new DeadLetterChoice();
+    DeadLetterSelection selection = new DeadLetterSelection();
 
     @Override
     int repair() {
-        choice.require();
+        selection.require();
 
-        SinkEvidence evidence = choice.read(sink, report);
-        List<RecordEvidence> chosen = Stream.concat(choice.toChange(evidence).stream(), withoutDeadLetter(evidence))
+        SinkEvidence evidence = selection.read(sink, report);
+        List<RecordEvidence> chosen = Stream.concat(selection.toChange(evidence).stream(), withoutDeadLetter(evidence))
                 .toList();
         List<RecordEvidence> due = chosen.stream()
                 .filter(each -> each.isOpen()
@@ -36,7 +36,7 @@ final class DismissCommand extends AbstractRepairCommand {
                 .toList();
         report.summary("events", due.stream().map(DismissCommand::row).toList(), row -> false);
         if (due.isEmpty()) {
-            return choice.noneIsOpen(chosen, RecordState.DISMISSED::equals, report);
+            return selection.noneIsOpen(chosen, RecordState.DISMISSED::equals, report);
         }
         String these = due.size() == 1 ? "this record" : "these " + due.size();
         if (execute.confirms("close " + these + " without writing or removing any effect", report)) {
@@ -54,7 +54,7 @@ final class DismissCommand extends AbstractRepairCommand {
 
     /** A record that is named can also be closed if it was skipped, or its dead letter is gone. */
     private Stream<RecordEvidence> withoutDeadLetter(SinkEvidence evidence) {
-        List<RecordPosition> named = new ArrayList<>(choice.search.recordPositions());
+        List<RecordPosition> named = new ArrayList<>(selection.search.recordPositions());
         evidence.queue().deadLetters().forEach(queued -> named.remove(RecordPosition.of(queued.original())));
         return named.stream()
                 .filter(position -> sink.topics().contains(position.partition().topic()))

@@ -44,7 +44,7 @@ final class IndexMove {
 
     /** Whether the old name is an alias of the new index. */
     boolean isReplaced() {
-        return ask("GET", path(from), null).has(to);
+        return request("GET", path(from), null).has(to);
     }
 
     /** The server copies what it has stored as {@code _source}, and the counts would not show missing fields. */
@@ -62,7 +62,7 @@ final class IndexMove {
     /** Whether the new index exists. Refuses one that is no copy of the old one. */
     boolean hasBegun() {
         JsonNode origin = old().getValue().at("/settings/index/uuid");
-        JsonNode existing = ask("GET", path(to), null);
+        JsonNode existing = request("GET", path(to), null);
         if (!existing.isMissingNode()
                 && !existing.path(to).at("/mappings/_meta").path(MARK).equals(origin)) {
             throw CommandException.refused(
@@ -81,7 +81,7 @@ final class IndexMove {
                 .put(MARK, origin.asText())
                 .put(CHANGES, changes.map(JsonNode::toString).orElse(""))
                 .remove(WRITES);
-        ask("PUT", path(to), definition);
+        request("PUT", path(to), definition);
     }
 
     /** Refuses changes that an existing new index may lack. */
@@ -140,7 +140,7 @@ final class IndexMove {
             throw new CommandException(to + " has " + copied + " of " + expected + " documents"
                     + (error.isEmpty() ? "" : " (" + error + ")") + "; delete " + to + " before you try again");
         }
-        ask("PUT", path(to) + "/_mapping", Map.of("_meta", newMeta().put(WRITES, writes)));
+        request("PUT", path(to) + "/_mapping", Map.of("_meta", newMeta().put(WRITES, writes)));
         return copied;
     }
 
@@ -155,14 +155,14 @@ final class IndexMove {
     }
 
     private ObjectNode newMeta() {
-        return (ObjectNode) ask("GET", path(to), null).path(to).at("/mappings/_meta");
+        return (ObjectNode) request("GET", path(to), null).path(to).at("/mappings/_meta");
     }
 
     /** The last sequence number of each shard, which every write raises. Empty if the user may not read statistics. */
     private String writesToOld() {
         Map<String, Long> shards = new TreeMap<>();
         try {
-            ask("GET", path(from) + "/_stats/docs?level=shards", null)
+            request("GET", path(from) + "/_stats/docs?level=shards", null)
                     .findPath("shards")
                     .forEachEntry((shard, copies) -> copies.findValues("max_seq_no")
                             .forEach(last -> shards.merge(shard, last.asLong(), Math::max)));
@@ -179,7 +179,7 @@ final class IndexMove {
         ObjectNode body = json.createObjectNode().put("conflicts", "proceed");
         body.putObject("source").put("index", from);
         body.putObject("dest").put("index", to).put("version_type", "external").put("pipeline", "_none");
-        String task = ask("POST", "/_reindex?wait_for_completion=false", body)
+        String task = request("POST", "/_reindex?wait_for_completion=false", body)
                 .path("task")
                 .asText();
         JsonNode result = Polling.until(Duration.ofDays(365), () -> ended(task, expected, report))
@@ -193,7 +193,7 @@ final class IndexMove {
     }
 
     private Optional<JsonNode> ended(String task, long expected, Report report) {
-        JsonNode state = ask("GET", "/_tasks/" + task, null);
+        JsonNode state = request("GET", "/_tasks/" + task, null);
         if (state.isMissingNode()) {
             throw new CommandException("the server has lost the copy's task; run the command again");
         }
@@ -215,32 +215,32 @@ final class IndexMove {
                 .path("aliases")
                 .forEachEntry((name, alias) -> actions.add(
                         Map.of("add", ((ObjectNode) alias).put("index", to).put("alias", name))));
-        ask("POST", "/_aliases", Map.of("actions", actions));
+        request("POST", "/_aliases", Map.of("actions", actions));
     }
 
     long count(String index) {
-        JsonNode answer = ask("GET", path(index) + "/_count", null);
-        if (answer.at("/_shards/successful").asInt(-1)
-                != answer.at("/_shards/total").asInt()) {
+        JsonNode response = request("GET", path(index) + "/_count", null);
+        if (response.at("/_shards/successful").asInt(-1)
+                != response.at("/_shards/total").asInt()) {
             throw new CommandException("not all shards of " + index + " answer; try again when they do");
         }
-        return answer.path("count").asLong();
+        return response.path("count").asLong();
     }
 
     private long refreshedCount(String index) {
-        ask("POST", path(index) + "/_refresh", null);
+        request("POST", path(index) + "/_refresh", null);
         return count(index);
     }
 
     private Map.Entry<String, JsonNode> old() {
-        JsonNode indices = ask("GET", path(from), null);
+        JsonNode indices = request("GET", path(from), null);
         if (indices.size() != 1 || indices.iterator().next().has("data_stream")) {
             throw new CommandException(from + " is not one existing index; check --from");
         }
         return indices.properties().iterator().next();
     }
 
-    private JsonNode ask(String method, String path, Object body) {
+    private JsonNode request(String method, String path, Object body) {
         return cluster.ask(
                         method, path, body == null ? "" : json.valueToTree(body).toString())
                 .<JsonNode>map(json::valueToTree)

@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
             "  effectively-once dead-letters list sink-business --reason 23514 --values"
         })
 final class ListDeadLettersCommand extends AbstractCommand {
-    private record Open(DeadLetter letter, RecordEvidence record) {
+    private record Open(DeadLetter deadLetter, RecordEvidence record) {
 
         /** That of the last attempt, which may have been a command's. */
         String reason() {
@@ -43,7 +43,7 @@ final class ListDeadLettersCommand extends AbstractCommand {
     List<String> connectors = new ArrayList<>();
 
     @Mixin
-    DeadLetterChoice choice = new DeadLetterChoice();
+    DeadLetterSelection selection = new DeadLetterSelection();
 
     @Option(names = "--values", description = VALUES)
     boolean values;
@@ -53,8 +53,8 @@ final class ListDeadLettersCommand extends AbstractCommand {
         List<Open> open = new ArrayList<>();
         boolean known = true;
         for (Sink sink : cluster.sinks(connectors)) {
-            SinkEvidence evidence = choice.read(sink, report);
-            List<RecordEvidence> chosen = choice.of(evidence);
+            SinkEvidence evidence = selection.read(sink, report);
+            List<RecordEvidence> chosen = selection.of(evidence);
             if (evidence.decisions().readError().isPresent() && !chosen.isEmpty()) {
                 known = false;
                 report.note("cannot-know which dead letters of " + sink.name() + " are open, so all are counted: "
@@ -72,23 +72,24 @@ final class ListDeadLettersCommand extends AbstractCommand {
         report.field("open", open.size());
         Map<List<String>, List<Open>> groups = new LinkedHashMap<>();
         open.forEach(each -> groups.computeIfAbsent(
-                        List.of(each.letter().connector(), each.reason()), absent -> new ArrayList<>())
+                        List.of(each.deadLetter().connector(), each.reason()), absent -> new ArrayList<>())
                 .add(each));
         List<Row> reasons = groups.values().stream()
                 .sorted(Comparator.comparingInt(group -> -group.size()))
                 .map(ListDeadLettersCommand::summary)
                 .toList();
         report.table("reasons", reasons);
-        if (choice.isGiven() || values) {
+        if (selection.isGiven() || values) {
             report.table("events", open.stream().map(this::row).toList());
         }
-        return ExitCodes.okIf(open.isEmpty() && known && !choice.wasIncomplete());
+        return ExitCodes.okIf(open.isEmpty() && known && !selection.wasIncomplete());
     }
 
     private static Row summary(List<Open> group) {
         DeadLetter oldest = group.stream()
-                .map(Open::letter)
-                .min(Comparator.comparingLong(letter -> letter.original().timestamp()))
+                .map(Open::deadLetter)
+                .min(Comparator.comparingLong(
+                        deadLetter -> deadLetter.original().timestamp()))
                 .orElseThrow();
         return new Row()
                 .cell("connector", oldest.connector())
@@ -102,9 +103,9 @@ final class ListDeadLettersCommand extends AbstractCommand {
 
         Row row = open.record()
                 .row()
-                .cell("connector", open.letter().connector())
+                .cell("connector", open.deadLetter().connector())
                 .cell("outcome", open.record().state())
-                .below("why", values ? open.letter().message() : open.reason());
+                .below("why", values ? open.deadLetter().message() : open.reason());
         return values ? open.record().inspected().addValuesTo(row) : row;
     }
 }

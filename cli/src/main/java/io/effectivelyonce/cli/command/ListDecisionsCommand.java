@@ -39,20 +39,20 @@ final class ListDecisionsCommand extends AbstractCommand {
     @Override
     int run(Cluster cluster, Report report) {
         List<Row> rows = new ArrayList<>();
-        List<String> hidden = new ArrayList<>();
+        List<String> readErrors = new ArrayList<>();
         for (Sink sink : cluster.sinks(connectors)) {
             Decisions decisions = DecisionTopic.read(sink);
-            decisions.readError().ifPresent(why -> hidden.add("cannot-know for " + sink.name() + ": " + why + "."));
+            decisions.readError().ifPresent(why -> readErrors.add("cannot-know for " + sink.name() + ": " + why + "."));
             decisions.all().stream()
                     .filter(decision -> !decision.at().isBefore(since))
                     .forEach(decision -> rows.add(row(sink, decision)));
         }
         report.table("decisions", rows);
-        hidden.forEach(report::note);
-        if (rows.isEmpty() && hidden.isEmpty()) {
+        readErrors.forEach(report::note);
+        if (rows.isEmpty() && readErrors.isEmpty()) {
             report.note("No decision is stored.");
         }
-        return ExitCodes.okIf(hidden.isEmpty());
+        return ExitCodes.okIf(readErrors.isEmpty());
     }
 
     private Row row(Sink sink, Decision decision) {

@@ -44,7 +44,7 @@ final class ListUnknownCommand extends AbstractCommand {
                 .cell("id", request.eventId())
                 .cell("attempt", request.attempt())
                 .cell("since", request.since());
-        return values ? row.below("body", sink.secrets().hiddenInBody(request.body())) : row;
+        return values ? row.below("body", sink.secrets().maskBody(request.body())) : row;
     }
 
     static RequestsInDoubt requests(Sink sink) {

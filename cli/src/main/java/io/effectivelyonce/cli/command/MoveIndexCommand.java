@@ -80,7 +80,7 @@ final class MoveIndexCommand extends AbstractCommand {
             throw CommandException.refused(
                     connector + " already names " + to + ", which doesn't exist; set " + INDEX + "=" + from + " first");
         }
-        List<String> others = OtherWriters.of(copy.oldNames(), copy.oldUuid(), connector, cluster);
+        List<String> others = OtherIndexWriters.of(copy.oldNames(), copy.oldUuid(), connector, cluster);
         if (!others.isEmpty()) {
             throw CommandException.refused(
                     "nothing was changed, because " + String.join(" and ", others) + " may also write " + from

@@ -87,7 +87,7 @@ final class PreviewCommand extends AbstractCommand {
             return ExitCodes.OK;
         } catch (RecordException e) {
             report.field("outcome", "invalid");
-            report.field("why", sink.secrets().hiddenIn(e.getMessage()));
+            report.field("why", sink.secrets().mask(e.getMessage()));
             if (valueFile.isPresent() && (key.isEmpty() || headers.isEmpty())) {
                 report.note(
                         "The file is only the value. If the sink needs more, add --key TEXT or --header NAME=TEXT.");

@@ -15,7 +15,7 @@ import io.effectivelyonce.cli.repair.Repairs;
 import io.effectivelyonce.cli.sink.EventSearch;
 import io.effectivelyonce.cli.sink.Preview;
 import io.effectivelyonce.sink.RecordException;
-import io.effectivelyonce.sink.inspect.EventTable;
+import io.effectivelyonce.sink.inspect.DedupeTable;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
@@ -112,7 +112,7 @@ final class ReapplyCommand extends AbstractWriteCommand {
     }
 
     private boolean canRemoveClaims() {
-        return sink.inspector().table().filter(EventTable::canForget).isPresent();
+        return sink.inspector().table().filter(DedupeTable::canRemoveClaims).isPresent();
     }
 
     private Row row(RecordEvidence record) {

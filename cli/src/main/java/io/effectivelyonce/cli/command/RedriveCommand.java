@@ -28,22 +28,22 @@ import picocli.CommandLine.Option;
 final class RedriveCommand extends AbstractWriteCommand {
 
     @Mixin
-    DeadLetterChoice choice = new DeadLetterChoice();
+    DeadLetterSelection selection = new DeadLetterSelection();
 
     @Option(names = "--value-file", paramLabel = "FILE", description = "The corrected value of a single dead letter.")
     Optional<Path> valueFile = Optional.empty();
 
     @Override
     int repair() {
-        choice.require();
+        selection.require();
         Optional<byte[]> value = valueFile.map(ConfigFiles::bytes);
 
-        SinkEvidence evidence = choice.read(sink, report);
-        List<RecordEvidence> chosen = choice.toChange(evidence);
+        SinkEvidence evidence = selection.read(sink, report);
+        List<RecordEvidence> chosen = selection.toChange(evidence);
         List<RecordEvidence> open =
                 chosen.stream().filter(RecordEvidence::isOpen).toList();
         if (open.isEmpty()) {
-            return choice.noneIsOpen(chosen, RecordState::isDone, report);
+            return selection.noneIsOpen(chosen, RecordState::isDone, report);
         }
         List<RecordEvidence> due =
                 value.map(bytes -> List.of(corrected(evidence, open, bytes))).orElse(open);

@@ -19,7 +19,7 @@ final class ScrollCopy {
 
     /** Returns the type of the first error; empty if there was none. */
     static String copy(SearchCluster cluster, String fromPath, String toPath, LongConsumer progress) {
-        Map<String, Object> page = ask(
+        Map<String, Object> page = post(
                 cluster,
                 fromPath + "/_search?scroll=" + KEPT,
                 JsonObjects.text(Map.of("size", 200, "version", true, "sort", List.of("_doc"))));
@@ -29,7 +29,7 @@ final class ScrollCopy {
                 && !hits.isEmpty()) {
             String bulk = hits.stream().map(hit -> lines((Map<?, ?>) hit)).collect(Collectors.joining());
             for (Object item : (List<?>)
-                    ask(cluster, toPath + "/_bulk?pipeline=_none", bulk).get("items")) {
+                    post(cluster, toPath + "/_bulk?pipeline=_none", bulk).get("items")) {
                 if (((Map<?, ?>) ((Map<?, ?>) item).get("index")).get("error") instanceof Map<?, ?> error
                         && !"version_conflict_engine_exception".equals(error.get("type"))) {
                     return String.valueOf(error.get("type"));
@@ -37,7 +37,7 @@ final class ScrollCopy {
             }
             done += hits.size();
             progress.accept(done);
-            page = ask(
+            page = post(
                     cluster,
                     "/_search/scroll",
                     JsonObjects.text(Map.of("scroll", KEPT, "scroll_id", page.get("_scroll_id"))));
@@ -52,7 +52,7 @@ final class ScrollCopy {
         return JsonObjects.text(Map.of("index", address)) + "\n" + JsonObjects.text(hit.get("_source")) + "\n";
     }
 
-    private static Map<String, Object> ask(SearchCluster cluster, String path, String json) {
+    private static Map<String, Object> post(SearchCluster cluster, String path, String json) {
         return cluster.ask("POST", path, json)
                 .orElseThrow(() ->
                         new CommandException("the server has lost the search or an index; run the command again"));

@@ -56,8 +56,8 @@ final class SkipCommand extends AbstractRepairCommand {
         SinkEvidence evidence = new SinkEvidence(sink);
         SinkOffsets offsets = evidence.offsets();
         List<OffsetRange> all = sink.ranges();
-        List<RecordPosition> culprits = culprits(offsets, all);
-        RecordPosition position = given.or(() -> culprits.stream().findFirst())
+        List<RecordPosition> failedRecords = failedRecords(offsets, all);
+        RecordPosition position = given.or(() -> failedRecords.stream().findFirst())
                 .orElseThrow(() -> new CommandException(
                         "no task of " + connector + " has stopped at a record; see status, or give --record"));
         if (!sink.topics().contains(position.partition().topic())) {
@@ -69,14 +69,14 @@ final class SkipCommand extends AbstractRepairCommand {
         report.field("id", record.id());
         boolean passed = offsets.of(position) == ReadProgress.PASSED;
         if (!passed) {
-            requireAmong(culprits, position);
+            requireAmong(failedRecords, position);
         }
         OffsetRange own = all.stream()
                 .filter(range -> range.partition().equals(position.partition()))
                 .findAny()
                 .orElseThrow();
-        if (!passed && offsets.resets(own)) {
-            offsets = withoutOffset(offsets, own, position, culprits.contains(position));
+        if (!passed && offsets.usesOffsetReset(own)) {
+            offsets = withoutOffset(offsets, own, position, failedRecords.contains(position));
         }
         boolean keepsRunning = passed && !sink.connector().isStandingStill();
         List<OffsetRange> read = keepsRunning ? List.of() : around(position, offsets, all);
@@ -115,7 +115,7 @@ final class SkipCommand extends AbstractRepairCommand {
             throw CommandException.usage(connector + " has no offset in " + position.partition()
                     + ", so the worker's auto.offset.reset says where it begins; give --worker-config");
         }
-        if (!offsets.jumps(own)) {
+        if (!offsets.skipsRecords(own)) {
             return offsets;
         }
         String situation = connector + " has no offset in " + position.partition() + ", and auto.offset.reset is "
@@ -139,10 +139,11 @@ final class SkipCommand extends AbstractRepairCommand {
     }
 
     /** A mistyped place would lose a valid record. If no task has failed at a record, only the operator knows the place. */
-    static void requireAmong(List<RecordPosition> culprits, RecordPosition position) {
-        if (!culprits.isEmpty() && !culprits.contains(position)) {
-            throw CommandException.refused("nothing was changed: a task has stopped at " + culprits.get(0) + ", not at "
-                    + position + "; correct --record, or stop the connector first to pass another record");
+    static void requireAmong(List<RecordPosition> failedRecords, RecordPosition position) {
+        if (!failedRecords.isEmpty() && !failedRecords.contains(position)) {
+            throw CommandException.refused(
+                    "nothing was changed: a task has stopped at " + failedRecords.get(0) + ", not at " + position
+                            + "; correct --record, or stop the connector first to pass another record");
         }
     }
 
@@ -156,7 +157,7 @@ final class SkipCommand extends AbstractRepairCommand {
         if (offsets.of(position) == ReadProgress.PASSED) {
             return;
         }
-        long first = offsets.jumps(own) ? position.offset() : offsets.start(own);
+        long first = offsets.skipsRecords(own) ? position.offset() : offsets.start(own);
         for (long from = first; from < position.offset(); from += WRITTEN_AT_ONCE) {
             List<ConsumerRecord<byte[], byte[]>> earlier = new ArrayList<>();
             OffsetRange part = own.notBefore(from).before(Math.min(from + WRITTEN_AT_ONCE, position.offset()));
@@ -182,7 +183,7 @@ final class SkipCommand extends AbstractRepairCommand {
         }
     }
 
-    private List<RecordPosition> culprits(SinkOffsets offsets, List<OffsetRange> all) {
+    private List<RecordPosition> failedRecords(SinkOffsets offsets, List<OffsetRange> all) {
         List<RecordPosition> found =
                 new ArrayList<>(sink.connector().stoppedAt().keySet());
         if (!found.isEmpty() || !sink.connector().failedBeforeTheSink()) {
@@ -190,7 +191,7 @@ final class SkipCommand extends AbstractRepairCommand {
         }
         for (OffsetRange range : all) {
             // a task that began at the end has not met the older unreadable records
-            boolean last = offsets.jumps(range);
+            boolean last = offsets.skipsRecords(range);
             long from = last ? range.until() - SEARCHED : offsets.start(range);
             List<RecordPosition> unreadable = new ArrayList<>();
             sink.reader()

@@ -81,7 +81,7 @@ final class TraceCommand extends AbstractCommand {
         for (Sink sink : sinks) {
             ask(
                     sink,
-                    () -> rows.addAll(new Trace(sink, search, values)
+                    () -> rows.addAll(new SinkTrace(sink, search, values)
                             .rows(sources(sink).stream()
                                     .flatMap(source -> found.getOrDefault(source, List.of()).stream())
                                     .toList())));
@@ -131,6 +131,6 @@ final class TraceCommand extends AbstractCommand {
 
     private void fail(Sink sink, String why) {
         failed.add(sink);
-        rows.add(new Trace(sink, search, values).failure(why));
+        rows.add(new SinkTrace(sink, search, values).failure(why));
     }
 }

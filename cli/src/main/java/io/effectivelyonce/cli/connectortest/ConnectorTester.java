@@ -90,7 +90,7 @@ public final class ConnectorTester {
             TestRecord record = result.record();
             result.retried(
                     deliver(task, record, record.retry()),
-                    () -> sink.records().repetition(record.record(), record.retry()));
+                    () -> sink.records().explainRetry(record.record(), record.retry()));
         }
     }
 
@@ -106,7 +106,7 @@ public final class ConnectorTester {
 
     /** The line's number already says which record is meant. */
     private String readable(String message) {
-        return sink.secrets().hiddenIn(RecordPosition.removedFrom(message));
+        return sink.secrets().mask(RecordPosition.removedFrom(message));
     }
 
     private boolean summarize(boolean withRetries) {

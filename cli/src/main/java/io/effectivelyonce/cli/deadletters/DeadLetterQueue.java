@@ -23,7 +23,7 @@ public final class DeadLetterQueue {
     private static final int MOST_REJECTIONS = 250_000;
 
     private final String connector;
-    private final Map<String, DeadLetter> letters = new LinkedHashMap<>();
+    private final Map<String, DeadLetter> deadLetters = new LinkedHashMap<>();
     private final Map<String, Rejection> rejections = new HashMap<>();
     private final Map<String, String> reasons = new HashMap<>();
     private final Map<String, Long> ends = new HashMap<>();
@@ -56,16 +56,17 @@ public final class DeadLetterQueue {
     private void add(ConsumerRecord<byte[], byte[]> queued, Predicate<ConsumerRecord<byte[], byte[]>> wanted) {
         Optional<DeadLetter> read = DeadLetter.of(queued);
         withoutHeaders += read.isEmpty() ? 1 : 0;
-        read.filter(letter -> letter.connector().equals(connector))
-                .ifPresent(letter -> add(letter, RecordPosition.of(queued), wanted.test(letter.original())));
+        read.filter(deadLetter -> deadLetter.connector().equals(connector))
+                .ifPresent(
+                        deadLetter -> add(deadLetter, RecordPosition.of(queued), wanted.test(deadLetter.original())));
     }
 
-    public void add(DeadLetter letter, RecordPosition queuedAt, boolean wanted) {
-        String identity = DeadLetter.identity(letter.original());
+    public void add(DeadLetter deadLetter, RecordPosition queuedAt, boolean wanted) {
+        String identity = DeadLetter.identity(deadLetter.original());
         if (wanted) {
-            letters.put(identity, letter);
+            deadLetters.put(identity, deadLetter);
         }
-        if (letters.size() > MOST) {
+        if (deadLetters.size() > MOST) {
             throw new CommandException(connector + " has more than " + MOST + " dead letters; begin at a later time");
         }
         if (wanted || rejections.size() < MOST_REJECTIONS || rejections.containsKey(identity)) {
@@ -73,10 +74,10 @@ public final class DeadLetterQueue {
                     identity,
                     new Rejection(
                             queuedAt,
-                            reasons.computeIfAbsent(letter.reason(), reason -> reason),
-                            letter.eventId(),
+                            reasons.computeIfAbsent(deadLetter.reason(), reason -> reason),
+                            deadLetter.eventId(),
                             1,
-                            RecordException.saysProbablyDelivered(letter.message())),
+                            RecordException.saysProbablyDelivered(deadLetter.message())),
                     Rejection::followedBy);
         } else {
             whole = false;
@@ -85,11 +86,11 @@ public final class DeadLetterQueue {
 
     /** The wanted ones. */
     public Collection<DeadLetter> deadLetters() {
-        return letters.values();
+        return deadLetters.values();
     }
 
     public Optional<DeadLetter> of(ConsumerRecord<byte[], byte[]> original) {
-        return Optional.ofNullable(letters.get(DeadLetter.identity(original)));
+        return Optional.ofNullable(deadLetters.get(DeadLetter.identity(original)));
     }
 
     /** Returns what the dead letters say of the record with this {@link DeadLetter#identity}. */

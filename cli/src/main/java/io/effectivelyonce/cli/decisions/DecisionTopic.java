@@ -56,13 +56,13 @@ public final class DecisionTopic implements AutoCloseable {
         if (existing.contains(withoutQueue(sink))) {
             read(sink, withoutQueue(sink), byKey);
         }
-        Optional<String> hidden = ofQueue(sink).flatMap(topic -> {
+        Optional<String> readError = ofQueue(sink).flatMap(topic -> {
             if (existing.contains(topic)) {
                 return read(sink, topic, byKey);
             }
             return sink.admin().mayDescribe(topic) ? Optional.empty() : Optional.of(forbidden(topic));
         });
-        return new Decisions(byKey.values(), hidden);
+        return new Decisions(byKey.values(), readError);
     }
 
     /** Returns why some decisions are unknown. */

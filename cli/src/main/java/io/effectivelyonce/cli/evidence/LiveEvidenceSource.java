@@ -4,7 +4,7 @@ import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.sink.InspectedRecord;
 import io.effectivelyonce.cli.sink.Sink;
-import io.effectivelyonce.sink.inspect.EventTable;
+import io.effectivelyonce.sink.inspect.DedupeTable;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.WriteSet;
 import java.util.List;
@@ -40,7 +40,7 @@ final class LiveEvidenceSource implements EvidenceSource {
 
     @Override
     public Optional<String> consumer() {
-        return sink.inspector().table().map(EventTable::consumer);
+        return sink.inspector().table().map(DedupeTable::consumer);
     }
 
     @Override

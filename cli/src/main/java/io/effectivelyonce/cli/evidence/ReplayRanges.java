@@ -30,7 +30,7 @@ public record ReplayRanges(List<OffsetRange> moved, List<OffsetRange> toTheEnd) 
         for (OffsetRange range : all) {
             long start = offsets.start(range);
             OffsetRange back = range.notBefore(targets.getOrDefault(range.partition(), range.until()))
-                    .before(offsets.jumps(range) ? range.until() : start);
+                    .before(offsets.skipsRecords(range) ? range.until() : start);
             if (back.size() > 0) {
                 moved.add(back);
             }

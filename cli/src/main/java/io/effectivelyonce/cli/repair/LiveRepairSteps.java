@@ -5,7 +5,7 @@ import io.effectivelyonce.cli.decisions.DecisionTopic;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.sink.Sink;
-import io.effectivelyonce.sink.inspect.EventTable;
+import io.effectivelyonce.sink.inspect.DedupeTable;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.task.DetachedTask;
 import java.time.Duration;
@@ -42,7 +42,7 @@ public final class LiveRepairSteps implements RepairSteps, AutoCloseable {
     public void startTask(boolean appliesTooOld) {
         sink.requireWorkersVersion();
         sink.requireWorkersPlugins();
-        if (sink.isRehearsal()) {
+        if (sink.writesToDatabaseCopy()) {
             stores = false;
             report.note("The file names another database than the running " + sink.name()
                     + ". This counts as a rehearsal, so no decision is kept.");
@@ -92,11 +92,11 @@ public final class LiveRepairSteps implements RepairSteps, AutoCloseable {
     }
 
     @Override
-    public void forget(String id, Instant appliedBefore) {
-        table().forget(id, appliedBefore);
+    public void removeClaim(String id, Instant appliedBefore) {
+        table().removeClaim(id, appliedBefore);
     }
 
-    private EventTable table() {
+    private DedupeTable table() {
         return sink.inspector().table().orElseThrow();
     }
 

@@ -24,7 +24,7 @@ public interface RepairSteps {
      */
     Optional<Instant> claim(String id, ConsumerRecord<byte[], byte[]> record);
 
-    void forget(String id, Instant appliedBefore);
+    void removeClaim(String id, Instant appliedBefore);
 
     Instant now();
 }

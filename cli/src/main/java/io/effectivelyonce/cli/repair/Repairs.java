@@ -84,7 +84,7 @@ public final class Repairs {
                         .map(consumer -> new Decision.Claim(
                                 consumer, record.target().at().or(() -> Optional.of(appliedBefore)))));
         store(decision);
-        steps.forget(id, appliedBefore);
+        steps.removeClaim(id, appliedBefore);
         DetachedTask.Result result = steps.write(record.corrected(), Optional.empty());
         if (succeeded(result)) {
             store(decision.done());

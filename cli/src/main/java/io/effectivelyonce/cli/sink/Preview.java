@@ -20,7 +20,7 @@ public record Preview(Sink sink, boolean showsValues) {
                 .decode(raw)
                 .flatMap(sink.inspector()::preview)
                 .map(effects -> effects.stream()
-                        .map(effect -> row(raw, sink.secrets().hiddenIn(effect)))
+                        .map(effect -> row(raw, sink.secrets().mask(effect)))
                         .toList());
     }
 

@@ -142,7 +142,7 @@ public final class RecordInspector {
     }
 
     /** Why the sink has not recognised the retry of a record, which differs from the record only in its offset. */
-    public UnrecognisedRetry repetition(ConsumerRecord<byte[], byte[]> record, ConsumerRecord<byte[], byte[]> retry) {
+    public UnrecognisedRetry explainRetry(ConsumerRecord<byte[], byte[]> record, ConsumerRecord<byte[], byte[]> retry) {
         if (!id(record).equals(id(retry))) {
             return new UnrecognisedRetry(
                     "the event id comes from the offset, or a transform makes a new one each time; set event.id.from to an id that the producer gives each event, such as header.id",

@@ -50,35 +50,35 @@ public final class SecretMasker {
     }
 
     /** For a message, which may quote any option. */
-    public String hiddenIn(String message) {
+    public String mask(String message) {
         return replaced(message, secrets);
     }
 
-    public String hiddenInBody(String body) {
-        return hiddenInPart(body, OF_BODY.asMatchPredicate());
+    public String maskBody(String body) {
+        return maskPart(body, OF_BODY.asMatchPredicate());
     }
 
-    Effect hiddenIn(Effect effect) {
+    Effect mask(Effect effect) {
         Map<String, String> values = new LinkedHashMap<>(effect.values());
         values.replaceAll((name, value) -> value == null
                 ? null
-                : hiddenInPart(
+                : maskPart(
                         value,
                         option -> name.equals("URL") && OF_URL.matcher(option).matches()));
         String statement = effect.action().replaceFirst("^statement ", "statements.") + ".sql";
         return new Effect(
-                hiddenInPart(effect.action(), option -> false),
-                hiddenInPart(effect.sql(), statement::equals),
+                maskPart(effect.action(), option -> false),
+                maskPart(effect.sql(), statement::equals),
                 values,
-                hiddenInBody(effect.body()),
-                hiddenIn(effect.note()));
+                maskBody(effect.body()),
+                mask(effect.note()));
     }
 
     /**
      * A value that is found too seldom was filled in as a template, or has changed since. One that is found too often also occurs in other
      * text, from which a reader could tell it.
      */
-    private String hiddenInPart(String text, Predicate<String> isMadeFrom) {
+    private String maskPart(String text, Predicate<String> isMadeFrom) {
         List<ResolvedSecret> own = secrets.stream()
                 .filter(secret -> isMadeFrom.test(secret.option()))
                 .toList();

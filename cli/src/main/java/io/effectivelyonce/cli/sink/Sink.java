@@ -90,7 +90,7 @@ public final class Sink implements AutoCloseable {
         try {
             return reading.apply(worker().resolve(connector.config()));
         } catch (KafkaException e) {
-            throw new CommandException(secrets().hiddenIn(String.valueOf(e.getMessage())));
+            throw new CommandException(secrets().mask(String.valueOf(e.getMessage())));
         }
     }
 
@@ -141,7 +141,7 @@ public final class Sink implements AutoCloseable {
     }
 
     /** Whether a file has its claims in another database than the running connector of its name, as in a rehearsal on a copy. */
-    public boolean isRehearsal() {
+    public boolean writesToDatabaseCopy() {
         try {
             return connector.status().isEmpty()
                     && inspector().table().isPresent()
@@ -184,7 +184,7 @@ public final class Sink implements AutoCloseable {
             value.errorMessages().stream()
                     .findFirst()
                     .ifPresent(problem ->
-                            problems.put(value.name(), secrets().hiddenIn(problem.replace(ServerCheck.REMEDY, ""))));
+                            problems.put(value.name(), secrets().mask(problem.replace(ServerCheck.REMEDY, ""))));
         }
         return problems;
     }

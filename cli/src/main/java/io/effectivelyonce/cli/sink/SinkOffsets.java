@@ -46,19 +46,19 @@ public record SinkOffsets(Map<TopicPartition, Long> committed, String reset, boo
     }
 
     /** Whether a task that starts now takes its offset from {@code auto.offset.reset}, given all that the partition has. */
-    public boolean resets(OffsetRange all) {
+    public boolean usesOffsetReset(OffsetRange all) {
         Long commit = committed.get(all.partition());
         return commit == null || commit < all.from() || commit > all.until();
     }
 
     /** Whether that leaves out records which the partition has. */
-    public boolean jumps(OffsetRange all) {
-        return resets(all) && !reset.equals(EARLIEST);
+    public boolean skipsRecords(OffsetRange all) {
+        return usesOffsetReset(all) && !reset.equals(EARLIEST);
     }
 
     /** The offset at which a task would start now. For {@code by_duration} it is the earliest that is possible. */
     public long start(OffsetRange all) {
-        if (!resets(all)) {
+        if (!usesOffsetReset(all)) {
             return committed.get(all.partition());
         }
         return reset.equals("latest") ? all.until() : all.from();

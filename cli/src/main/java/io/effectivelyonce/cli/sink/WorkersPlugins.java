@@ -26,7 +26,7 @@ final class WorkersPlugins {
     private final Optional<ConnectClient> connect;
 
     /** The versions of Kafka's transforms and predicates that were taken from the command's own jars, by class. */
-    private final Map<String, String> brought = new TreeMap<>();
+    private final Map<String, String> bundledVersions = new TreeMap<>();
 
     WorkersPlugins(Plugins plugins, Optional<ConnectClient> connect) {
         this.plugins = plugins;
@@ -58,7 +58,7 @@ final class WorkersPlugins {
             }
             requireSameOptions(type, loaded.version(), given, own);
             if (kind == Transformation.class || kind == Predicate.class) {
-                brought.put(type, loaded.version());
+                bundledVersions.put(type, loaded.version());
             }
         }
         return Plugins.configured(loaded.plugin(), configure);
@@ -66,7 +66,7 @@ final class WorkersPlugins {
 
     /** Equal options don't show that two versions make the same record of them, and what is written can't be taken back. */
     void requireWorkersKafka() {
-        brought.forEach((type, version) -> {
+        bundledVersions.forEach((type, version) -> {
             List<String> theirs = ask(workers -> workers.versions(type)).orElse(List.of());
             if (!theirs.equals(List.of(version))) {
                 throw CommandException.refused("nothing was changed: the command has " + type + " of Kafka " + version

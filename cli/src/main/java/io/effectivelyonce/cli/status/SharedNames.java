@@ -3,7 +3,7 @@ package io.effectivelyonce.cli.status;
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.sink.Sink;
-import io.effectivelyonce.sink.inspect.EventTable;
+import io.effectivelyonce.sink.inspect.DedupeTable;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -46,6 +46,6 @@ public final class SharedNames {
     }
 
     private static Optional<String> consumer(Sink sink) {
-        return sink.inspector().table().map(EventTable::consumer);
+        return sink.inspector().table().map(DedupeTable::consumer);
     }
 }

@@ -131,7 +131,9 @@ final class History {
         switch (random.nextInt(4)) {
             case 0 -> sink.logStart += random.nextInt(sink.topic.size() - sink.logStart + 1) / 2;
             case 1 ->
-                sink.letters.subList(0, random.nextInt(sink.letters.size() + 1)).clear();
+                sink.deadLetters
+                        .subList(0, random.nextInt(sink.deadLetters.size() + 1))
+                        .clear();
             case 2 -> sink.time = sink.time.plus(Duration.ofHours(13));
             default -> {
                 sink.running = false;
@@ -139,13 +141,13 @@ final class History {
                 sink.committed = Optional.empty();
             }
         }
-        log.add("expired: the topic begins at " + sink.logStart + ", " + sink.letters.size() + " letters, offset "
+        log.add("expired: the topic begins at " + sink.logStart + ", " + sink.deadLetters.size() + " letters, offset "
                 + sink.committed + ", " + sink.time);
     }
 
     private Optional<RecordEvidence> anyOpen(SinkEvidence evidence) {
         return any(evidence
-                .assess(sink.letters.stream()
+                .assess(sink.deadLetters.stream()
                         .map(SimulatedSink.Queued::original)
                         .toList())
                 .stream()
@@ -342,7 +344,7 @@ final class History {
             }
         } else if (works
                 && evidence.offsets().start(sink.all()) == sink.topic.size()
-                && !sink.hasLostLetters()
+                && !sink.hasLostDeadLetters()
                 && anyOpen(evidence).isEmpty()) {
             idle++;
             sink.topic.forEach(record -> require(

@@ -117,7 +117,7 @@ final class SimulatedSink implements EvidenceSource, RepairSteps {
     int logStart;
     Optional<Long> committed = Optional.empty();
     Optional<RecordPosition> failedAt = Optional.empty();
-    final List<Queued> letters = new ArrayList<>();
+    final List<Queued> deadLetters = new ArrayList<>();
     private long queueEnd;
     private final Map<String, Decision> decisions = new LinkedHashMap<>();
     private final Map<String, Stored> table = new HashMap<>();
@@ -157,7 +157,7 @@ final class SimulatedSink implements EvidenceSource, RepairSteps {
 
     SinkEvidence evidence() {
         DeadLetterQueue queue = new DeadLetterQueue("sink");
-        letters.forEach(queued -> queue.add(queued.deadLetter(), queued.position(), false));
+        deadLetters.forEach(queued -> queue.add(queued.deadLetter(), queued.position(), false));
         return new SinkEvidence(this, offsets(), new Decisions(decisions.values(), Optional.empty()), queue);
     }
 
@@ -212,7 +212,7 @@ final class SimulatedSink implements EvidenceSource, RepairSteps {
                 Optional<String> named = Optional.of(id(record))
                         .filter(id -> kind.hasTable() && Value.of(record).content() != Content.UNREADABLE);
                 String message = named.map(id -> "event " + id + ": ").orElse("") + "refused";
-                letters.add(new Queued(
+                deadLetters.add(new Queued(
                         new DeadLetter("sink", record, "refused", message), new RecordPosition(QUEUE, queueEnd++)));
             }
             committed = Optional.of(offset + 1);
@@ -392,8 +392,8 @@ final class SimulatedSink implements EvidenceSource, RepairSteps {
         }
     }
 
-    boolean hasLostLetters() {
-        return letters.size() < queueEnd;
+    boolean hasLostDeadLetters() {
+        return deadLetters.size() < queueEnd;
     }
 
     @Override
@@ -418,7 +418,7 @@ final class SimulatedSink implements EvidenceSource, RepairSteps {
     }
 
     @Override
-    public void forget(String id, Instant appliedBefore) {
+    public void removeClaim(String id, Instant appliedBefore) {
         step();
         table.computeIfPresent(consumer + id, (key, row) -> row.at().isBefore(appliedBefore) ? null : row);
     }

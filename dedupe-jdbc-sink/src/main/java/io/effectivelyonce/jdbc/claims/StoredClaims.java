@@ -6,7 +6,7 @@ import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.event.EventId;
-import io.effectivelyonce.sink.inspect.EventTable;
+import io.effectivelyonce.sink.inspect.DedupeTable;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.Finding;
 import java.time.Instant;
@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /** The claims of a consumer, as an operator reads and changes them. */
-public final class StoredClaims implements EventTable {
+public final class StoredClaims implements DedupeTable {
 
     private final JdbcSinkConfig config;
     private final ClaimsConfig claims;
@@ -94,12 +94,12 @@ public final class StoredClaims implements EventTable {
     }
 
     @Override
-    public boolean canForget() {
+    public boolean canRemoveClaims() {
         return true;
     }
 
     @Override
-    public void forget(String id, Instant appliedBefore) {
+    public void removeClaim(String id, Instant appliedBefore) {
         valid(id)
                 .forEach(event -> database.run(
                         "removing the claim", connection -> table.forget(connection, event, appliedBefore)));

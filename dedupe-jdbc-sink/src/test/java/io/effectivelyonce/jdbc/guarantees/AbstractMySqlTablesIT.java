@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.effectivelyonce.jdbc.JdbcInspector;
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.sink.Outcome;
+import io.effectivelyonce.sink.inspect.DedupeTable;
 import io.effectivelyonce.sink.inspect.Effect;
-import io.effectivelyonce.sink.inspect.EventTable;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.Finding;
 import io.effectivelyonce.sink.inspect.SinkInspector;
@@ -166,13 +166,13 @@ abstract class AbstractMySqlTablesIT extends SuitePart {
             assertThat(effect.values().values()).containsExactly(id(7).toString(), "7");
             assertThat(effect.note()).contains("one statement for many rows");
 
-            EventTable claims = inspector.table().orElseThrow();
+            DedupeTable claims = inspector.table().orElseThrow();
             claims.dismiss(id(1).toString(), paidDaysAgo(1, 1, 5));
-            claims.forget(id(0).toString(), before);
+            claims.removeClaim(id(0).toString(), before);
             assertThat(task.write(paidDaysAgo(1, 1, 5), paidDaysAgo(2, 0, 1)).count(Outcome.DUPLICATE))
                     .isEqualTo(2);
 
-            claims.forget(id(0).toString(), Instant.now());
+            claims.removeClaim(id(0).toString(), Instant.now());
             task.write(paidDaysAgo(3, 0, 1));
         }
         assertThat(balance()).isEqualTo("2");

@@ -5,7 +5,7 @@ import io.effectivelyonce.database.OwnTable;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.http.config.AgeLimits;
 import io.effectivelyonce.http.config.DeliveryTableConfig;
-import io.effectivelyonce.sink.inspect.EventTable;
+import io.effectivelyonce.sink.inspect.DedupeTable;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.Finding;
 import io.effectivelyonce.sink.inspect.RequestsInDoubt;
@@ -21,7 +21,7 @@ import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /** The rows of a consumer in the delivery table, as an operator reads and changes them. */
-public final class StoredRequests implements EventTable, RequestsInDoubt, AutoCloseable {
+public final class StoredRequests implements DedupeTable, RequestsInDoubt, AutoCloseable {
     private static final String IN_DOUBT =
             "(status = 'unknown' OR (status = 'sending' AND lease_until < current_timestamp(6)))";
     private static final String FIND = "SELECT event_id, status, updated_at FROM %s WHERE ";

@@ -26,7 +26,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
  */
 public abstract class SinkInspector<E> implements AutoCloseable {
     /** A record with what the task makes of it. */
-    public record Read<E>(SinkRecord record, E event) {}
+    public record ConvertedRecord<E>(SinkRecord record, E event) {}
 
     private final Map<String, String> props;
     private final RecordConverter<E> converter;
@@ -38,16 +38,16 @@ public abstract class SinkInspector<E> implements AutoCloseable {
         this.ids = ids;
     }
 
-    protected abstract List<Effect> effects(Read<E> read);
+    protected abstract List<Effect> effects(ConvertedRecord<E> read);
 
     /** The evidence for each of these events, none of which has a row in the {@link #table}. */
-    protected abstract List<Evidence> examine(List<Read<E>> events);
+    protected abstract List<Evidence> examine(List<ConvertedRecord<E>> events);
 
-    protected abstract WriteSet writeSetOf(Read<E> read);
+    protected abstract WriteSet writeSetOf(ConvertedRecord<E> read);
 
     protected abstract DetachedTask newTask(Map<String, String> props);
 
-    public Optional<EventTable> table() {
+    public Optional<DedupeTable> table() {
         return Optional.empty();
     }
 
@@ -123,7 +123,7 @@ public abstract class SinkInspector<E> implements AutoCloseable {
                         table.find(eventIds.stream().flatMap(Optional::stream).toList()))
                 .orElse(Map.of());
         List<Optional<Evidence>> known = new ArrayList<>();
-        List<Read<E>> others = new ArrayList<>();
+        List<ConvertedRecord<E>> others = new ArrayList<>();
         for (int i = 0; i < records.size(); i++) {
             SinkRecord record = records.get(i);
             known.add(eventIds.get(i).map(stored::get).or(() -> readInto(others, record)));
@@ -145,9 +145,9 @@ public abstract class SinkInspector<E> implements AutoCloseable {
     }
 
     /** Adds the record's event to the list, or returns why it has none. */
-    private Optional<Evidence> readInto(List<Read<E>> events, SinkRecord record) {
+    private Optional<Evidence> readInto(List<ConvertedRecord<E>> events, SinkRecord record) {
         try {
-            Optional<Read<E>> read = read(record);
+            Optional<ConvertedRecord<E>> read = read(record);
             read.ifPresent(events::add);
             return read.isPresent()
                     ? Optional.empty()
@@ -157,10 +157,10 @@ public abstract class SinkInspector<E> implements AutoCloseable {
         }
     }
 
-    private Optional<Read<E>> read(SinkRecord delivered) {
+    private Optional<ConvertedRecord<E>> read(SinkRecord delivered) {
         SinkRecord record = original(delivered);
         return converter.convert(record) instanceof RecordConverter.Converted<E> converted
-                ? Optional.of(new Read<>(record, converted.event()))
+                ? Optional.of(new ConvertedRecord<>(record, converted.event()))
                 : Optional.empty();
     }
 

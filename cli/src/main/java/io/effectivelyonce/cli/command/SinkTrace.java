@@ -22,12 +22,12 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /** What has become of chosen records in one sink. */
-final class Trace {
+final class SinkTrace {
     private final Sink sink;
     private final EventSearch search;
     private final boolean values;
 
-    Trace(Sink sink, EventSearch search, boolean values) {
+    SinkTrace(Sink sink, EventSearch search, boolean values) {
         this.sink = sink;
         this.search = search;
         this.values = values;
@@ -43,7 +43,8 @@ final class Trace {
                         || search.chooses(original, List.of(sink.records())));
         evidence.queue()
                 .deadLetters()
-                .forEach(letter -> records.putIfAbsent(RecordPosition.of(letter.original()), letter.original()));
+                .forEach(deadLetter ->
+                        records.putIfAbsent(RecordPosition.of(deadLetter.original()), deadLetter.original()));
         List<Row> rows = new ArrayList<>();
         Set<String> otherIds = new LinkedHashSet<>(search.ids(sink.records()));
         for (RecordEvidence each : evidence.assess(List.copyOf(records.values()))) {

@@ -6,7 +6,7 @@ import java.util.Map;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /** The table in which a sink records events by their ids. */
-public interface EventTable {
+public interface DedupeTable {
     /** The name under which they are recorded. */
     String consumer();
 
@@ -17,12 +17,12 @@ public interface EventTable {
     void dismiss(String id, SinkRecord record);
 
     /** Whether an event whose row is removed has its effect again. */
-    default boolean canForget() {
+    default boolean canRemoveClaims() {
         return false;
     }
 
     /** Removes the row of an event, if it was written before this time. */
-    default void forget(String id, Instant appliedBefore) {
+    default void removeClaim(String id, Instant appliedBefore) {
         throw new UnsupportedOperationException();
     }
 }

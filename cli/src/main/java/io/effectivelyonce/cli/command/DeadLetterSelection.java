@@ -17,7 +17,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options that choose among the open dead letters. */
-final class DeadLetterChoice {
+final class DeadLetterSelection {
     @Mixin
     EventSearch search = new EventSearch();
 

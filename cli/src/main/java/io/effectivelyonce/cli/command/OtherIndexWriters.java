@@ -18,9 +18,9 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.KafkaException;
 
 /** Finds the connectors that write an index, by the options with which the sinks for Elasticsearch and OpenSearch name it. */
-final class OtherWriters {
+final class OtherIndexWriters {
 
-    private OtherWriters() {}
+    private OtherIndexWriters() {}
 
     /**
      * @param names the index and its aliases
