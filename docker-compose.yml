@@ -19,7 +19,7 @@
 
 services:
   kafka:
-    # not 4.3.0 to 4.4.0, see "A transaction that hangs" in docs/operating/worker-configuration.md
+    # not 4.3.0 to 4.4.0, see "A transaction that hangs" in docs/operating/troubleshooting.md
     image: apache/kafka:4.2.1
     environment:
       KAFKA_NODE_ID: "1"

@@ -1,4 +1,4 @@
-# Workers with the plugins in their image, for Strimzi 1.x: docs/operating/kubernetes.md has the steps. Put your own addresses in place of example.com.
+# Workers with the plugins in their image, for Strimzi 1.x: docs/reference/deployment.md#strimzi has the steps. Put your own addresses in place of example.com.
 # checksums.sh fills in the checksums of the archives; without them the build of the image fails.
 apiVersion: kafka.strimzi.io/v1
 kind: KafkaConnect

@@ -1,5 +1,5 @@
 # Sends sink-business back to the beginning of its topic: every event is delivered again, and none has its effect again.
-# Used by KafkaConnector sink-business while it is stopped: docs/operating/kubernetes.md.
+# Used by KafkaConnector sink-business while it is stopped: docs/reference/deployment.md#strimzi.
 apiVersion: v1
 kind: ConfigMap
 metadata:

@@ -21,8 +21,9 @@
       <outputDirectory>doc</outputDirectory>
     </file>
     <file>
-      <source>${project.root}/docs/operating/command.md</source>
+      <source>${project.root}/docs/operating/cli.md</source>
       <outputDirectory>doc</outputDirectory>
+      <destName>command.md</destName>
     </file>
   </files>
   <fileSets>

@@ -12,7 +12,7 @@ class EvidencePageTest {
 
     @Test
     void thePageExplainsEveryOutcome() throws IOException {
-        String page = Files.readString(Path.of(System.getProperty("project.root"), "docs/operating/evidence.md"));
+        String page = Files.readString(Path.of(System.getProperty("project.root"), "docs/contributing/evidence.md"));
 
         assertThat(RecordState.values())
                 .allSatisfy(state -> assertThat(page).contains("| `" + Texts.word(state) + "`"));
@@ -20,7 +20,7 @@ class EvidencePageTest {
 
     @Test
     void thePageHasEveryReplayEffectWithItsVerdict() throws IOException {
-        String page = Files.readString(Path.of(System.getProperty("project.root"), "docs/operating/evidence.md"));
+        String page = Files.readString(Path.of(System.getProperty("project.root"), "docs/reference/cli.md"));
 
         assertThat(ReplayEffect.values())
                 .allSatisfy(effect ->

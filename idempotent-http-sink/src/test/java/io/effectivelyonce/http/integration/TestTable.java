@@ -64,9 +64,9 @@ record TestTable(DatabaseExtension database, String urlFormat) {
         database.run("UPDATE deliveries SET lease_until = now() - interval '1' second WHERE status = 'sending'");
     }
 
-    /** A statement of docs/runbook/unknown-requests.md, counted from 0, for this event. */
+    /** A statement of docs/reference/rest-api.md, counted from 0, for this event. */
     String runbook(int statement, String eventId) throws IOException {
-        Path page = Path.of(System.getProperty("project.root"), "docs", "runbook", "unknown-requests.md");
+        Path page = Path.of(System.getProperty("project.root"), "docs", "reference", "rest-api.md");
         List<String> statements = Pattern.compile("```sql\n(.*?)```", Pattern.DOTALL)
                 .matcher(Files.readString(page))
                 .results()

@@ -8,6 +8,9 @@ import org.junit.jupiter.api.Test;
 
 /** Runs each command once: as the runbook prints it, but with the test's names. */
 class RunbookCommandsIT extends AbstractCommandIT {
+    private static final String TROUBLESHOOTING = "operating/troubleshooting.md";
+    private static final String DEAD_LETTERS = "runbook/dead-letters.md";
+
     @Test
     void deadLettersAreRedrivenOrDismissedAndAReplayRepeatsNone() throws Exception {
         jdbcSink();
@@ -15,13 +18,13 @@ class RunbookCommandsIT extends AbstractCommandIT {
         pay(1, 701, 702);
         deploy();
         awaitStatus("idle");
-        runUnpacked(printed("README", "status")).exits(1).prints("idle", "open dead letters: 2");
-        run(printed("redrive", "list")).exits(1).prints("23514");
+        runUnpacked(printed(TROUBLESHOOTING, "status")).exits(1).prints("idle", "open dead letters: 2");
+        run(printed(DEAD_LETTERS, "list")).exits(1).prints("23514");
         sql("alter table NAME drop constraint small");
 
-        run(printed("redrive", "dismiss")).exits(0);
-        run(printed("redrive", "redrive")).exits(0);
-        run(printed("replay", "replay") + " --execute").exits(0).prints("verdict: safe");
+        run(printed(DEAD_LETTERS, "dismiss")).exits(0);
+        run(printed(DEAD_LETTERS, "redrive")).exits(0);
+        run(printed("runbook/replay.md", "replay") + " --execute").exits(0).prints("verdict: safe");
 
         awaitStatus("idle");
         assertThat(amounts()).containsExactly("1", "702");
@@ -40,7 +43,7 @@ class RunbookCommandsIT extends AbstractCommandIT {
                 "transforms.repair.type=org.apache.kafka.connect.transforms.ReplaceField$Value",
                 "transforms.repair.renames=sum:amount");
 
-        run(printed("redrive", "redrive repair.json").replace("repair.json", configFile()) + WORKERS_JARS)
+        run(printed(DEAD_LETTERS, "redrive repair.json").replace("repair.json", configFile()) + WORKERS_JARS)
                 .exits(0);
 
         assertThat(amounts()).containsExactly("1", "2");
@@ -53,15 +56,15 @@ class RunbookCommandsIT extends AbstractCommandIT {
         pay(1, 701, 2);
         deploy();
         awaitStatus("failed");
-        run(printed("README", "trace")).exits(0).prints("failed", "it stops its task", "23514");
+        run(printed(TROUBLESHOOTING, "trace")).exits(0).prints("failed", "it stops its task", "23514");
 
-        String plan = run(printed("reset-one-partition", "skip")).exits(0).out();
+        String plan = run(printed(DEAD_LETTERS, "skip")).exits(0).out();
         run(plan.substring(plan.indexOf("skip ")).strip()).exits(0);
         awaitStatus("idle");
         assertThat(amounts()).containsExactly("1", "2");
 
         sql("alter table NAME drop constraint small");
-        run(printed("reset-one-partition", "reapply")).exits(0);
+        run(printed(DEAD_LETTERS, "reapply")).exits(0);
         String again = confirmed("reapply NAME --key k2");
         run(again).exits(0);
         run(again).exits(0).prints("left out");
@@ -81,11 +84,11 @@ class RunbookCommandsIT extends AbstractCommandIT {
             deploy();
             awaitStatus("failed");
             run("unknown list NAME").exits(1).hides("amount");
-            run(printed("unknown-requests", "list") + " --values")
+            run(printed(DEAD_LETTERS, "unknown list") + " --values")
                     .exits(1)
                     .prints("amount=701&key=" + stack.secret("token"));
 
-            run(printed("unknown-requests", "decide")).exits(0);
+            run(printed(DEAD_LETTERS, "decide")).exits(0);
 
             awaitStatus("idle");
             assertThat(service.received).containsExactly("amount=701&key=" + SecuredStack.PASSWORD);
@@ -102,7 +105,7 @@ class RunbookCommandsIT extends AbstractCommandIT {
                 run("preview NAME --json").exits(0).json().at("/effects/0/body").asText();
         String changes = stack.file("{\"mappings\":{\"properties\":{\"price\":{\"type\":\"double\"}}}}");
 
-        run(printed("move-index", "move-index").replace("changes.json", changes))
+        run(printed("runbook/topics-and-indices.md", "move-index").replace("changes.json", changes))
                 .exits(0);
 
         assertThat(get(name + "-2/_doc/a")).contains("\"_version\":7", "\"_source\":" + previewed);
@@ -110,15 +113,16 @@ class RunbookCommandsIT extends AbstractCommandIT {
     }
 
     private static String printed(String page, String command) throws IOException {
-        return Files.readAllLines(SecuredStack.ROOT.resolve("docs/runbook/" + page + ".md")).stream()
+        return Files.readAllLines(SecuredStack.ROOT.resolve("docs/" + page)).stream()
+                .map(String::strip)
                 .filter(line -> line.startsWith("effectively-once ") && line.contains(" " + command))
                 .findFirst()
                 .orElseThrow()
                 .replaceAll("^effectively-once | +#.*", "")
                 .replaceAll("sink-\\w+|products", "NAME")
                 .replace("order-17", "k701")
-                .replace("orders:0:1", "NAME:0:1")
-                .replace("orders:0:4", "NAME:0:2")
+                .replace("order-19", "k702")
+                .replace("outbox.event.order:0:2", "NAME:0:1")
                 .replace("ID", "NAME-k701");
     }
 }

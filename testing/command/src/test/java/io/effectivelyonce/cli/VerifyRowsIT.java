@@ -193,7 +193,7 @@ class VerifyRowsIT extends AbstractVerifyIT {
         Files.createDirectories(opt.resolve("effectivelyonce-cli-0.9.0/bin/effectively-once"));
         Files.createSymbolicLink(
                 opt.resolve("effectivelyonce-cli-0.10.0"), SecuredStack.ROOT.resolve("cli/target/unpacked/unpacked"));
-        String page = Files.readString(SecuredStack.ROOT.resolve("docs/operating/verify.md"));
+        String page = Files.readString(SecuredStack.ROOT.resolve("docs/operating/monitoring.md"));
         int begin = page.indexOf("#!/bin/sh");
         String script = page.substring(begin, page.indexOf("```", begin))
                 .replace("http://localhost:8083", stack.connectUrl())

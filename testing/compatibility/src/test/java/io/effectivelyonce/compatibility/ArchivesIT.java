@@ -90,9 +90,9 @@ class ArchivesIT {
         assertThat(archive.files())
                 .containsKeys(
                         folder + "doc/guide/getting-started/install.md",
-                        folder + "doc/guide/operating/errors.md",
+                        folder + "doc/guide/operating/troubleshooting.md",
                         folder + "doc/guide/reference/metrics.md",
-                        folder + "doc/guide/runbook/README.md",
+                        folder + "doc/guide/runbook/dead-letters.md",
                         folder + "etc/worker.properties",
                         folder + "etc/worker-secured.properties",
                         folder + "etc/monitoring/jmx-exporter.yml",

@@ -9,31 +9,37 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A page of the runbook, whose commands can be pasted into a shell. */
-public record RunbookPage(Path file) {
+/**
+ * A procedure of the manual, whose commands can be pasted into a shell. The runbook or a guide explains a procedure and has its SQL, and the
+ * page "Procedures by REST" has its scripts under the same heading.
+ *
+ * @param docs the folder of the manual
+ * @param heading the heading of the procedure's sections
+ */
+public record RunbookPage(Path docs, String heading) {
+    private static final List<String> PAGES =
+            List.of("guides/testing.md", "runbook/replay.md", "runbook/failover.md", "reference/rest-api.md");
+    private static final Pattern SECTION = Pattern.compile("(?m)^#{2,} ");
     private static final Pattern BLOCK = Pattern.compile("```(\\w+)\n(.*?)```", Pattern.DOTALL);
     private static final Pattern ENDED = Pattern.compile("block ended with (\\d+)");
     private static final Duration LIMIT = Duration.ofMinutes(5);
 
-    public static RunbookPage named(Checkout checkout, String name) {
-        return new RunbookPage(
-                checkout.root().resolve("docs").resolve("runbook").resolve(name + ".md"));
+    public static RunbookPage named(Checkout checkout, String heading) {
+        return new RunbookPage(checkout.root().resolve("docs"), heading);
     }
 
-    private Path byRest() {
-        return file.resolveSibling("../operating/by-rest.md");
-    }
-
-    /** The page, followed by the procedure by REST that has its title. */
+    /** Returns the text of all sections that have the procedure's heading. */
     private String text() throws IOException {
-        String page = Files.readString(file);
-        String heading = "#" + page.lines().findFirst().orElseThrow() + "\n";
-        return page
-                + Pattern.compile("(?m)^(?=## )")
-                        .splitAsStream(Files.readString(byRest()))
-                        .filter(section -> section.startsWith(heading))
-                        .findFirst()
-                        .orElse("");
+        StringBuilder text = new StringBuilder();
+        for (String page : PAGES) {
+            SECTION.splitAsStream(Files.readString(docs.resolve(page)))
+                    .filter(section -> section.startsWith(heading + "\n"))
+                    .forEach(text::append);
+        }
+        if (text.isEmpty()) {
+            throw new IOException("None of " + PAGES + " has the heading " + heading);
+        }
+        return text.toString();
     }
 
     /** The code blocks in this language, in their order. */
@@ -53,7 +59,7 @@ public record RunbookPage(Path file) {
      * @throws IOException if the block has closed the shell
      */
     public ProgramOutput paste(String block, Map<String, String> variables) throws IOException, InterruptedException {
-        String functions = new RunbookPage(byRest()).blocks("sh").get(1);
+        String functions = new RunbookPage(docs, "Setup").blocks("sh").get(1);
         Path typed = Files.createTempFile("runbook", ".sh");
         try {
             Files.writeString(typed, functions + block + "\ncode=$?\nfalse\necho \"block ended with $code\"\n");
@@ -62,7 +68,7 @@ public record RunbookPage(Path file) {
             String text = ProgramOutput.of(bash, LIMIT).text();
             Matcher ended = ENDED.matcher(text);
             if (!ended.find()) {
-                throw new IOException(file + " has closed the shell: " + text);
+                throw new IOException(heading + " has closed the shell: " + text);
             }
             return new ProgramOutput(Integer.parseInt(ended.group(1)), text);
         } finally {

@@ -39,14 +39,17 @@ class ClaimsRunbookIT extends Runbook {
             // waits until a task with the new configuration runs, because the earlier one would still apply the old
             // event
             await().atMost(LIMIT)
-                    .until(() -> pipeline.business().rows(page("horizon", 0)).size() == 1);
+                    .until(() -> pipeline.business()
+                                    .rows(page("Events that are too old", 0))
+                                    .size()
+                            == 1);
             payAsOf(Instant.now().minus(KEPT.multipliedBy(4)));
             await().atMost(LIMIT).untilAsserted(() -> assertThat(trace()).contains("behavior.on.too.old=apply"));
 
-            follow("horizon", 0);
+            follow("Events that are too old", 0);
             awaitInvoices(orders);
             awaitEnd("sink-business", Topic.ORDERS);
-            follow("horizon", 1);
+            follow("Events that are too old", 1);
             assertThat(pipeline.rest()
                             .config("sink-business")
                             .path("behavior.on.too.old")
@@ -71,7 +74,8 @@ class ClaimsRunbookIT extends Runbook {
         awaitInvoices(orders);
         // the sink has committed their offsets to Kafka
         awaitEnd("sink-business", Topic.ORDERS);
-        assertThat(pipeline.business().rows(page("failover", 0))).hasSize(1);
+        assertThat(pipeline.business().rows(page("If the sink stores no offsets", 0)))
+                .hasSize(1);
         lose(kept);
         assertThat(number("select count(*) from invoices where order_id like '" + prefix + "%'"))
                 .isEqualTo(kept);
@@ -87,7 +91,7 @@ class ClaimsRunbookIT extends Runbook {
 
     @Test
     void theCommandsOfAnUpgradeWorkBetweenTwoWorkers() throws Exception {
-        follow("upgrade");
+        follow("Check an upgraded worker");
 
         assertEachOrderIsAppliedOnceIncludingNewOnes("sink-business");
     }

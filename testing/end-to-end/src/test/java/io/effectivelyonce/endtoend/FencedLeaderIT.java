@@ -27,7 +27,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * Shows why docs/operating/worker-configuration.md warns against {@code restart?includeTasks=true} on a cluster with exactly-once sources. If the
+ * Shows why docs/reference/deployment.md warns against {@code restart?includeTasks=true} on a cluster with exactly-once sources. If the
  * second test fails with a new version of Kafka, the page no longer needs this warning.
  */
 @ExtendWith(SharedPipeline.class)

@@ -68,18 +68,18 @@ class MoveIndexRunbookIT extends Runbook {
                 "PUT",
                 "/_template/refusing",
                 "{\"index_patterns\":[\"products-2\"],\"mappings\":{\"_routing\":{\"required\":true}}}");
-        assertStops("move-index", 0, "the copy has 0 of " + documents);
-        assertStops("move-index", 1, "the sink has not moved");
+        assertStops("Move to a new index", 0, "the copy has 0 of " + documents);
+        assertStops("Move to a new index", 1, "the sink has not moved");
         search.request("DELETE", "/_template/refusing");
         search.request("DELETE", "/products-2");
 
-        follow("move-index", 0);
+        follow("Move to a new index", 0);
         assertThat(versionOf("products-2")).isEqualTo(3);
         changePrice(4);
         awaitVersion("products-2", 4);
         assertThat(versionOf("products")).as("the old index is kept").isEqualTo(3);
 
-        follow("move-index", 1);
+        follow("Move to a new index", 1);
         assertThat(versionOf("products")).isEqualTo(4);
         assertThat(count("products")).isEqualTo(documents);
     }

@@ -100,7 +100,7 @@ class PageConfigsIT {
 
     @Test
     void aMisspeltTypeIsWarnedOfAndItsStatementThenRunsOnceForEachPastEvent() throws Exception {
-        String page = "runbook/backfill-statement.md";
+        String page = "runbook/replay.md";
         Database business = database("page_backfill", Checkout.find().sql("business"));
         String topic = "backfill-orders";
         pipeline.stack().kafka().createTopic(topic, 1);
@@ -120,7 +120,7 @@ class PageConfigsIT {
         orders.awaitReadBy(register(sink));
         assertThat(business.rows("select order_id from invoices")).isEmpty();
         assertThat(Files.readString(pipeline.stack().connect().log()))
-                .containsIgnoringWhitespaces(PageConfig.output(page));
+                .containsIgnoringWhitespaces(PageConfig.blocks(page, "text").get(2));
 
         pipeline.rest().stop(sink.name());
         send(topic, "o-2", order.formatted("o-2"), paid, id());

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Runs the commands of a page of docs/runbook unchanged, with orders before and after them. */
+/** Runs the commands of a procedure of the manual unchanged, with orders before and after them. */
 @ExtendWith(SharedPipeline.class)
 abstract class Runbook {
     static final Duration LIMIT = Duration.ofMinutes(3);

@@ -30,7 +30,7 @@ class RunbookIT extends Runbook {
     void aReplayFromTheBeginningHasNoEffect() throws Exception {
         int before = orders;
 
-        follow("replay");
+        follow("Replay a topic");
 
         assertEachOrderIsAppliedOnceIncludingNewOnes("sink-business");
         assertEventsWereRepeated("sink-business", before);
@@ -45,7 +45,7 @@ class RunbookIT extends Runbook {
                                 && new String(record.key(), StandardCharsets.UTF_8).startsWith(prefix))
                         .count();
 
-        follow("reset-one-partition");
+        follow("Set the offset of one partition");
 
         assertEachOrderIsAppliedOnceIncludingNewOnes("sink-business");
         assertEventsWereRepeated("sink-business", before);
@@ -56,7 +56,7 @@ class RunbookIT extends Runbook {
     void aRenamedConnectorKeepsItsConsumerAndItsOffsets() throws Exception {
         awaitEnd("sink-business", Topic.ORDERS);
 
-        follow("rename-connector");
+        follow("Rename a connector");
 
         // a worker lists changes a moment later
         await().atMost(LIMIT)
@@ -78,28 +78,28 @@ class RunbookIT extends Runbook {
         Map<String, String> idle = checkout.config(Connector.SINK_BUSINESS);
         idle.put("topics", prefix + "idle");
         pipeline.rest().put("sink-orders", idle);
-        assertStops("rename-connector", 0, "already exists");
-        assertStops("grow-partitions", 1, "Stop source-outbox first");
+        assertStops("Rename a connector", 0, "already exists");
+        assertStops("Add partitions", 1, "Stop source-outbox first");
 
         Map<String, String> applying = checkout.config(Connector.SINK_BUSINESS);
         applying.put("behavior.on.too.old", "apply");
         pipeline.rest().put("sink-business", applying);
-        for (String page : List.of("replay", "reset-one-partition", "redrive")) {
+        for (String page : List.of("Replay a topic", "Set the offset of one partition", "Re-drive dead letters")) {
             assertStops(page, 0, "behavior.on.too.old is apply");
         }
         assertEachOrderIsAppliedOnceIncludingNewOnes("sink-business");
 
         pipeline.rest().delete("sink-business");
         for (String page : List.of(
-                "replay",
-                "reset-one-partition",
-                "redrive",
-                "rename-connector",
-                "horizon",
-                "second-consumer",
-                "growing-events",
-                "fewer-rebalances",
-                "rebuild-table")) {
+                "Replay a topic",
+                "Set the offset of one partition",
+                "Re-drive dead letters",
+                "Rename a connector",
+                "Events that are too old",
+                "Add a second consumer",
+                "Add a field",
+                "Use static membership",
+                "Rebuild a table")) {
             assertStops(page, 0, " failed: ");
         }
         assertThat(pipeline.rest().connectors()).doesNotContain("sink-business", "sink-customers", "redrive-business");
@@ -108,11 +108,11 @@ class RunbookIT extends Runbook {
     @Test
     @Tag("slow")
     void aSecondConsumerAppliesPastOrdersAndCanBeRebuiltWhileTheFirstRepeatsNothing() throws Exception {
-        for (String sql : RunbookPage.named(checkout, "second-consumer").blocks("sql")) {
+        for (String sql : RunbookPage.named(checkout, "Add a second consumer").blocks("sql")) {
             pipeline.business().run("drop table if exists customers;" + sql);
         }
 
-        follow("second-consumer");
+        follow("Add a second consumer");
 
         placeOrders(2);
         await().atMost(LIMIT)
@@ -121,11 +121,13 @@ class RunbookIT extends Runbook {
                                 .isEqualTo(orders));
 
         pipeline.business().run("update customers set orders = -1");
-        assertStops("rebuild-table", 1, "must be in the STOPPED state");
-        follow("rebuild-table", 0);
+        assertStops("Rebuild a table", 1, "must be in the STOPPED state");
+        follow("Rebuild a table", 0);
         pipeline.business()
-                .run(RunbookPage.named(checkout, "rebuild-table").blocks("sql").get(0));
-        follow("rebuild-table", 1);
+                .run(RunbookPage.named(checkout, "Rebuild a table")
+                        .blocks("sql")
+                        .get(0));
+        follow("Rebuild a table", 1);
 
         assertEachOrderIsAppliedOnceIncludingNewOnes("sink-customers");
         assertThat(number("select orders from customers where customer = '" + prefix + "ann'"))
@@ -143,22 +145,22 @@ class RunbookIT extends Runbook {
                 .isZero();
         pipeline.business().run("alter table invoices drop constraint repaired_later");
 
-        follow("redrive");
+        follow("Re-drive dead letters");
 
         awaitInvoices(orders);
         assertThat(number("select count(*) from processed_events where consumer = 'business' and event_id = '" + id
                         + "'"))
                 .isEqualTo(1);
-        follow("replay");
+        follow("Replay a topic");
         assertEachOrderIsAppliedOnceIncludingNewOnes("sink-business");
     }
 
     @Test
     @Tag("slow")
     void aTopicGetsMorePartitionsWithoutLostOrRepeatedEffects() throws Exception {
-        follow("grow-partitions", 0);
+        follow("Add partitions", 0);
         awaitEnd("sink-business", Topic.ORDERS);
-        follow("grow-partitions", 1);
+        follow("Add partitions", 1);
 
         pipeline.rest().awaitRunning("source-outbox", LIMIT);
         assertEachOrderIsAppliedOnceIncludingNewOnes("sink-business");
@@ -175,7 +177,7 @@ class RunbookIT extends Runbook {
     @Test
     @Tag("slow")
     void aSingleTaskMayBeAStaticMember() throws Exception {
-        follow("fewer-rebalances");
+        follow("Use static membership");
 
         try (Admin admin = pipeline.stack().kafka().admin()) {
             // the task with the old configuration continues for a moment
@@ -202,12 +204,12 @@ class RunbookIT extends Runbook {
     @Test
     @Tag("slow")
     void oldAndNewEventsInOneTopicAreAppliedOnce() throws Exception {
-        for (String sql : RunbookPage.named(checkout, "growing-events").blocks("sql")) {
+        for (String sql : RunbookPage.named(checkout, "Add a field").blocks("sql")) {
             pipeline.business().run(sql);
         }
 
         List<String> former = members("sink-business");
-        follow("growing-events");
+        follow("Add a field");
 
         // a task with the old configuration would apply the next events without the currency
         await().atMost(LIMIT)
@@ -223,7 +225,7 @@ class RunbookIT extends Runbook {
                                 number("select count(*) from invoices where order_id in ('%1$sfrancs', '%1$sbroken')"
                                         .formatted(prefix)))
                         .isEqualTo(2));
-        follow("replay");
+        follow("Replay a topic");
         placeOrders(1);
         awaitInvoices(orders + 2);
         awaitEnd("sink-business", Topic.ORDERS);

@@ -46,7 +46,7 @@ record SpareCluster(List<Member> members) {
                         .set("offset.storage.topic", "spare-offsets")
                         .set("status.storage.topic", "spare-status")
                         // the new consumer protocol doesn't allow these options, as
-                        // docs/operating/worker-configuration.md says
+                        // docs/reference/deployment.md says
                         .without("consumer.session.timeout.ms", "consumer.heartbeat.interval.ms")
                         .set("scheduled.rebalance.max.delay.ms", "0")
                         .set("offset.flush.interval.ms", "500")

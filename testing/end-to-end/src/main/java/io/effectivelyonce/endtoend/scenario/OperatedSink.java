@@ -112,14 +112,14 @@ final class OperatedSink {
 
     /** @param checked whether to keep the check of the page by REST, which refuses a control */
     void replay(boolean checked) {
-        follow("replay", block -> checked ? block : block.replace("check_replay", ":"));
+        follow("Replay a topic", block -> checked ? block : block.replace("check_replay", ":"));
     }
 
     /** @param byRunbook false to simply create the connector again */
     void rename(boolean byRunbook) {
         String renamed = topic + "-renamed";
         if (byRunbook) {
-            follow("rename-connector", block -> block.replace("sink-orders", renamed));
+            follow("Rename a connector", block -> block.replace("sink-orders", renamed));
         } else {
             Map<String, String> config = config();
             rest.delete(name);
@@ -136,7 +136,7 @@ final class OperatedSink {
     void redrive(String queue, boolean asDeadLetters) {
         String connector = topic + "-redrive";
         follow(
-                "redrive",
+                "Re-drive dead letters",
                 block -> block.replace("dead-letters.business", topic + queue)
                         .replace("redrive-business", connector)
                         .replace("\"true\"", "\"" + asDeadLetters + "\""));
@@ -150,13 +150,13 @@ final class OperatedSink {
             String block = edit.apply(page.blocks("sh").get(0).replace("sink-business", name));
             ProgramOutput output = page.paste(block, Map.of("CONNECT", worker.url()));
             if (output.code() != 0) {
-                throw new IllegalStateException(page.file() + ": " + output.text());
+                throw new IllegalStateException(page.heading() + ": " + output.text());
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("Interrupted while following " + page.file(), e);
+            throw new IllegalStateException("Interrupted while following " + page.heading(), e);
         }
     }
 
