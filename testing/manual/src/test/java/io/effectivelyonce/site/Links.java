@@ -11,11 +11,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.commonmark.node.Link;
 
 /** Checks the links between pages. It doesn't open external URLs, so that the build needs no network. */
 final class Links {
+    /** Matches a page of the manual with its optional anchor, as a comment, a message or an alert's URL names it. */
+    private static final Pattern NAMED_PAGE = Pattern.compile("\\bdocs/[\\w/-]+\\.md(#[\\w-]+)?");
+
     private final Path root;
     private final Map<Path, Page> pages = new LinkedHashMap<>();
 
@@ -23,16 +28,47 @@ final class Links {
         this.root = root;
     }
 
-    /** The broken links of a checkout, and the pages of the manual that no link leads to. */
-    static List<String> problems(Path checkout) throws IOException {
+    /**
+     * Returns the broken links of a checkout, and the pages of the manual that no link leads to.
+     *
+     * @param released the pages to which released files link. Each must exist, and needs no link from the manual.
+     */
+    static List<String> problems(Path checkout, String... released) throws IOException {
         Links links = new Links(checkout.toAbsolutePath().normalize());
         for (Path file : links.files()) {
             links.pages.put(file, Page.read(file));
         }
         Path docs = links.root.resolve("docs");
         List<String> problems = links.broken();
-        problems.addAll(links.orphans(docs.resolve("README.md"), docs));
+        Set<Path> exempt = new HashSet<>();
+        for (String page : released) {
+            exempt.add(links.root.resolve(page));
+            if (!links.pages.containsKey(links.root.resolve(page))) {
+                problems.add(page + ": a release links to it, but it is missing");
+            }
+        }
+        problems.addAll(links.orphans(docs.resolve("README.md"), docs, exempt));
         return problems;
+    }
+
+    /** Returns the pages and headings that these files name, such as {@code docs/README.md}, but that the checkout doesn't have. */
+    static List<String> brokenIn(Path checkout, List<Path> files) throws IOException {
+        Links links = new Links(checkout.toAbsolutePath().normalize());
+        List<String> broken = new ArrayList<>();
+        for (Path file : files) {
+            for (String named : NAMED_PAGE
+                    .matcher(Files.readString(file))
+                    .results()
+                    .map(MatchResult::group)
+                    .toList()) {
+                LinkTarget to = LinkTarget.of(named);
+                String problem = links.problem(links.root.resolve(to.path()), to);
+                if (!problem.isEmpty()) {
+                    broken.add(checkout.relativize(file) + ": " + named + " " + problem);
+                }
+            }
+        }
+        return broken;
     }
 
     /** The pages of docs/, and those in the top folders of the checkout, the modules and the archives. */
@@ -77,7 +113,10 @@ final class Links {
                     ? ""
                     : "is not an https address";
         }
-        Path target = page.target(to);
+        return problem(page.target(to), to);
+    }
+
+    private String problem(Path target, LinkTarget to) throws IOException {
         if (!target.startsWith(root) || !Files.exists(target)) {
             return "points to a missing file";
         }
@@ -88,8 +127,8 @@ final class Links {
         return there.hasAnchor(to.anchor()) ? "" : "points to a missing heading";
     }
 
-    /** The pages below a folder that can't be reached by links from the start page. */
-    private List<String> orphans(Path start, Path below) {
+    /** The pages below a folder that can't be reached by links from the start page, apart from the exempt ones. */
+    private List<String> orphans(Path start, Path below, Set<Path> exempt) {
         Set<Path> found = new HashSet<>(Set.of(start));
         Deque<Path> open = new ArrayDeque<>(found);
         while (!open.isEmpty()) {
@@ -102,7 +141,7 @@ final class Links {
             }
         }
         return pages.keySet().stream()
-                .filter(page -> page.startsWith(below) && !found.contains(page))
+                .filter(page -> page.startsWith(below) && !found.contains(page) && !exempt.contains(page))
                 .map(page -> root.relativize(page) + ": no page links to it")
                 .toList();
     }

@@ -2,13 +2,30 @@ package io.effectivelyonce.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.localstack.ShippedModules;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class LinksTest {
+    /** The alerts, dashboards, samples and Compose files of released versions link to these pages. */
+    private static final String[] RELEASED = {
+        "docs/kubernetes.md",
+        "docs/metrics.md",
+        "docs/monitoring.md",
+        "docs/worker-configuration.md",
+        "docs/contributing/README.md",
+        "docs/operating/kubernetes.md",
+        "docs/operating/monitoring.md",
+        "docs/operating/worker-configuration.md",
+        "docs/reference/metrics.md"
+    };
+
     @TempDir
     private Path checkout;
 
@@ -20,7 +37,42 @@ class LinksTest {
 
     @Test
     void thePagesOfThisCheckoutHaveNoBrokenLinksAndAreAllReachable() throws IOException {
-        assertThat(Links.problems(Sources.ROOT)).isEmpty();
+        assertThat(Links.problems(Sources.ROOT, RELEASED)).isEmpty();
+    }
+
+    @Test
+    void thePagesThatCodeAlertsDashboardsAndSamplesNameExist() throws IOException {
+        List<String> places = new ArrayList<>(List.of("connect-configs", "docker-compose.yml", "bin", "bundle/src"));
+        ShippedModules.all().forEach(module -> places.add(module + "/src/main"));
+        List<Path> files = new ArrayList<>();
+        for (String place : places) {
+            try (Stream<Path> found = Files.walk(Sources.ROOT.resolve(place))) {
+                found.filter(Files::isRegularFile).forEach(files::add);
+            }
+        }
+
+        assertThat(files).contains(Sources.ROOT.resolve("connect-configs/monitoring/alerts.yml"));
+        assertThat(Links.brokenIn(Sources.ROOT, files)).isEmpty();
+    }
+
+    @Test
+    void aMissingPageOrHeadingThatAnAlertNamesIsFound() throws IOException {
+        page("docs/a.md", "# A\n## Down");
+        page("alerts.yml", "https://example.com/docs/a.md#down https://example.com/docs/a.md#slow, see docs/b.md.");
+
+        assertThat(Links.brokenIn(checkout, List.of(checkout.resolve("alerts.yml"))))
+                .containsExactly(
+                        "alerts.yml: docs/a.md#slow points to a missing heading",
+                        "alerts.yml: docs/b.md points to a missing file");
+    }
+
+    @Test
+    void aReleasedPageMustExistButNeedsNoLink() throws IOException {
+        page("docs/README.md", "# Home");
+        page("docs/moved.md", "# Moved");
+
+        assertThat(Links.problems(checkout, "docs/moved.md", "docs/gone.md"))
+                .containsExactly("docs/gone.md: a release links to it, but it is missing");
     }
 
     @Test
