@@ -18,8 +18,6 @@ public final class MySqlCatalog {
     /** The condition for one table of {@code information_schema}, whose parameters {@link #about} sets. */
     public static final String OF_TABLE = " WHERE TABLE_SCHEMA = coalesce(?, database()) AND TABLE_NAME = ?";
 
-    private static final String ENGINE = "SELECT coalesce(engine, '') FROM information_schema.tables" + OF_TABLE;
-
     private static final String TRIGGERS = "SELECT trigger_name FROM information_schema.triggers"
             + " WHERE event_object_schema = coalesce(?, database()) AND event_object_table = ? ORDER BY trigger_name";
 
@@ -70,7 +68,9 @@ public final class MySqlCatalog {
 
     /** Why a rollback would not undo writes to the table; empty if it would, and for a view or a missing table. */
     public static Optional<String> engineProblem(Connection connection, TableName table) throws SQLException {
-        return engine(connection, table)
+        return new MySqlTableDescription(connection, table)
+                .entry()
+                .map(MySqlTableDescription.Entry::engine)
                 .filter(engine -> !engine.isEmpty() && !engine.equalsIgnoreCase("InnoDB"))
                 .map(engine -> "table " + table + " uses the engine " + engine
                         + ", but only InnoDB is known to undo a failed transaction; run ALTER TABLE " + table.sql()
@@ -85,14 +85,6 @@ public final class MySqlCatalog {
     /** The collation that tells all texts apart, also by their trailing spaces. */
     public static String exactCollation(Connection connection) throws SQLException {
         return MySqlSessions.isMariaDb(connection) ? "utf8mb4_nopad_bin" : "utf8mb4_0900_bin";
-    }
-
-    static boolean exists(Connection connection, TableName table) throws SQLException {
-        return engine(connection, table).isPresent();
-    }
-
-    private static Optional<String> engine(Connection connection, TableName table) throws SQLException {
-        return about(connection, table, ENGINE).stream().findFirst();
     }
 
     /** The first column of a query about the table. */
@@ -121,6 +113,21 @@ public final class MySqlCatalog {
             }
             throw e;
         }
+    }
+
+    /** Returns whether the user has SELECT or DELETE on a table, or INSERT or UPDATE on all of the given columns. */
+    public static boolean isGranted(Connection connection, TableName table, String privilege, List<String> columns)
+            throws SQLException {
+        List<String> quoted = columns.stream().map(table.syntax()::quoted).toList();
+        String statement = switch (privilege) {
+            case "SELECT" -> "SELECT 1 FROM " + table.sql();
+            case "INSERT" ->
+                "INSERT INTO " + table.sql() + " (" + String.join(", ", quoted) + ") VALUES ("
+                        + Sql.repeated(quoted.size(), "?") + ")";
+            case "UPDATE" -> "UPDATE " + table.sql() + " SET " + String.join(" = ?, ", quoted) + " = ?";
+            default -> "DELETE FROM " + table.sql();
+        };
+        return permits(connection, statement);
     }
 
     /** Lets the server check the syntax, tables, columns and privileges of a statement, which a driver's prepareStatement doesn't. */

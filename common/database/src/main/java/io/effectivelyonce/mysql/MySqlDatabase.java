@@ -1,7 +1,5 @@
 package io.effectivelyonce.mysql;
 
-import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toMap;
 import static java.util.stream.Collectors.toSet;
 
@@ -16,26 +14,19 @@ import io.effectivelyonce.database.DriverPlugins;
 import io.effectivelyonce.database.IdentifierSyntax;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
+import io.effectivelyonce.mysql.MySqlTableDescription.Column;
+import io.effectivelyonce.mysql.MySqlTableDescription.Index;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** MySQL and MariaDB. Either kind of URL works with either server. */
 public final class MySqlDatabase implements Database {
-    /** MariaDB shows integers with a width. */
-    private static final String COLUMNS =
-            "SELECT lower(column_name), concat(if(data_type LIKE '%int', data_type, column_type),"
-                    + " if(lower(column_default) LIKE 'current_timestamp%', ' DEFAULT CURRENT_TIMESTAMP(6)', '')) FROM information_schema.columns"
-                    + MySqlCatalog.OF_TABLE;
-
-    private static final String KEYS =
-            "SELECT index_name, if(sub_part IS NULL, lower(coalesce(column_name, '')), '') FROM information_schema.statistics"
-                    + MySqlCatalog.OF_TABLE + " AND non_unique = 0";
 
     private static final String TRIGGERS =
             "SELECT trigger_name FROM information_schema.triggers WHERE event_object_schema = coalesce(?, database())"
@@ -106,7 +97,7 @@ public final class MySqlDatabase implements Database {
 
     @Override
     public boolean exists(Connection connection, TableName table) throws SQLException {
-        return MySqlCatalog.exists(connection, table);
+        return new MySqlTableDescription(connection, table).entry().isPresent();
     }
 
     /** The server makes tasks wait for each other, and commits what the connection has open. */
@@ -123,15 +114,8 @@ public final class MySqlDatabase implements Database {
     /** The catalog hides the columns from a user who may neither read nor write them. */
     @Override
     public boolean isGranted(Connection connection, TableName table, String privilege) throws SQLException {
-        for (String name : columns(connection, table).keySet()) {
-            String column = identifiers().quoted(name);
-            String statement = switch (privilege) {
-                case "SELECT" -> "SELECT 1 FROM " + table.sql();
-                case "INSERT" -> "INSERT INTO " + table.sql() + " (" + column + ") SELECT ''";
-                case "UPDATE" -> "UPDATE " + table.sql() + " SET " + column + " = ''";
-                default -> "DELETE FROM " + table.sql();
-            };
-            if (MySqlCatalog.permits(connection, statement)) {
+        for (String column : columns(connection, table).keySet()) {
+            if (MySqlCatalog.isGranted(connection, table, privilege, List.of(column))) {
                 return true;
             }
         }
@@ -140,20 +124,30 @@ public final class MySqlDatabase implements Database {
 
     @Override
     public Map<String, String> columns(Connection connection, TableName table) throws SQLException {
-        return pairs(connection, table, COLUMNS).collect(toMap(Map.Entry::getKey, Map.Entry::getValue));
+        return new MySqlTableDescription(connection, table)
+                .columns().stream().collect(toMap(column -> lowerCase(column.name()), MySqlDatabase::comparableType));
+    }
+
+    /** Returns the type in a form that both servers share. MariaDB shows integers with a width, and the clock in lower case. */
+    private static String comparableType(Column column) {
+        boolean fromClock = lowerCase(column.defaultValue().orElse("")).startsWith("current_timestamp");
+        return column.declared().replaceFirst("^(\\w*int)\\b.*", "$1")
+                + (fromClock ? " DEFAULT CURRENT_TIMESTAMP(6)" : "");
     }
 
     @Override
     public List<Set<String>> uniqueKeys(Connection connection, TableName table) throws SQLException {
-        return List.copyOf(pairs(connection, table, KEYS)
-                .collect(groupingBy(Map.Entry::getKey, mapping(Map.Entry::getValue, toSet())))
-                .values());
+        return new MySqlTableDescription(connection, table)
+                .indexes().stream()
+                        .filter(Index::unique)
+                        .map(index -> index.parts().stream()
+                                .map(part -> part.prefix() ? "" : lowerCase(part.column()))
+                                .collect(toSet()))
+                        .toList();
     }
 
-    private static Stream<Map.Entry<String, String>> pairs(Connection connection, TableName table, String query)
-            throws SQLException {
-        return MySqlCatalog.about(connection, table, query, row -> Map.entry(row.getString(1), row.getString(2)))
-                .stream();
+    private static String lowerCase(String text) {
+        return text.toLowerCase(Locale.ROOT);
     }
 
     @Override

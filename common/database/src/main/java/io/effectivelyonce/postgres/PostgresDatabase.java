@@ -11,9 +11,11 @@ import io.effectivelyonce.database.DriverPlugins;
 import io.effectivelyonce.database.IdentifierSyntax;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
+import io.effectivelyonce.postgres.PostgresTableDescription.Column;
+import io.effectivelyonce.postgres.PostgresTableDescription.Entry;
+import io.effectivelyonce.postgres.PostgresTableDescription.UniqueIndex;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,23 +32,9 @@ public final class PostgresDatabase implements Database {
      */
     private static final String BOUNDS = "SET LOCAL lock_timeout = '1s'; SET LOCAL statement_timeout = '3s'";
 
-    private static final String READ_ONLY =
-            "SELECT pg_is_in_recovery() OR current_setting('transaction_read_only')::boolean";
-
     private static final String MAY_CREATE = """
             SELECT has_schema_privilege(oid, 'CREATE') FROM pg_namespace
             WHERE nspname = coalesce(?::text, current_schema())""";
-
-    private static final String COLUMNS = """
-            SELECT attname, format_type(atttypid, NULL)
-            FROM pg_attribute WHERE attrelid = to_regclass(?) AND attnum > 0 AND NOT attisdropped""";
-
-    private static final String KEYS = """
-            SELECT ARRAY(SELECT attname::text FROM pg_attribute
-                         WHERE attrelid = indrelid AND attnum = ANY ((indkey::int2[])[0:indnkeyatts - 1]))
-            FROM pg_index
-            WHERE indrelid = to_regclass(?) AND indisunique AND indimmediate AND indisvalid
-                  AND indpred IS NULL AND indexprs IS NULL""";
 
     private static final String UNLOGGED =
             "SELECT relname FROM pg_class JOIN tree ON pg_class.oid = id WHERE relpersistence <> 'p'";
@@ -117,7 +105,7 @@ public final class PostgresDatabase implements Database {
     }
 
     private static Optional<String> readOnlyProblem(Connection connection) throws SQLException {
-        return Catalog.isTrue(connection, READ_ONLY)
+        return Catalog.isReadOnly(connection)
                 ? Optional.of("the server accepts no writes: it is a standby, or its transactions are read-only;"
                         + " name the primary, or several hosts with targetServerType=primary")
                 : Optional.empty();
@@ -168,15 +156,19 @@ public final class PostgresDatabase implements Database {
 
     @Override
     public Map<String, String> columns(Connection connection, TableName table) throws SQLException {
-        Map<String, String> types = new HashMap<>();
-        Sql.forEach(connection, COLUMNS, row -> types.put(row.getString(1), row.getString(2)), table.sql());
-        return types;
+        return new PostgresTableDescription(connection, table.sql())
+                .columns().stream()
+                        .collect(Collectors.toMap(
+                                Column::name, column -> column.type().plain()));
     }
 
     @Override
     public List<Set<String>> uniqueKeys(Connection connection, TableName table) throws SQLException {
-        return Sql.query(
-                connection, KEYS, key -> Set.of((String[]) key.getArray(1).getArray()), table.sql());
+        return new PostgresTableDescription(connection, table.sql())
+                .uniqueIndexes().stream()
+                        .filter(UniqueIndex::conflictTarget)
+                        .map(index -> Set.copyOf(index.columns()))
+                        .toList();
     }
 
     @Override
@@ -202,6 +194,9 @@ public final class PostgresDatabase implements Database {
 
     @Override
     public boolean isPartitioned(Connection connection, TableName table) throws SQLException {
-        return Catalog.isTrue(connection, "SELECT relkind = 'p' FROM pg_class WHERE oid = to_regclass(?)", table.sql());
+        return new PostgresTableDescription(connection, table.sql())
+                .entry()
+                .filter(Entry::partitioned)
+                .isPresent();
     }
 }

@@ -1,6 +1,5 @@
 package io.effectivelyonce.jdbc.claims;
 
-import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.ClaimsConfig;
 import io.effectivelyonce.jdbc.config.DedupeOptions;
@@ -15,15 +14,13 @@ import java.util.Optional;
  * usually just a key of event ids; or a claims table of UUIDs, once a connector's ids are texts.
  */
 public abstract class ClaimsMigration {
-    protected static final Sql.RowReader<Column> COLUMN =
-            row -> new Column(row.getString(1), row.getString(2), row.getBoolean(3));
 
     /**
      * A column of the team's table.
      *
      * @param identifies whether it is a unique key by itself, and no serial number
      */
-    protected record Column(String name, String type, boolean identifies) {}
+    public record Column(String name, String type, boolean identifies) {}
 
     protected final ClaimsConfig config;
 

@@ -3,10 +3,11 @@ package io.effectivelyonce.jdbc.mysql;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.mysql.statement.StatementCheck;
-import io.effectivelyonce.jdbc.mysql.value.MySqlColumns;
+import io.effectivelyonce.jdbc.mysql.value.MySqlType;
 import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import io.effectivelyonce.mysql.MySqlCatalog;
+import io.effectivelyonce.mysql.MySqlTableDescription;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashSet;
@@ -28,10 +29,11 @@ final class AutoIncrement {
         row.map(RowChange::table).ifPresent(tables::add);
         runs.forEach(run -> StatementCheck.target(run.statement().sql()).ifPresent(tables::add));
         for (TableName table : tables) {
-            for (MySqlColumns.Column column : MySqlColumns.inOrder(connection, table)) {
-                if (column.numbered()
-                        && BITS.containsKey(column.type().name())
-                        && hasReachedLastNumber(connection, table, column)) {
+            for (MySqlTableDescription.Column column : new MySqlTableDescription(connection, table).columns()) {
+                MySqlType type = MySqlType.of(column);
+                if (column.isAutoIncrement()
+                        && BITS.containsKey(type.name())
+                        && hasReachedLastNumber(connection, table, type)) {
                     return true;
                 }
             }
@@ -40,9 +42,9 @@ final class AutoIncrement {
     }
 
     /** The catalog shows the next number also to a user who may only insert. */
-    private static boolean hasReachedLastNumber(Connection connection, TableName table, MySqlColumns.Column column)
+    private static boolean hasReachedLastNumber(Connection connection, TableName table, MySqlType type)
             throws SQLException {
-        int bits = BITS.get(column.type().name()) - (column.type().isUnsigned() ? 0 : 1);
+        int bits = BITS.get(type.name()) - (type.isUnsigned() ? 0 : 1);
         // MySQL would show a number that it has cached for up to a day; MariaDB skips the comment
         Sql.run(connection, "/*!80003 SET information_schema_stats_expiry = 0 */");
         String query = "SELECT 1 FROM information_schema.tables" + MySqlCatalog.OF_TABLE

@@ -49,11 +49,7 @@ public record TableDefinition(
      * @param modifier its length or precision, as the catalog encodes it; -1 if it has none
      */
     public record ColumnShape(
-            String sqlType, ColumnType type, boolean identity, boolean generated, boolean textual, int modifier) {
-        public ColumnShape of(ColumnType other) {
-            return new ColumnShape(sqlType, other, identity, generated, textual, modifier);
-        }
-    }
+            String sqlType, ColumnType type, boolean identity, boolean generated, boolean textual, int modifier) {}
 
     public boolean has(String column) {
         return columns.containsKey(column);

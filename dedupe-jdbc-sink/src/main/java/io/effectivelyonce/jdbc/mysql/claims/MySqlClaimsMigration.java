@@ -5,7 +5,8 @@ import io.effectivelyonce.database.MySqlLiterals;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.claims.ClaimsMigration;
 import io.effectivelyonce.jdbc.config.ClaimsConfig;
-import io.effectivelyonce.mysql.MySqlCatalog;
+import io.effectivelyonce.mysql.MySqlTableDescription;
+import io.effectivelyonce.mysql.MySqlTableDescription.Index;
 import io.effectivelyonce.sink.event.EventIdType;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -14,11 +15,6 @@ import java.util.Optional;
 
 /** The server commits each statement, so the new table gets its name only when it has all claims. */
 final class MySqlClaimsMigration extends ClaimsMigration {
-    private static final String COLUMNS = """
-            SELECT column_name, column_type, extra NOT LIKE '%auto_increment%' AND column_name IN (
-                SELECT max(column_name) FROM information_schema.statistics s
-                WHERE s.table_schema = c.table_schema AND s.table_name = c.table_name AND non_unique = 0 GROUP BY index_name HAVING count(*) = 1)
-            FROM information_schema.columns c WHERE table_schema = coalesce(?, database()) AND table_name = ?""";
 
     MySqlClaimsMigration(ClaimsConfig config) {
         super(config);
@@ -26,7 +22,17 @@ final class MySqlClaimsMigration extends ClaimsMigration {
 
     @Override
     protected List<Column> columns(Connection connection) throws SQLException {
-        return MySqlCatalog.about(connection, config.table(), COLUMNS, COLUMN);
+        MySqlTableDescription table = new MySqlTableDescription(connection, config.table());
+        List<List<String>> keys = table.indexes().stream()
+                .filter(Index::unique)
+                .map(Index::columns)
+                .toList();
+        return table.columns().stream()
+                .map(column -> new Column(
+                        column.name(),
+                        column.declared(),
+                        keys.contains(List.of(column.name())) && !column.isAutoIncrement()))
+                .toList();
     }
 
     @Override

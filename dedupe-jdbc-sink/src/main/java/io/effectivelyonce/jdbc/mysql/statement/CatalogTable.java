@@ -6,6 +6,7 @@ import io.effectivelyonce.jdbc.sharing.SharedState;
 import io.effectivelyonce.jdbc.sharing.SharedState.Need;
 import io.effectivelyonce.mysql.MySqlCatalog;
 import io.effectivelyonce.mysql.MySqlGrants;
+import io.effectivelyonce.mysql.MySqlTableDescription;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -40,7 +41,6 @@ public record CatalogTable(
     static final Pattern CLOCK =
             Pattern.compile("(?i)\\b(now|sysdate|curtime|(current_|local|utc_)time(stamp)?)\\(0*[1-6]");
 
-    private static final String TYPE = "SELECT TABLE_TYPE FROM information_schema.TABLES" + MySqlCatalog.OF_TABLE;
     private static final Pattern COLUMN = Pattern.compile("  `((?:[^`]|``)+)` ");
     private static final Pattern QUOTED = Pattern.compile("`[^`]*+`|'(?:[^'\\\\]|\\\\.)*+'");
 
@@ -53,15 +53,16 @@ public record CatalogTable(
     /** Empty if there is no such table, as for the name of a subquery. */
     public static Optional<CatalogTable> read(Connection connection, TableName name, MySqlGrants grants)
             throws SQLException {
-        List<String> types = MySqlCatalog.about(connection, name, TYPE);
-        if (types.isEmpty()) {
+        Optional<String> type =
+                new MySqlTableDescription(connection, name).entry().map(MySqlTableDescription.Entry::type);
+        if (type.isEmpty()) {
             return Optional.empty();
         }
         String version = TableDefinitionText.version(connection, name);
-        String definition = types.get(0).endsWith("VIEW") ? "" : TableDefinitionText.full(connection, name);
+        String definition = type.get().endsWith("VIEW") ? "" : TableDefinitionText.full(connection, name);
         return Optional.of(new CatalogTable(
                 name,
-                types.get(0),
+                type.get(),
                 MySqlCatalog.triggers(connection, name),
                 grants.showsTriggers(name),
                 definition.toLowerCase(Locale.ROOT).lines().toList(),

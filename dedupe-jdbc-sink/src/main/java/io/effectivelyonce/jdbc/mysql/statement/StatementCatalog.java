@@ -2,11 +2,12 @@ package io.effectivelyonce.jdbc.mysql.statement;
 
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
-import io.effectivelyonce.jdbc.mysql.value.MySqlColumns;
 import io.effectivelyonce.jdbc.mysql.value.MySqlType;
 import io.effectivelyonce.jdbc.sql.Expression;
 import io.effectivelyonce.jdbc.sql.Token;
 import io.effectivelyonce.mysql.MySqlCatalog;
+import io.effectivelyonce.mysql.MySqlSessions;
+import io.effectivelyonce.mysql.MySqlTableDescription;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.LinkedHashMap;
@@ -32,7 +33,7 @@ final class StatementCatalog {
         this.connection = connection;
         this.beginsWithTarget = statement.has(0, "INSERT", "REPLACE", "UPDATE") && !statement.has(1, "(");
         for (NamedTable table : NamedTable.in(statement)) {
-            tables.put(table, MySqlColumns.read(connection, table.name()));
+            tables.put(table, MySqlType.ofColumns(connection, table.name()));
         }
     }
 
@@ -77,11 +78,11 @@ final class StatementCatalog {
     }
 
     private List<String> visibleColumns(TableName table) throws SQLException {
-        return MySqlCatalog.about(
-                connection,
-                table,
-                "SELECT column_name FROM information_schema.columns" + MySqlCatalog.OF_TABLE
-                        + " AND extra NOT LIKE '%INVISIBLE%' ORDER BY ordinal_position");
+        return new MySqlTableDescription(connection, table)
+                .columns().stream()
+                        .filter(column -> !column.extra().contains("invisible"))
+                        .map(MySqlTableDescription.Column::name)
+                        .toList();
     }
 
     /** Returns each table of the statement as an entry of a FROM clause in which the expression's columns may be found. */

@@ -3,7 +3,6 @@ package io.effectivelyonce.jdbc.mysql.statement;
 import static io.effectivelyonce.jdbc.sql.NotCombinableException.refuseIf;
 
 import io.effectivelyonce.jdbc.mysql.value.Collations;
-import io.effectivelyonce.jdbc.mysql.value.MySqlColumns;
 import io.effectivelyonce.jdbc.mysql.value.MySqlType;
 import io.effectivelyonce.jdbc.sql.Expression;
 import io.effectivelyonce.jdbc.sql.NotCombinableException;
@@ -60,7 +59,7 @@ final class SummedUpdate {
                 .plainTable()
                 .orElseThrow(() -> new NotCombinableException(
                         "the sink can't be sure that its table has no triggers without the grant TRIGGER"));
-        this.columns = MySqlColumns.read(connection, table.name());
+        this.columns = MySqlType.ofColumns(connection, table.name());
         this.changed =
                 statement.assignments().keySet().stream().map(Footprint::folded).collect(Collectors.toSet());
         this.rowsFulfilChecks = !MySqlSessions.isMariaDb(connection);

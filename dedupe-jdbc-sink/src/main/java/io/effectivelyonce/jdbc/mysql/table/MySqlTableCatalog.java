@@ -1,13 +1,11 @@
 package io.effectivelyonce.jdbc.mysql.table;
 
-import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.mysql.statement.CatalogTable;
 import io.effectivelyonce.jdbc.mysql.statement.HiddenTriggers;
 import io.effectivelyonce.jdbc.mysql.statement.TableDefinitionText;
 import io.effectivelyonce.jdbc.mysql.value.Collations;
-import io.effectivelyonce.jdbc.mysql.value.MySqlColumns;
 import io.effectivelyonce.jdbc.mysql.value.MySqlType;
 import io.effectivelyonce.jdbc.sharing.SharedState;
 import io.effectivelyonce.jdbc.table.TableCatalog;
@@ -16,6 +14,9 @@ import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
 import io.effectivelyonce.mysql.MySqlCatalog;
 import io.effectivelyonce.mysql.MySqlDatabase;
 import io.effectivelyonce.mysql.MySqlGrants;
+import io.effectivelyonce.mysql.MySqlTableDescription;
+import io.effectivelyonce.mysql.MySqlTableDescription.Column;
+import io.effectivelyonce.mysql.MySqlTableDescription.Entry;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -29,9 +30,6 @@ import java.util.function.Predicate;
 
 /** Reads the definitions of tables. The names of columns match in any case, as they do in the server. */
 final class MySqlTableCatalog implements TableCatalog {
-    private static final String TABLE =
-            "SELECT TABLE_SCHEMA, TABLE_NAME, TABLE_TYPE = 'VIEW' FROM information_schema.TABLES"
-                    + MySqlCatalog.OF_TABLE;
 
     private final Connection connection;
     private final HiddenTriggers hiddenTriggers;
@@ -55,12 +53,12 @@ final class MySqlTableCatalog implements TableCatalog {
 
     @Override
     public Optional<TableDefinition> read(TableName table) throws SQLException {
-        Sql.RowReader<TableDefinition> definition = row -> read(
-                table, BoundSql.quoted(row.getString(1)) + "." + BoundSql.quoted(row.getString(2)), row.getBoolean(3));
-        return MySqlCatalog.about(connection, table, TABLE, definition).stream().findFirst();
+        Optional<Entry> entry = new MySqlTableDescription(connection, table).entry();
+        return entry.isEmpty() ? Optional.empty() : Optional.of(read(table, entry.get()));
     }
 
-    private TableDefinition read(TableName table, String sql, boolean view) throws SQLException {
+    private TableDefinition read(TableName table, Entry entry) throws SQLException {
+        boolean view = entry.type().equals("VIEW");
         Optional<String> problem = view
                 ? Optional.of(
                         table
@@ -73,20 +71,25 @@ final class MySqlTableCatalog implements TableCatalog {
             problem = Optional.of("the user has grants only on columns of " + table
                     + ", so the server hides its definition; grant SELECT on the whole table");
         }
-        List<MySqlColumns.Column> all = MySqlColumns.inOrder(connection, table);
+        List<Column> all = new MySqlTableDescription(connection, table).columns();
         Map<String, ColumnShape> columns = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         all.forEach(column -> columns.put(
                 column.name(),
                 new ColumnShape(
-                        definitionOf(column.name(), lines), column.type(), false, column.generated(), true, -1)));
-        List<String> numbered = names(all, MySqlColumns.Column::numbered);
+                        definitionOf(column.name(), lines),
+                        MySqlType.of(column),
+                        false,
+                        column.isGenerated(),
+                        true,
+                        -1)));
+        List<String> numbered = names(all, Column::isAutoIncrement);
         List<Set<String>> keys = keys(table);
         // an upsert would match any unique key, and would use up a number for each existing row
         boolean upserts = keys.size() == 1 && keys.get(0).containsAll(numbered);
         return new TableDefinition(
-                sql,
+                entry.name().sql(),
                 columns,
-                names(all, MySqlColumns.Column::required),
+                names(all, Column::isRequired),
                 keys,
                 false,
                 false,
@@ -98,8 +101,8 @@ final class MySqlTableCatalog implements TableCatalog {
                 problem);
     }
 
-    private static List<String> names(List<MySqlColumns.Column> columns, Predicate<MySqlColumns.Column> wanted) {
-        return columns.stream().filter(wanted).map(MySqlColumns.Column::name).toList();
+    private static List<String> names(List<Column> columns, Predicate<Column> wanted) {
+        return columns.stream().filter(wanted).map(Column::name).toList();
     }
 
     /** The column's type with all attributes; empty if it isn't found. */
@@ -136,22 +139,10 @@ final class MySqlTableCatalog implements TableCatalog {
 
     @Override
     public boolean isGranted(String privilege, TableName table) throws SQLException {
-        List<String> columns = names(MySqlColumns.inOrder(connection, table), column -> !column.generated()).stream()
-                .map(BoundSql::quoted)
-                .toList();
-        if (columns.isEmpty()) {
-            // the server hides the columns from a user who may neither read nor write them
-            return false;
-        }
-        String statement = switch (privilege) {
-            case "SELECT" -> "SELECT 1 FROM " + table.sql();
-            case "INSERT" ->
-                "INSERT INTO " + table.sql() + " (" + String.join(", ", columns) + ") VALUES ("
-                        + Sql.repeated(columns.size(), "?") + ")";
-            case "DELETE" -> "DELETE FROM " + table.sql();
-            default -> "UPDATE " + table.sql() + " SET " + String.join(" = ?, ", columns) + " = ?";
-        };
-        return MySqlCatalog.permits(connection, statement);
+        List<String> columns =
+                names(new MySqlTableDescription(connection, table).columns(), column -> !column.isGenerated());
+        // The server hides the columns from a user who may neither read nor write them.
+        return !columns.isEmpty() && MySqlCatalog.isGranted(connection, table, privilege, columns);
     }
 
     @Override

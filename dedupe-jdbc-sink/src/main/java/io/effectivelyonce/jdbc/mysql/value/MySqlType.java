@@ -1,13 +1,20 @@
 package io.effectivelyonce.jdbc.mysql.value;
 
+import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.encoding.ColumnType;
+import io.effectivelyonce.mysql.MySqlTableDescription;
+import io.effectivelyonce.mysql.MySqlTableDescription.Column;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -58,6 +65,17 @@ public record MySqlType(
     /** Reads {@code COLUMN_TYPE} of {@code information_schema.COLUMNS}. */
     public static MySqlType of(String declared) {
         return of(declared, "", false);
+    }
+
+    public static MySqlType of(Column column) {
+        return of(column.declared(), column.collation(), column.notNull());
+    }
+
+    /** Returns the types of a table's columns, by their names in any case. The map is empty if the table doesn't exist. */
+    public static Map<String, MySqlType> ofColumns(Connection connection, TableName table) throws SQLException {
+        Map<String, MySqlType> types = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        new MySqlTableDescription(connection, table).columns().forEach(column -> types.put(column.name(), of(column)));
+        return types;
     }
 
     static MySqlType of(String declared, String collation, boolean notNull) {

@@ -8,12 +8,15 @@ import io.effectivelyonce.jdbc.config.ClaimsConfig;
 import io.effectivelyonce.jdbc.config.DedupeOptions;
 import io.effectivelyonce.jdbc.config.RetentionOptions;
 import io.effectivelyonce.postgres.Catalog;
+import io.effectivelyonce.postgres.PostgresTableDescription;
+import io.effectivelyonce.postgres.PostgresTableDescription.Column;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Checks that an existing table keeps every claim, and never treats two events as one. */
 final class ClaimsTableValidator {
@@ -34,11 +37,6 @@ final class ClaimsTableValidator {
     private static final String CONSTRAINTS =
             "SELECT DISTINCT conname FROM pg_constraint JOIN tree ON conrelid = id WHERE contype IN ('c', 'f', 'x')";
 
-    private static final String REQUIRED_COLUMNS = """
-                SELECT attname FROM pg_attribute JOIN named ON attrelid = id
-                WHERE attnum > 0 AND NOT attisdropped AND attname NOT IN (%s)
-                      AND attnotnull AND NOT atthasdef AND attidentity = '' AND attgenerated = ''""";
-
     private final ClaimsConfig config;
     private final Database database;
 
@@ -50,9 +48,9 @@ final class ClaimsTableValidator {
     /** The problem with the table, as a predicate that follows its name in a message; empty if there is none. */
     Optional<String> problem(Connection connection) throws SQLException {
         TableName table = config.table();
-        String filled = "'event_id', 'consumer'" + (config.retention().isPresent() ? ", 'event_day'" : "");
+        List<Column> columns = new PostgresTableDescription(connection, table.sql()).columns();
         return Check.first(
-                () -> columnProblem(database.columns(connection, table)),
+                () -> columnProblem(columns),
                 () -> partitionProblem(Sql.texts(connection, PARTITIONED_BY, table.sql())),
                 () -> keyProblem(database.uniqueKeys(connection, table)),
                 () -> Catalog.inTree(connection, table, INEXACT_COLUMNS)
@@ -63,12 +61,26 @@ final class ClaimsTableValidator {
                 () -> Catalog.inTree(connection, table, CONSTRAINTS)
                         .map(names -> "has constraints other than its key (" + names
                                 + "), which may refuse claims; drop them"),
-                () -> Catalog.inTree(connection, table, REQUIRED_COLUMNS.formatted(filled))
+                () -> unfilledColumns(columns)
                         .map(names ->
                                 "requires a value for " + names + ", which the sink doesn't fill; give it a default"));
     }
 
-    private Optional<String> columnProblem(Map<String, String> types) {
+    /** Returns the names of the columns that need a value which the sink doesn't supply. */
+    private Optional<String> unfilledColumns(List<Column> columns) {
+        List<String> filled = config.retention().isPresent()
+                ? List.of("event_id", "consumer", "event_day")
+                : List.of("event_id", "consumer");
+        return columns.stream()
+                .filter(column -> column.notNull() && column.defaultValue().isEmpty())
+                .map(Column::name)
+                .filter(name -> !filled.contains(name))
+                .reduce((first, next) -> first + ", " + next);
+    }
+
+    private Optional<String> columnProblem(List<Column> columns) {
+        Map<String, String> types = columns.stream()
+                .collect(Collectors.toMap(Column::name, column -> column.type().plain()));
         String idType = types.get("event_id");
         String consumerType = types.get("consumer");
         if (idType == null || consumerType == null) {

@@ -2,9 +2,11 @@ package io.effectivelyonce.jdbc.postgres.claims;
 
 import static io.effectivelyonce.database.IdentifierSyntax.POSTGRES;
 
-import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.claims.ClaimsMigration;
 import io.effectivelyonce.jdbc.config.ClaimsConfig;
+import io.effectivelyonce.postgres.PostgresTableDescription;
+import io.effectivelyonce.postgres.PostgresTableDescription.Identity;
+import io.effectivelyonce.postgres.PostgresTableDescription.UniqueIndex;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -12,11 +14,6 @@ import java.util.Optional;
 
 /** Replaces the table in one transaction. */
 final class PostgresClaimsMigration extends ClaimsMigration {
-    private static final String COLUMNS = """
-            SELECT attname, format_type(atttypid, NULL), EXISTS (SELECT FROM pg_index
-                WHERE indrelid = attrelid AND indisunique AND indnkeyatts = 1 AND indkey[0] = attnum AND indpred IS NULL)
-                AND NOT (attidentity <> '' OR (atthasdef AND atttypid IN ('int4'::regtype, 'int8'::regtype)))
-            FROM pg_attribute WHERE attrelid = to_regclass(?) AND attnum > 0 AND NOT attisdropped""";
 
     PostgresClaimsMigration(ClaimsConfig config) {
         super(config);
@@ -24,7 +21,24 @@ final class PostgresClaimsMigration extends ClaimsMigration {
 
     @Override
     protected List<Column> columns(Connection connection) throws SQLException {
-        return Sql.query(connection, COLUMNS, COLUMN, config.table().sql());
+        PostgresTableDescription table =
+                new PostgresTableDescription(connection, config.table().sql());
+        List<List<String>> keys = table.uniqueIndexes().stream()
+                .filter(index -> !index.partial())
+                .map(UniqueIndex::columns)
+                .toList();
+        return table.columns().stream()
+                .map(column -> new Column(
+                        column.name(),
+                        column.type().plain(),
+                        keys.contains(List.of(column.name())) && !isSerial(column)))
+                .toList();
+    }
+
+    private static boolean isSerial(PostgresTableDescription.Column column) {
+        return column.identity() != Identity.NONE
+                || (!column.defaultValue().isEmpty()
+                        && column.type().builtInName().matches("int[48]"));
     }
 
     @Override

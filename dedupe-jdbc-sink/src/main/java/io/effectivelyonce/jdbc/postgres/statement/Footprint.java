@@ -6,6 +6,7 @@ import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
 import io.effectivelyonce.jdbc.sql.Expression;
 import io.effectivelyonce.jdbc.sql.NotCombinableException;
 import io.effectivelyonce.jdbc.sql.TableStatement;
+import io.effectivelyonce.postgres.PostgresTableDescription;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Collections;
@@ -42,7 +43,7 @@ record Footprint(
         List<String> defaults = table.columns().values().stream()
                 .filter(column ->
                         names.contains("default") || !(inserted.isEmpty() || inserted.containsKey(column.name())))
-                .map(TargetTable.Column::defaultValue)
+                .map(PostgresTableDescription.Column::defaultValue)
                 .toList();
         Footprint footprint = new Footprint(
                 statement, table, types, inserted, CalledFunctions.check(connection, statement, table, defaults));

@@ -8,6 +8,7 @@ import io.effectivelyonce.jdbc.sql.NotCombinableException;
 import io.effectivelyonce.jdbc.sql.TableStatement;
 import io.effectivelyonce.jdbc.sql.Token;
 import io.effectivelyonce.jdbc.statement.IncrementSums;
+import io.effectivelyonce.postgres.PostgresTableDescription;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -131,8 +132,8 @@ final class IncrementAggregator {
     }
 
     private void addAmount(String name, Expression amount) throws NotCombinableException {
-        TargetTable.Column column = footprint.table().columns().get(name);
-        int scale = scale(column.type(), column.modifier());
+        PostgresTableDescription.Column column = footprint.table().columns().get(name);
+        int scale = scale(column.type().builtInName(), column.type().modifier());
         Optional<Token> operand = amount.signedOperand();
         refuseIf(operand.isEmpty(), "the amount for " + name + " is no plain parameter");
         if (operand.get().isParameter()) {

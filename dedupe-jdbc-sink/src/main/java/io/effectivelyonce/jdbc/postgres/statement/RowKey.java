@@ -5,6 +5,7 @@ import static io.effectivelyonce.jdbc.sql.NotCombinableException.refuseIf;
 import io.effectivelyonce.jdbc.sql.Expression;
 import io.effectivelyonce.jdbc.sql.NotCombinableException;
 import io.effectivelyonce.jdbc.sql.TableStatement;
+import io.effectivelyonce.postgres.PostgresTableDescription;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -76,8 +77,8 @@ record RowKey(List<Part> parts) {
     }
 
     private static Part part(Footprint footprint, String name, int parameter) {
-        TargetTable.Column column = footprint.table().columns().get(name);
-        KeyForm form = KeyForm.of(column.type());
+        PostgresTableDescription.Column column = footprint.table().columns().get(name);
+        KeyForm form = KeyForm.of(column.type().builtInName());
         boolean known = column.deterministic()
                 && form == KeyForm.of(footprint.types().get(parameter).name());
         return new Part(name, parameter, known ? form : KeyForm.UNKNOWN);

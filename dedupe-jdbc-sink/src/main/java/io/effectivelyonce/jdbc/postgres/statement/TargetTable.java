@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.postgres.statement;
 
+import io.effectivelyonce.postgres.PostgresTableDescription.Column;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,14 +31,6 @@ record TargetTable(
         boolean partitioned,
         boolean derives,
         boolean decoded) {
-    /**
-     * @param type the name of a built-in type, {@code enum}, or empty
-     * @param modifier the length or precision as the catalog stores it; -1 for none
-     * @param deterministic whether its collation, if any, tells all different texts apart
-     * @param defaultValue the SQL of its default or identity; empty if it has none
-     */
-    record Column(
-            String name, String type, int modifier, boolean deterministic, boolean generated, String defaultValue) {}
 
     /** @param parent the root of the referenced table */
     record ForeignKey(List<String> columns, long parent, List<String> parentColumns) {}

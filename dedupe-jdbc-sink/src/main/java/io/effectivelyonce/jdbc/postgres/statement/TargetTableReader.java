@@ -4,6 +4,10 @@ import static io.effectivelyonce.jdbc.sql.NotCombinableException.refuseIf;
 
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.sql.NotCombinableException;
+import io.effectivelyonce.postgres.Catalog;
+import io.effectivelyonce.postgres.PostgresTableDescription;
+import io.effectivelyonce.postgres.PostgresTableDescription.Column;
+import io.effectivelyonce.postgres.PostgresTableDescription.UniqueIndex;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -31,21 +35,6 @@ final class TargetTableReader {
                     OR EXISTS (SELECT FROM pg_attribute WHERE attrelid = c.oid AND attgenerated <> '')
                     OR EXISTS (SELECT FROM pg_index WHERE indrelid = c.oid AND (indexprs IS NOT NULL OR indpred IS NOT NULL)),
             """ + RowOrder.DECODED + RowOrder.FROM_TABLE + OF_TABLE;
-
-    private static final String COLUMNS = """
-            SELECT attname, CASE WHEN typtype = 'e' THEN 'enum' WHEN typnamespace = 'pg_catalog'::regnamespace THEN typname ELSE '' END,
-                atttypmod, coalesce(collisdeterministic, true), attgenerated <> '',
-                coalesce(pg_get_expr(adbin, adrelid),
-                         (SELECT format('nextval(%L::regclass)', objid::regclass) FROM pg_depend
-                          WHERE attidentity <> '' AND refclassid = 'pg_class'::regclass AND classid = refclassid
-                              AND refobjid = attrelid AND refobjsubid = attnum AND deptype = 'i' LIMIT 1),
-                         CASE WHEN attidentity <> '' THEN 'nextval()' ELSE '' END)
-            FROM pg_attribute JOIN pg_type t ON t.oid = atttypid LEFT JOIN pg_collation o ON o.oid = attcollation
-                LEFT JOIN pg_attrdef ON adrelid = attrelid AND adnum = attnum
-            WHERE attrelid = to_regclass(?) AND attnum > 0 AND NOT attisdropped ORDER BY attnum""";
-
-    private static final String KEYS = "SELECT " + names("indrelid", "(indkey::int2[])[0:indnkeyatts - 1]")
-            + " FROM pg_index WHERE indrelid = to_regclass(?) AND indisunique ORDER BY NOT indisprimary, indexrelid";
 
     private static final String CONSTRAINTS =
             RowOrder.FROM_TABLE + " JOIN pg_constraint k ON conrelid = ANY (family)" + OF_TABLE;
@@ -80,14 +69,23 @@ final class TargetTableReader {
     }
 
     private TargetTable table(ResultSet row) throws SQLException {
-        Map<String, TargetTable.Column> columns = new LinkedHashMap<>();
-        rows(COLUMNS, TargetTableReader::column).forEach(column -> columns.put(column.name(), column));
+        PostgresTableDescription description = new PostgresTableDescription(connection, table);
+        Map<String, Column> columns = new LinkedHashMap<>();
+        description.columns().forEach(column -> columns.put(column.name(), column));
         return new TargetTable(
                 row.getLong(1),
                 columns,
-                rows(KEYS, key -> list(key, 1)),
-                rows(FOREIGN_KEYS, key -> new TargetTable.ForeignKey(list(key, 1), key.getLong(2), list(key, 3))),
-                rows(CHECKS, check -> new TargetTable.Check(check.getString(1), list(check, 2), check.getString(3))),
+                description.uniqueIndexes().stream()
+                        .map(TargetTableReader::plainColumns)
+                        .toList(),
+                rows(
+                        FOREIGN_KEYS,
+                        key -> new TargetTable.ForeignKey(
+                                Catalog.texts(key, 1), key.getLong(2), Catalog.texts(key, 3))),
+                rows(
+                        CHECKS,
+                        check ->
+                                new TargetTable.Check(check.getString(1), Catalog.texts(check, 2), check.getString(3))),
                 row.getBoolean(2),
                 row.getBoolean(3),
                 row.getBoolean(4),
@@ -96,22 +94,15 @@ final class TargetTableReader {
                 row.getBoolean(7));
     }
 
-    private static TargetTable.Column column(ResultSet row) throws SQLException {
-        return new TargetTable.Column(
-                row.getString(1),
-                row.getString(2),
-                row.getInt(3),
-                row.getBoolean(4),
-                row.getBoolean(5),
-                row.getString(6));
+    private static List<String> plainColumns(UniqueIndex index) {
+        return index.columns().stream()
+                .filter(name -> !name.isEmpty())
+                .distinct()
+                .toList();
     }
 
     private <T> List<T> rows(String query, Sql.RowReader<T> reader) throws SQLException {
         return Sql.query(connection, query, reader, table);
-    }
-
-    private static List<String> list(ResultSet row, int column) throws SQLException {
-        return List.of((String[]) row.getArray(column).getArray());
     }
 
     /** The SQL for the names of the columns with these numbers, in their order. */

@@ -7,6 +7,7 @@ import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.table.TableDefinition;
 import io.effectivelyonce.jdbc.table.TableDefinitions;
 import io.effectivelyonce.jdbc.table.WaitReason;
+import io.effectivelyonce.postgres.Catalog;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -146,8 +147,8 @@ public final class BlockedRows {
                 Kind.valueOf(row.getString(1)),
                 row.getString(2),
                 row.getString(3),
-                List.of((String[]) row.getArray(4).getArray()),
-                List.of((String[]) row.getArray(5).getArray()));
+                Catalog.texts(row, 4),
+                Catalog.texts(row, 5));
         return Sql.query(connection, RULES, rule, table.sql(), table.sql(), table.sql());
     }
 }

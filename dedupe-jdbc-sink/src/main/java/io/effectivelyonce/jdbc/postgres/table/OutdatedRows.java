@@ -8,6 +8,7 @@ import io.effectivelyonce.jdbc.table.DeletedRowsTable;
 import io.effectivelyonce.jdbc.table.EncodedChange;
 import io.effectivelyonce.jdbc.table.TableDefinition;
 import io.effectivelyonce.jdbc.table.WritePlanner;
+import io.effectivelyonce.postgres.PostgresTableDescription;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -71,9 +72,11 @@ final class OutdatedRows {
 
     /** Read each time, because the copy may have got a column of its own since the definition was read. */
     private List<String> storedColumns(TableDefinition table) throws SQLException {
-        return Sql.texts(connection, """
-                SELECT attname FROM pg_attribute
-                WHERE attrelid = to_regclass(?) AND attnum > 0 AND NOT attisdropped AND attgenerated = '' AND attname <> ?""", table.sql(), guard.column());
+        return new PostgresTableDescription(connection, table.sql())
+                .columns().stream()
+                        .filter(column -> !column.generated() && !column.name().equals(guard.column()))
+                        .map(PostgresTableDescription.Column::name)
+                        .toList();
     }
 
     private boolean deleteHasEffects(TableDefinition table) throws SQLException {

@@ -18,17 +18,21 @@ import io.effectivelyonce.jdbc.table.TableDefinition;
 import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
 import io.effectivelyonce.postgres.Catalog;
 import io.effectivelyonce.postgres.PostgresDatabase;
+import io.effectivelyonce.postgres.PostgresTableDescription;
+import io.effectivelyonce.postgres.PostgresTableDescription.Column;
+import io.effectivelyonce.postgres.PostgresTableDescription.Identity;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Savepoint;
-import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Reads the definition of a table from the server's catalog. */
@@ -41,33 +45,9 @@ final class TableDefinitionReader implements TableCatalog {
             + ", relkind <> 'r' OR NOT EXISTS (SELECT FROM pg_inherits WHERE inhparent = c.oid)"
             + RowOrder.FROM_TABLE + " JOIN pg_namespace n ON n.oid = relnamespace WHERE c.oid = to_regclass(?)";
 
-    /**
-     * For a view, the catalog has only the types of columns. The rest is read from the underlying column of the same name. A cast to a domain
-     * with a length would cut values, so they are cast to its base type; storing them then checks length and constraints.
-     */
-    private static final String COLUMNS = """
-            SELECT a.attname, nspname, cast_to.typname, own.attidentity = 'a', own.attgenerated <> '',
-                coalesce(collisdeterministic, true),
-                (own.attnotnull OR t.typnotnull) AND NOT own.atthasdef AND own.attidentity = '' AND t.typdefault IS NULL,
-                own.attidentity <> '' OR coalesce(pg_get_expr(adbin, adrelid), '')
-                    ~ '[[:<:]](nextval|clock_timestamp|timeofday|uuidv7|uuid_generate_v1(mc)?)[(]',
-                greatest(a.atttypmod, limited.typtypmod) AS modifier
-            FROM pg_attribute a JOIN pg_type t ON t.oid = a.atttypid
-                LEFT JOIN LATERAL (WITH RECURSIVE nested AS (SELECT t.typbasetype, t.typtypmod
-                        UNION ALL SELECT under.typbasetype, under.typtypmod FROM nested JOIN pg_type under ON under.oid = nested.typbasetype)
-                    SELECT * FROM nested WHERE typtypmod >= 0 LIMIT 1) limited ON true
-                JOIN pg_type cast_to ON cast_to.oid = coalesce(limited.typbasetype, t.oid)
-                JOIN pg_namespace n ON n.oid = cast_to.typnamespace
-                LEFT JOIN pg_collation co ON co.oid = a.attcollation
-                LEFT JOIN LATERAL (SELECT below.attrelid, below.attnum FROM pg_rewrite r
-                        JOIN pg_depend d ON d.classid = 'pg_rewrite'::regclass AND d.objid = r.oid
-                            AND d.refclassid = 'pg_class'::regclass
-                        JOIN pg_attribute below ON below.attrelid = d.refobjid AND below.attnum = d.refobjsubid
-                    WHERE r.ev_class = a.attrelid AND r.rulename = '_RETURN' AND below.attname = a.attname LIMIT 1) v ON true
-                JOIN pg_attribute own ON own.attrelid = coalesce(v.attrelid, a.attrelid)
-                    AND own.attnum = coalesce(v.attnum, a.attnum)
-                LEFT JOIN pg_attrdef ON adrelid = own.attrelid AND adnum = own.attnum
-            WHERE a.attrelid = to_regclass(?) AND a.attnum > 0 AND NOT a.attisdropped ORDER BY a.attnum""";
+    /** Matches the defaults whose values depend on the order in which rows are inserted. */
+    private static final Pattern ORDERED_DEFAULT =
+            Pattern.compile("\\b(nextval|clock_timestamp|timeofday|uuidv7|uuid_generate_v1(mc)?)\\(");
 
     private final Database database = new PostgresDatabase();
     private final Connection connection;
@@ -132,37 +112,17 @@ final class TableDefinitionReader implements TableCatalog {
     }
 
     private TableDefinition read(TableName table, ResultSet row) throws SQLException {
-        Map<String, ColumnShape> columns = new LinkedHashMap<>();
-        List<String> required = new ArrayList<>();
-        List<String> numbered = new ArrayList<>();
-        Sql.RowUser add = column -> {
-            String name = column.getString(1);
-            columns.put(
-                    name,
-                    new ColumnShape(
-                            POSTGRES.quoted(column.getString(2)) + "." + POSTGRES.quoted(column.getString(3)),
-                            new PostgresType(column.getString(3)),
-                            column.getBoolean(4),
-                            column.getBoolean(5),
-                            column.getBoolean(6),
-                            column.getInt("modifier")));
-            if (column.getBoolean(7)) {
-                required.add(name);
-            }
-            if (column.getBoolean(8)) {
-                numbered.add(name);
-            }
-        };
-        Sql.forEach(connection, COLUMNS, add, table.sql());
-        resolveDomains(columns);
+        List<Column> columns = new PostgresTableDescription(connection, table.sql()).columns();
         return new TableDefinition(
                 row.getString(1),
-                columns,
-                required,
+                shapes(columns),
+                names(columns, Column::isRequired),
                 database.uniqueKeys(connection, table),
                 row.getBoolean(2),
                 row.getBoolean(3),
-                numbered,
+                names(
+                        columns,
+                        column -> ORDERED_DEFAULT.matcher(column.defaultValue()).find()),
                 row.getBoolean(4),
                 row.getBoolean(5),
                 row.getBoolean(6),
@@ -170,13 +130,28 @@ final class TableDefinitionReader implements TableCatalog {
                 Optional.empty());
     }
 
+    private static List<String> names(List<Column> columns, Predicate<Column> wanted) {
+        return columns.stream().filter(wanted).map(Column::name).toList();
+    }
+
     /** Values are encoded for the base type of a domain, also if domains are nested or are the element type of an array. */
-    private void resolveDomains(Map<String, ColumnShape> columns) throws SQLException {
-        Iterator<PostgresType> types = PostgresType.named(
-                        connection,
-                        columns.values().stream().map(ColumnShape::sqlType).toList())
-                .iterator();
-        columns.replaceAll((name, column) -> column.of(types.next()));
+    private Map<String, ColumnShape> shapes(List<Column> columns) throws SQLException {
+        List<String> casts =
+                columns.stream().map(column -> column.type().forCast()).toList();
+        Iterator<PostgresType> baseTypes = PostgresType.named(connection, casts).iterator();
+        Map<String, ColumnShape> shapes = new LinkedHashMap<>();
+        for (Column column : columns) {
+            shapes.put(
+                    column.name(),
+                    new ColumnShape(
+                            column.type().forCast(),
+                            baseTypes.next(),
+                            column.identity() == Identity.ALWAYS,
+                            column.generated(),
+                            column.deterministic(),
+                            column.type().modifier()));
+        }
+        return shapes;
     }
 
     /**
