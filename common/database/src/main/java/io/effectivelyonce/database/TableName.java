@@ -4,6 +4,7 @@ import io.effectivelyonce.core.config.ParsingValidator;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -52,6 +53,16 @@ public record TableName(List<String> parts, IdentifierSyntax syntax) {
     private static String withoutQuotes(String part) {
         String quote = part.substring(0, 1);
         return part.substring(1, part.length() - 1).replace(quote + quote, quote);
+    }
+
+    /** Returns the schema, which on MySQL is the database, if the name has one. */
+    public Optional<String> schema() {
+        return parts.size() == 2 ? Optional.of(parts.get(0)) : Optional.empty();
+    }
+
+    /** Returns the name without its schema. */
+    public String simpleName() {
+        return parts.get(parts.size() - 1);
     }
 
     /** The name for SQL, every part quoted. */

@@ -95,8 +95,7 @@ public final class MySqlCatalog {
     /** Runs a query whose parameters are the database, which may be null, and the name of the table. */
     public static <T> List<T> about(Connection connection, TableName table, String sql, Sql.RowReader<T> reader)
             throws SQLException {
-        List<String> parts = table.parts();
-        return Sql.query(connection, sql, reader, parts.size() == 2 ? parts.get(0) : null, parts.get(parts.size() - 1));
+        return Sql.query(connection, sql, reader, table.schema().orElse(null), table.simpleName());
     }
 
     /**
@@ -153,12 +152,9 @@ public final class MySqlCatalog {
 
     /** Why the user can't create the table, as the end of a sentence; empty if it can. */
     public static Optional<String> reasonNotCreatable(Connection connection, TableName table) throws SQLException {
-        if (table.parts().size() == 2
-                && Sql.text(
-                                connection,
-                                "SELECT 1 FROM information_schema.schemata WHERE schema_name = ?",
-                                table.parts().get(0))
-                        .isEmpty()) {
+        String findDatabase = "SELECT 1 FROM information_schema.schemata WHERE schema_name = ?";
+        if (table.schema().isPresent()
+                && Sql.text(connection, findDatabase, table.schema().get()).isEmpty()) {
             return Optional.of("the user sees no such database either");
         }
         return permits(connection, "CREATE TABLE " + table.sql() + " (id int PRIMARY KEY)")

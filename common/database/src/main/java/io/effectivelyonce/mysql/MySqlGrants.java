@@ -27,14 +27,13 @@ public final class MySqlGrants {
 
     /** Whether the catalog shows the table's triggers for certain. Otherwise it may show none although there are some. */
     public boolean showsTriggers(TableName table) {
-        List<String> parts = table.parts();
-        String schema = parts.size() == 2 ? parts.get(0) : database;
+        String schema = table.schema().orElse(database);
         boolean granted = false;
         // the server applies only one of the patterns that match a database, so each of them must have the privilege
         Map<String, Boolean> byPattern = new HashMap<>();
         for (String line : lines) {
             Matcher grant = LINE.matcher(line);
-            if (grant.matches() && covers(grant.group(3), grant.group(4), schema, parts.get(parts.size() - 1))) {
+            if (grant.matches() && covers(grant.group(3), grant.group(4), schema, table.simpleName())) {
                 boolean names = grant.group(2).matches("ALL PRIVILEGES|(.*, )?TRIGGER(,.*)?");
                 if (grant.group(1).equals("REVOKE")) {
                     // a partial revoke follows the global grant that it limits

@@ -31,7 +31,7 @@ public final class NamedLock {
 
     private boolean runWithin(int seconds, Connection connection, Sql.Work work) throws SQLException {
         // the names are shared by all databases of a server, and have at most 64 characters
-        String qualified = (table.parts().size() == 1 ? connection.getCatalog() + "." : "") + table;
+        String qualified = (table.schema().isEmpty() ? connection.getCatalog() + "." : "") + table;
         String name = "effectively once: " + UUID.nameUUIDFromBytes(qualified.getBytes(StandardCharsets.UTF_8));
         if (!Sql.text(connection, "SELECT get_lock(?, " + seconds + ")", name)
                 .orElse("")

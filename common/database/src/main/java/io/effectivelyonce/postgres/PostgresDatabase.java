@@ -139,7 +139,7 @@ public final class PostgresDatabase implements Database {
 
     @Override
     public Optional<String> reasonNotCreatable(Connection connection, TableName table) throws SQLException {
-        String schema = table.parts().size() == 2 ? table.parts().get(0) : null;
+        String schema = table.schema().orElse(null);
         List<Boolean> allowed = Sql.query(connection, MAY_CREATE, row -> row.getBoolean(1), schema);
         if (allowed.isEmpty()) {
             return Optional.of(

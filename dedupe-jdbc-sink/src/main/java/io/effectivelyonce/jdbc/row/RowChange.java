@@ -61,6 +61,10 @@ public final class RowChange {
                 .toList();
     }
 
+    public List<String> keyNames() {
+        return key.stream().map(ColumnValue::name).toList();
+    }
+
     public boolean sameTable(RowChange other) {
         return table.sql().equals(other.table.sql());
     }

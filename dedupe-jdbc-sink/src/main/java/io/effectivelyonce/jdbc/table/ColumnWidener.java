@@ -1,7 +1,6 @@
 package io.effectivelyonce.jdbc.table;
 
 import io.effectivelyonce.database.DatabaseException;
-import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.database.TableName;
@@ -10,7 +9,6 @@ import io.effectivelyonce.jdbc.config.TableModeOptions;
 import io.effectivelyonce.jdbc.row.ColumnValue;
 import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Collections;
 import java.util.HashSet;
@@ -25,12 +23,10 @@ import org.slf4j.LoggerFactory;
 final class ColumnWidener {
     private static final Logger LOG = LoggerFactory.getLogger(ColumnWidener.class);
 
-    private final Connection connection;
+    private final TableAccess access;
     private final SchemaEvolver evolver;
     private final TableConfig config;
     private final ColumnRules rules;
-    private final RowStore rows;
-    private final DatabaseKind kind;
     private final Set<String> warned = new HashSet<>();
 
     /** Changes that don't fit but won't be written, as in a replay after source and copy were given a narrower type. */
@@ -39,12 +35,10 @@ final class ColumnWidener {
     private record Widening(String column, String type) {}
 
     ColumnWidener(TableAccess access) {
-        this.connection = access.connection();
+        this.access = access;
         this.evolver = access.evolver();
         this.config = access.config();
         this.rules = access.columns();
-        this.rows = access.rows();
-        this.kind = access.kind();
     }
 
     boolean fits(TableDefinition table, RowChange change) {
@@ -105,17 +99,17 @@ final class ColumnWidener {
     }
 
     private boolean isStale(TableDefinition table, RowChange change) throws SQLException {
-        try {
-            return needed(table, change, change.key()).isEmpty() && !rows.isNewer(table, change) && stale.add(change);
-        } finally {
-            connection.rollback();
-        }
+        return needed(table, change, change.key()).isEmpty()
+                && access.readAndRollBack(() -> access.outcomeIfLate(table, change))
+                        .isPresent()
+                && stale.add(change);
     }
 
     private void alter(TableName name, TableDefinition table, Widening widening)
             throws SQLException, DatabaseException {
         String obstacle = TableModeOptions.AUTO_EVOLVE + " is false";
-        String byHand = byHand(table, widening);
+        String byHand = access.readAndRollBack(
+                () -> evolver.wideningByHand(access.connection(), table, widening.column(), widening.type()));
         String remedy = "widen it with: ";
         if (config.evolve()) {
             try {
@@ -123,11 +117,11 @@ final class ColumnWidener {
                         name, widening.column(), table.column(widening.column()), statement(table, widening));
                 return;
             } catch (SQLException e) {
-                DatabaseException failure = SqlStateClassifier.ofStatement(kind, "widening it", e);
+                DatabaseException failure = SqlStateClassifier.ofStatement(access.kind(), "widening it", e);
                 // the server's text quotes a row only if one is the cause
                 boolean quotesRow = failure.kind() == DatabaseException.Kind.RECORD;
-                obstacle =
-                        (quotesRow ? failure : SqlStateClassifier.beforeAnyRecord(kind, "widening it", e)).getMessage();
+                obstacle = (quotesRow ? failure : SqlStateClassifier.beforeAnyRecord(access.kind(), "widening it", e))
+                        .getMessage();
                 if (byHand.equals(statement(table, widening)) && failure.kind() != DatabaseException.Kind.ENVIRONMENT) {
                     remedy = "remove that obstacle; the sink then tries again, or you run: ";
                 }
@@ -138,14 +132,6 @@ final class ColumnWidener {
                 "",
                 "column " + ColumnValue.quoted(widening.column()) + " of table " + name
                         + " would change or refuse a value of its source, and " + obstacle + "; " + remedy + byHand);
-    }
-
-    private String byHand(TableDefinition table, Widening widening) throws SQLException {
-        try {
-            return evolver.wideningByHand(connection, table, widening.column(), widening.type());
-        } finally {
-            connection.rollback();
-        }
     }
 
     private String statement(TableDefinition table, Widening widening) {

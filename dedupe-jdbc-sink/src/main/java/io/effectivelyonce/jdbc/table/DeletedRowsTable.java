@@ -7,8 +7,12 @@ import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.config.TableModeOptions;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.IntStream;
 
 /**
  * Stores the versions of deleted rows, so that an older event can't restore one. A version is no longer needed once no older event can
@@ -28,11 +32,31 @@ public abstract class DeletedRowsTable extends OwnTable {
      */
     public abstract void lock(TableDefinition table, boolean exclusive) throws SQLException;
 
-    /** Adds to the states of rows the versions with which they were deleted. */
-    public abstract void readVersions(List<EncodedChange> rows, List<RowState> states) throws SQLException;
+    /** Returns for each change the version with which its row was last deleted, if one is stored. */
+    protected abstract List<OptionalLong> versions(List<EncodedChange> rows) throws SQLException;
+
+    /** Returns the states of the rows, completed by the versions with which the rows were deleted. */
+    List<RowState> withVersions(List<EncodedChange> rows, List<RowState> states) throws SQLException {
+        List<OptionalLong> versions = versions(rows);
+        // All spellings of a key must get the same version, because the planner keeps the state of the first one.
+        Map<Long, Long> byRow = new HashMap<>();
+        for (int i = 0; i < rows.size(); i++) {
+            if (versions.get(i).isPresent()) {
+                byRow.merge(states.get(i).key(), versions.get(i).getAsLong(), Math::max);
+            }
+        }
+        return states.stream()
+                .map(state -> byRow.containsKey(state.key()) ? state.deletedAt(byRow.get(state.key())) : state)
+                .toList();
+    }
 
     /** Whether another session has deleted one of these newly inserted rows in the meantime, with the same or a higher version. */
-    public abstract boolean hasNewerDelete(List<EncodedChange> inserted) throws SQLException;
+    public boolean hasNewerDelete(List<EncodedChange> inserted) throws SQLException {
+        List<OptionalLong> versions = versions(inserted);
+        return IntStream.range(0, inserted.size())
+                .anyMatch(i -> versions.get(i).orElse(Long.MIN_VALUE)
+                        >= inserted.get(i).version().orElseThrow());
+    }
 
     /** Stores the versions with which rows were deleted. Each row may occur only once. */
     public abstract void saveVersions(List<EncodedChange> deleted) throws SQLException;

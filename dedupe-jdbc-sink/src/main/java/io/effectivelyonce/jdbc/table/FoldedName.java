@@ -1,6 +1,8 @@
 package io.effectivelyonce.jdbc.table;
 
+import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.TableModeOptions;
+import java.sql.SQLException;
 import java.util.Locale;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -18,6 +20,15 @@ final class FoldedName {
     /** The name in lower case; empty if that is the same name. */
     static Optional<String> of(String name) {
         return Optional.of(name.toLowerCase(Locale.ROOT)).filter(folded -> !folded.equals(name));
+    }
+
+    /** Returns the existing table whose name is that of the missing table in lower case, if there is one. */
+    static Optional<String> existingTable(TableAccess access, TableName missing) throws SQLException {
+        TableName folded = new TableName(
+                missing.parts().stream().map(part -> of(part).orElse(part)).toList(), missing.syntax());
+        return !folded.equals(missing) && access.kind().database().exists(access.connection(), folded)
+                ? Optional.of(folded.toString())
+                : Optional.empty();
     }
 
     /** The first part of a remedy if a missing table or column exists under its name in lower case. */

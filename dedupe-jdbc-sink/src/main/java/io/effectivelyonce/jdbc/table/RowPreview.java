@@ -41,7 +41,7 @@ public final class RowPreview {
         TableDefinition table = definition(change);
         Effect effect = planned(action, table, change);
         access.connection().setAutoCommit(false);
-        String way = config.transactionPerEvent().explain(new SharedRows(access).read(change.table()));
+        String way = config.transactionPerEvent().explain(access.sharedState(change.table()));
         access.connection().setAutoCommit(true);
         return withNote(
                 effect,
@@ -56,13 +56,9 @@ public final class RowPreview {
         List<WritePlanner.Step> steps = new ArrayList<>();
         WritePlanner plan = new WritePlanner(config, steps);
         if (TableWriter.mustLock(config, List.of(row))) {
-            plan.add(
-                    row,
-                    new RowState(
-                            0,
-                            !newer || access.rows().exists(table, change),
-                            OptionalLong.empty(),
-                            OptionalLong.empty()));
+            boolean exists =
+                    !newer || access.rows().read(List.of(row), false).get(0).exists();
+            plan.add(row, new RowState(0, exists, OptionalLong.empty(), OptionalLong.empty()));
         } else {
             plan.addWithoutState(row);
         }
@@ -89,7 +85,7 @@ public final class RowPreview {
     /** The guard table is missing before a task's first start. */
     private boolean isNewer(TableDefinition table, RowChange change) throws SQLException {
         return (config.remembersDeleted() && !access.deletedRows().orElseThrow().exists(access.connection()))
-                || access.rows().isNewer(table, change);
+                || access.outcomeIfLate(table, change).isEmpty();
     }
 
     private static Effect withNote(Effect effect, String note) {

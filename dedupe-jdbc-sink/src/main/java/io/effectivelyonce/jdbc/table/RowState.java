@@ -12,7 +12,7 @@ import java.util.OptionalLong;
  */
 public record RowState(long key, boolean exists, OptionalLong version, OptionalLong deleted) {
 
-    public RowState deletedAt(long version) {
+    RowState deletedAt(long version) {
         return new RowState(key, exists, this.version, OptionalLong.of(version));
     }
 

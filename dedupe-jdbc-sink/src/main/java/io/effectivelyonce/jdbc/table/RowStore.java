@@ -1,17 +1,18 @@
 package io.effectivelyonce.jdbc.table;
 
 import io.effectivelyonce.database.DatabaseException;
-import io.effectivelyonce.jdbc.row.RowChange;
-import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.inspect.Effect;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Optional;
 
 /** Reads, locks and writes rows, in the transaction of one connection. */
 public interface RowStore {
-    /** Locks rows of one table and returns their states in the order of the changes. All keys have the same columns. */
-    List<RowState> lock(List<EncodedChange> rows) throws SQLException;
+    /**
+     * Returns the states of rows in the order of the changes, which have one table and the same key columns.
+     *
+     * @param lock whether the rows that exist are locked until the transaction ends
+     */
+    List<RowState> read(List<EncodedChange> rows, boolean lock) throws SQLException;
 
     /**
      * Writes the steps, which may be for several tables, with the same result as one by one.
@@ -26,15 +27,12 @@ public interface RowStore {
         return false;
     }
 
-    /** Whether the row of a change exists. Takes no lock. */
-    boolean exists(TableDefinition table, RowChange change) throws SQLException;
-
-    /** Whether the version of a change lets it through. Takes no lock. */
-    boolean isNewer(TableDefinition table, RowChange change) throws SQLException;
-
-    /** The outcome of a change whose values can't be encoded; empty if it is rejected. */
-    default Optional<Outcome> outcomeWithoutValues(TableDefinition table, RowChange change) throws SQLException {
-        return Optional.empty();
+    /**
+     * Returns whether the sink checks lengths and ranges when it encodes a value, instead of leaving that to the server. Such a check must
+     * not reject a change that is too old to be written.
+     */
+    default boolean encodingChecksLimits() {
+        return false;
     }
 
     /** Whether this many rows may be stored wrongly, without an error, if the definition of their table is outdated. */

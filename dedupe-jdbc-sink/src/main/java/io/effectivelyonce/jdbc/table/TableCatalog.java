@@ -11,7 +11,6 @@ import java.util.Set;
 
 /** What a server tells about its tables. */
 public interface TableCatalog {
-    boolean exists(TableName table) throws SQLException;
 
     /** The current definition of the table; empty if it doesn't exist. */
     Optional<TableDefinition> read(TableName table) throws SQLException;
@@ -34,18 +33,8 @@ public interface TableCatalog {
      * What the events of a batch would notice, if these statements stand for their writes to the table. Must be called between transactions;
      * the caller rolls back.
      */
-    List<SharedState> sharedState(TableName table, String writes, TableConfig config) throws SQLException;
+    List<SharedState> sharedState(TableName table, TableConfig config) throws SQLException;
 
     /** The statement after which a column tells all texts apart; empty if it does. */
     Optional<String> makingExact(TableDefinition table, String column) throws SQLException;
-
-    /** The table whose name is the missing name in lower case, if there is one. */
-    default Optional<String> folded(TableName missing) throws SQLException {
-        TableName folded = new TableName(
-                missing.parts().stream()
-                        .map(part -> FoldedName.of(part).orElse(part))
-                        .toList(),
-                missing.syntax());
-        return !folded.equals(missing) && exists(folded) ? Optional.of(folded.toString()) : Optional.empty();
-    }
 }

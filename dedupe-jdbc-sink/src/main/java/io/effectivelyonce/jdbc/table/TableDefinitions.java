@@ -1,7 +1,6 @@
 package io.effectivelyonce.jdbc.table;
 
 import io.effectivelyonce.database.DatabaseException;
-import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.database.TableName;
@@ -10,7 +9,6 @@ import io.effectivelyonce.jdbc.config.TableModeOptions;
 import io.effectivelyonce.jdbc.row.ColumnValue;
 import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.sink.RecordException;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,10 +25,7 @@ import java.util.stream.Collectors;
  * statement fail, and the next session reads all definitions again.
  */
 public final class TableDefinitions {
-    private final DatabaseKind kind;
-    private final Connection connection;
-    private final TableCatalog reader;
-    private final ColumnRules rules;
+    private final TableAccess access;
     private final TableRequirements requirements;
     private final TableConfig config;
     private final SchemaEvolver evolver;
@@ -42,12 +37,10 @@ public final class TableDefinitions {
     private final Map<TableName, Set<List<String>>> checkedKeys = new HashMap<>();
 
     TableDefinitions(TableAccess access) {
-        this.kind = access.kind();
-        this.connection = access.connection();
-        this.reader = access.catalog();
+        this.access = access;
         this.config = access.config();
         this.evolver = access.evolver();
-        this.rules = access.columns();
+
         this.requirements = new TableRequirements(access);
         this.widener = new ColumnWidener(access);
         this.inexactKeys = new InexactKeys(access);
@@ -67,12 +60,8 @@ public final class TableDefinitions {
         TableDefinition definition = known.get(change.table());
         return definition != null
                 && change.others().stream().allMatch(column -> definition.has(column.name()))
-                && checkedKeys.getOrDefault(change.table(), Set.of()).contains(names(change.key()))
+                && checkedKeys.getOrDefault(change.table(), Set.of()).contains(change.keyNames())
                 && widener.fits(definition, change);
-    }
-
-    private static List<String> names(List<ColumnValue> columns) {
-        return columns.stream().map(ColumnValue::name).toList();
     }
 
     /**
@@ -110,7 +99,7 @@ public final class TableDefinitions {
 
     private void checkKeys(TableName table, List<RowChange> changes) throws SQLException, DatabaseException {
         for (RowChange change : changes) {
-            List<String> key = names(change.key());
+            List<String> key = change.keyNames();
             if (checkedKeys.computeIfAbsent(table, first -> new HashSet<>()).add(key)) {
                 addViewKey(table, Set.copyOf(key));
                 Optional<TableRequirements.Problem> problem =
@@ -146,32 +135,23 @@ public final class TableDefinitions {
     }
 
     private Optional<String> folded(TableName table) throws SQLException {
-        try {
-            return reader.folded(table);
-        } finally {
-            connection.rollback();
-        }
+        return access.readAndRollBack(() -> FoldedName.existingTable(access, table));
     }
 
     private void read(TableName table) throws SQLException, DatabaseException {
         try {
-            Optional<TableDefinition> current = reader.read(table);
+            Optional<TableDefinition> current =
+                    access.readAndRollBack(() -> access.catalog().read(table));
             checkedKeys.remove(table);
             current.ifPresentOrElse(definition -> known.put(table, definition), () -> known.remove(table));
         } catch (SQLException e) {
-            throw SqlStateClassifier.beforeAnyRecord(kind, "looking at table " + table, e);
-        } finally {
-            connection.rollback();
+            throw SqlStateClassifier.beforeAnyRecord(access.kind(), "looking at table " + table, e);
         }
     }
 
     private void addViewKey(TableName table, Set<String> key) throws SQLException {
         if (known.get(table).view()) {
-            try {
-                known.put(table, reader.withKey(known.get(table), key));
-            } finally {
-                connection.rollback();
-            }
+            known.put(table, access.readAndRollBack(() -> access.catalog().withKey(known.get(table), key)));
         }
     }
 
@@ -197,13 +177,16 @@ public final class TableDefinitions {
         Optional<RowChange> example =
                 config.create() ? changes.stream().filter(this::describesTable).findFirst() : Optional.empty();
         if (example.isPresent()) {
-            NewColumnValidator.validate(rules, example.get(), example.get().key());
-            NewColumnValidator.validate(rules, example.get(), example.get().others());
+            NewColumnValidator.validate(
+                    access.columns(), example.get(), example.get().key());
+            NewColumnValidator.validate(
+                    access.columns(), example.get(), example.get().others());
             FoldedName.warnOfSecond("table " + table, folded(table));
             try {
                 evolver.create(table, example.get());
             } catch (SQLException e) {
-                DatabaseException failure = SqlStateClassifier.beforeAnyRecord(kind, "creating table " + table, e);
+                DatabaseException failure =
+                        SqlStateClassifier.beforeAnyRecord(access.kind(), "creating table " + table, e);
                 String dots = config.tables().remedyForDots(table);
                 throw failure.reason() == FailureCause.MISCONFIGURED && !dots.isEmpty()
                         ? failure.withRemedy(dots + "create the schema")
@@ -233,7 +216,7 @@ public final class TableDefinitions {
         for (RowChange change : changes) {
             for (ColumnValue column : change.others()) {
                 if (!definition.has(column.name()) && seen.add(column.name())) {
-                    NewColumnValidator.validate(rules, change, List.of(column));
+                    NewColumnValidator.validate(access.columns(), change, List.of(column));
                     missing.add(new MissingColumn(column, change.described()));
                 }
             }
@@ -284,7 +267,7 @@ public final class TableDefinitions {
                 evolver.add(table, columns);
             } catch (SQLException e) {
                 throw SqlStateClassifier.beforeAnyRecord(
-                        kind, "adding columns to table " + table + " (" + statement.get() + ")", e);
+                        access.kind(), "adding columns to table " + table + " (" + statement.get() + ")", e);
             }
             read(table);
         }

@@ -79,7 +79,7 @@ public final class TableValidator {
             problems.put(
                     TableModeOptions.TABLE_NAME_FORMAT,
                     "table " + table + " does not exist; "
-                            + FoldedName.remedy(catalog.folded(table))
+                            + FoldedName.remedy(FoldedName.existingTable(access, table))
                             + "create it, correct " + TableModeOptions.TABLE_NAME_FORMAT
                             + ", or set " + TableModeOptions.AUTO_CREATE + "=true");
             return;

@@ -3,27 +3,33 @@ package io.effectivelyonce.jdbc.table;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.row.RowChange;
-import java.sql.Connection;
+import io.effectivelyonce.jdbc.sharing.SharedState;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Remembers a digest of each table, so that no batch commits that was combined by an outdated definition. */
 final class TableVersions {
-    private final Connection connection;
-    private final TableCatalog catalog;
-    private final TableDefinitions definitions;
-    private final SharedRows shared;
-    private final Map<TableName, String> digests = new HashMap<>();
+    private static final Logger LOG = LoggerFactory.getLogger(TableVersions.class);
 
-    TableVersions(TableAccess access, TableDefinitions definitions, SharedRows shared) {
-        this.connection = access.connection();
-        this.catalog = access.catalog();
+    private final TableAccess access;
+    private final TableDefinitions definitions;
+    private final Map<TableName, String> digests = new HashMap<>();
+    private final Map<TableName, Optional<SharedState>> sharedStates = new HashMap<>();
+
+    TableVersions(TableAccess access, TableDefinitions definitions) {
+        this.access = access;
         this.definitions = definitions;
-        this.shared = shared;
+    }
+
+    Optional<SharedState> sharedState(TableName table) {
+        return sharedStates.getOrDefault(table, Optional.empty());
     }
 
     boolean areKnown(List<RowChange> changes) {
@@ -32,16 +38,18 @@ final class TableVersions {
 
     /** Reads the versions, and then the definitions that may be older. Must be called between transactions. */
     void read(List<RowChange> changes) throws SQLException, DatabaseException {
-        Map<TableName, String> current;
-        try {
-            current = catalog.digests(tables(changes));
-        } finally {
-            connection.rollback();
-        }
+        Map<TableName, String> current =
+                access.readAndRollBack(() -> access.catalog().digests(tables(changes)));
         for (Map.Entry<TableName, String> table : current.entrySet()) {
             if (!table.getValue().equals(digests.get(table.getKey()))) {
                 definitions.hasChangedSinceRead(table.getKey());
-                shared.read(table.getKey());
+                Optional<SharedState> shared = access.sharedState(table.getKey());
+                if (!shared.equals(sharedStates.put(table.getKey(), shared))) {
+                    LOG.info(
+                            "Table {}: {}",
+                            table.getKey(),
+                            access.config().transactionPerEvent().explain(shared));
+                }
                 digests.put(table.getKey(), table.getValue());
             }
         }
@@ -53,7 +61,7 @@ final class TableVersions {
      * @throws DatabaseException a conflict, if one has been altered
      */
     void check(List<RowChange> changes) throws SQLException, DatabaseException {
-        Map<TableName, String> current = catalog.digests(tables(changes));
+        Map<TableName, String> current = access.catalog().digests(tables(changes));
         if (!digests.entrySet().containsAll(current.entrySet())) {
             digests.keySet().removeAll(current.keySet());
             throw DatabaseException.conflict("the table was altered in the meantime");

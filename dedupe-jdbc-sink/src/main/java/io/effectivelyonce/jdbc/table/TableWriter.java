@@ -2,7 +2,6 @@ package io.effectivelyonce.jdbc.table;
 
 import io.effectivelyonce.database.BoundValue;
 import io.effectivelyonce.database.DatabaseException;
-import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.OwnTable;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.config.TableConfig;
@@ -32,25 +31,25 @@ public final class TableWriter {
     /** After more consecutive conflicts than this, the task pauses before it retries. */
     private static final int CONFLICTS_BEFORE_PAUSE = 3;
 
-    private final DatabaseKind kind;
+    private final TableAccess access;
     private final TableConfig config;
     private final TableDefinitions definitions;
     private final RowStore store;
     private final Optional<DeletedRowsTable> deletedRows;
 
     private final TableVersions versions;
-    private final SharedRows shared;
+
     private final Map<String, Integer> exclusiveFor = new HashMap<>();
     private int conflicts;
 
     public TableWriter(TableAccess access) {
-        this.kind = access.kind();
+        this.access = access;
         this.config = access.config();
         this.definitions = new TableDefinitions(access);
         this.store = access.rows();
         this.deletedRows = access.deletedRows();
-        this.shared = new SharedRows(access);
-        this.versions = new TableVersions(access, definitions, shared);
+
+        this.versions = new TableVersions(access, definitions);
     }
 
     /** Checks the guard table, if one is needed: see {@link OwnTable#prepare}. Must be called before the first transaction. */
@@ -78,13 +77,13 @@ public final class TableWriter {
             definitions.prepare(changes);
             versions.read(changes);
         } catch (SQLException e) {
-            throw SqlStateClassifier.ofStatement(kind, "checking that the tables fit", e);
+            throw SqlStateClassifier.ofStatement(access.kind(), "checking that the tables fit", e);
         }
     }
 
     /** Why the change may not share its transaction, as far as {@link #prepare} has found. */
     public Optional<SharedState> sharedState(RowChange change) {
-        return shared.of(change.table());
+        return versions.sharedState(change.table());
     }
 
     public TableDefinitions definitions() {
@@ -96,7 +95,7 @@ public final class TableWriter {
         try {
             return definitions.hasChangedSinceRead(change.table());
         } catch (SQLException e) {
-            throw SqlStateClassifier.ofStatement(kind, "looking for altered tables", e);
+            throw SqlStateClassifier.ofStatement(access.kind(), "looking for altered tables", e);
         }
     }
 
@@ -127,7 +126,7 @@ public final class TableWriter {
             return encodeAndWrite(changes);
         } catch (SQLException e) {
             List<BoundValue> given = changes.size() == 1 ? given(changes.get(0)) : List.of();
-            throw SqlStateClassifier.ofStatement(kind, store.target(), given, e);
+            throw SqlStateClassifier.ofStatement(access.kind(), store.target(), given, e);
         }
     }
 
@@ -138,10 +137,10 @@ public final class TableWriter {
             try {
                 rows.add(EncodedChange.of(rows.size(), change, table, config.encoder()));
             } catch (RecordException error) {
-                if (changes.size() > 1) {
+                if (changes.size() > 1 || !store.encodingChecksLimits()) {
                     throw error;
                 }
-                return List.of(store.outcomeWithoutValues(table, change).orElseThrow(() -> error));
+                return List.of(access.outcomeIfLate(table, change).orElseThrow(() -> error));
             }
         }
         try {
@@ -200,12 +199,16 @@ public final class TableWriter {
     }
 
     /** Rows of one table whose keys have the same columns. */
-    private record Group(String table, List<String> key) {}
+    private record Group(String table, List<String> key) {
+        static Group of(EncodedChange row) {
+            return new Group(row.definition().sql(), row.keyNames());
+        }
+    }
 
     private static Map<Group, List<EncodedChange>> groups(List<EncodedChange> rows) {
         return rows.stream()
                 .collect(Collectors.groupingBy(
-                        row -> new Group(row.definition().sql(), row.keyNames()),
+                        Group::of,
                         () -> new TreeMap<>(Comparator.comparing(Group::table)
                                 .thenComparing(group -> group.key().toString())),
                         Collectors.toList()));
@@ -225,13 +228,12 @@ public final class TableWriter {
             List<WritePlanner.Step> steps = new ArrayList<>();
             Map<Group, WritePlanner> plans = new HashMap<>();
             for (EncodedChange row : rows) {
-                WritePlanner plan = plans.computeIfAbsent(
-                        new Group(row.definition().sql(), row.keyNames()), group -> new WritePlanner(config, steps));
+                WritePlanner plan = plans.computeIfAbsent(Group.of(row), group -> new WritePlanner(config, steps));
                 planned.add(planAlone(
                         row, states.isEmpty() ? Optional.empty() : Optional.of(states.get(row.index())), plan, steps));
             }
         } catch (SQLException e) {
-            throw SqlStateClassifier.ofStatement(kind, "looking at the rows", e);
+            throw SqlStateClassifier.ofStatement(access.kind(), "looking at the rows", e);
         } catch (RecordException invalid) {
             // the error is found again when that change is written alone
         }
@@ -274,7 +276,12 @@ public final class TableWriter {
         lockDeletedRows(groups);
         List<WritePlanner.Step> steps = new ArrayList<>(rows.size());
         Map<Group, WritePlanner> plans = new LinkedHashMap<>();
-        List<Outcome> outcomes = plan(rows, states(groups, rows.size()), steps, plans);
+        List<RowState> states = states(groups, rows.size());
+        List<Outcome> outcomes = new ArrayList<>(rows.size());
+        for (EncodedChange row : rows) {
+            WritePlanner plan = plans.computeIfAbsent(Group.of(row), group -> new WritePlanner(config, steps));
+            outcomes.add(plan.add(row, states.get(row.index())));
+        }
         requireExclusiveLock(plans);
         store.write(steps, true);
         if (deletedRows.isPresent()) {
@@ -301,29 +308,12 @@ public final class TableWriter {
     private List<RowState> states(Map<Group, List<EncodedChange>> groups, int size) throws SQLException {
         List<RowState> states = new ArrayList<>(Collections.nCopies(size, null));
         for (List<EncodedChange> group : groups.values()) {
-            List<RowState> locked = store.lock(group);
-            if (deletedRows.isPresent()) {
-                deletedRows.get().readVersions(group, locked);
-            }
+            List<RowState> locked = access.states(group, true);
             for (int i = 0; i < group.size(); i++) {
                 states.set(group.get(i).index(), locked.get(i));
             }
         }
         return states;
-    }
-
-    private List<Outcome> plan(
-            List<EncodedChange> rows,
-            List<RowState> states,
-            List<WritePlanner.Step> steps,
-            Map<Group, WritePlanner> plans) {
-        List<Outcome> outcomes = new ArrayList<>(rows.size());
-        for (EncodedChange row : rows) {
-            WritePlanner plan = plans.computeIfAbsent(
-                    new Group(row.definition().sql(), row.keyNames()), group -> new WritePlanner(config, steps));
-            outcomes.add(plan.add(row, states.get(row.index())));
-        }
-        return outcomes;
     }
 
     private void requireExclusiveLock(Map<Group, WritePlanner> plans) throws DatabaseException {

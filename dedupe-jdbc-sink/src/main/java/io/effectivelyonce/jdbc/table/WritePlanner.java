@@ -106,7 +106,7 @@ public final class WritePlanner {
      * A deleted row is only inserted again with all its values, unless it had another key before. So an update that lacks some of them is
      * older than the deletion, even if its version is higher: the source has sent it again.
      */
-    public static Optional<Outcome> late(EncodedChange row, RowState state) {
+    static Optional<Outcome> late(EncodedChange row, RowState state) {
         if (!row.kept().isEmpty()
                 && !row.moved()
                 && !state.exists()

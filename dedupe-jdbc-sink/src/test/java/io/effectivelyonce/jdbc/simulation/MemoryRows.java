@@ -3,7 +3,6 @@ package io.effectivelyonce.jdbc.simulation;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.jdbc.config.TableConfig;
-import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.simulation.MemoryDatabase.Client;
 import io.effectivelyonce.jdbc.simulation.MemoryTable.Deleted;
 import io.effectivelyonce.jdbc.simulation.MemoryTable.Row;
@@ -125,7 +124,7 @@ final class MemoryRows implements RowStore {
 
     /** A missing row can't be locked. */
     @Override
-    public List<RowState> lock(List<EncodedChange> rows) throws SQLException {
+    public List<RowState> read(List<EncodedChange> rows, boolean lock) throws SQLException {
         return client.send("locks rows", "", () -> {
             client.lock(MemoryTable.LOCK, false);
             Map<Integer, OptionalLong> held = new TreeMap<>();
@@ -221,16 +220,6 @@ final class MemoryRows implements RowStore {
     }
 
     @Override
-    public boolean exists(TableDefinition definition, RowChange change) {
-        throw new UnsupportedOperationException("only a preview asks");
-    }
-
-    @Override
-    public boolean isNewer(TableDefinition definition, RowChange change) {
-        throw new UnsupportedOperationException("no column is widened");
-    }
-
-    @Override
     public boolean dependsOnDefinition(int rows) {
         return rows > 1;
     }
@@ -274,25 +263,13 @@ final class MemoryRows implements RowStore {
         }
 
         @Override
-        public void readVersions(List<EncodedChange> rows, List<RowState> states) throws SQLException {
-            client.send("reads deleted rows", "", () -> {
-                for (int i = 0; i < rows.size(); i++) {
-                    if (client.read(new Deleted(id(rows.get(i)))) instanceof Integer version) {
-                        states.set(i, states.get(i).deletedAt(version));
-                    }
-                }
-                return null;
-            });
-        }
-
-        @Override
-        public boolean hasNewerDelete(List<EncodedChange> inserted) throws SQLException {
+        protected List<OptionalLong> versions(List<EncodedChange> rows) throws SQLException {
             return client.send(
-                    "looks for newer deletes",
+                    "reads deleted rows",
                     "",
-                    () -> inserted.stream()
-                            .anyMatch(row -> version(new Deleted(id(row))).orElse(0)
-                                    >= row.version().orElseThrow()));
+                    () -> rows.stream()
+                            .map(row -> version(new Deleted(id(row))))
+                            .toList());
         }
 
         @Override

@@ -1,6 +1,5 @@
 package io.effectivelyonce.http.table;
 
-import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.OwnTable;
 import io.effectivelyonce.database.RefreshableConnectionConfig;
@@ -67,14 +66,7 @@ final class TableSession extends TableConnection {
         close();
         writer = Optional.of(Thread.currentThread());
         try {
-            connection = ConnectionFactory.connectThroughPooler(config.current());
-        } catch (SQLException e) {
-            DatabaseException failure =
-                    SqlStateClassifier.beforeAnyRecord(config.current().kind(), "connecting to the delivery table", e);
-            config.connectionFailed(failure);
-            throw failure;
-        }
-        try {
+            connection = config.open();
             table.prepare(connection, prepared, OwnTable.Traces.NONE);
             prepared = true;
             connection.setAutoCommit(false);

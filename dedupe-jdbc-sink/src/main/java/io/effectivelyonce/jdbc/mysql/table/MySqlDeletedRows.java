@@ -5,7 +5,6 @@ import io.effectivelyonce.jdbc.encoding.JsonEncoder;
 import io.effectivelyonce.jdbc.mysql.value.MySqlValues;
 import io.effectivelyonce.jdbc.table.DeletedRowsTable;
 import io.effectivelyonce.jdbc.table.EncodedChange;
-import io.effectivelyonce.jdbc.table.RowState;
 import io.effectivelyonce.jdbc.table.TableDefinition;
 import io.effectivelyonce.mysql.MySqlDatabase;
 import java.nio.charset.StandardCharsets;
@@ -69,27 +68,7 @@ final class MySqlDeletedRows extends DeletedRowsTable {
     }
 
     @Override
-    public void readVersions(List<EncodedChange> rows, List<RowState> states) throws SQLException {
-        List<OptionalLong> versions = versions(rows);
-        // the spellings of a key must agree, because the planner keeps the state of the first
-        Map<Long, Long> byRow = new HashMap<>();
-        for (int i = 0; i < rows.size(); i++) {
-            if (versions.get(i).isPresent()) {
-                byRow.merge(states.get(i).key(), versions.get(i).getAsLong(), Math::max);
-            }
-        }
-        states.replaceAll(state -> byRow.containsKey(state.key()) ? state.deletedAt(byRow.get(state.key())) : state);
-    }
-
-    @Override
-    public boolean hasNewerDelete(List<EncodedChange> inserted) throws SQLException {
-        List<OptionalLong> versions = versions(inserted);
-        return IntStream.range(0, inserted.size())
-                .anyMatch(i -> versions.get(i).orElse(Long.MIN_VALUE)
-                        >= inserted.get(i).version().orElseThrow());
-    }
-
-    private List<OptionalLong> versions(List<EncodedChange> rows) throws SQLException {
+    protected List<OptionalLong> versions(List<EncodedChange> rows) throws SQLException {
         List<List<String>> hashes = hashes(rows);
         Map<String, Long> stored = new HashMap<>();
         for (List<String> part :
@@ -148,7 +127,7 @@ final class MySqlDeletedRows extends DeletedRowsTable {
     private String nameOf(TableDefinition table) throws SQLException {
         if (ownDatabase == null) {
             BoundSql sql = new BoundSql("SELECT IF(@@lower_case_table_names = 0, d, lower(d)) FROM (SELECT coalesce(")
-                    .bind(name.parts().size() > 1 ? name.parts().get(0) : null)
+                    .bind(name.schema().orElse(null))
                     .add(", database()) AS d) AS own");
             runner.query(sql, row -> ownDatabase = BoundSql.quoted(row.getString(1)) + ".");
         }

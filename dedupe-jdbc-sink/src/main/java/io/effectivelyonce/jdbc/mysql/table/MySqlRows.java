@@ -6,16 +6,13 @@ import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.row.ColumnValue;
-import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.statement.DistinctKeyBatches;
-import io.effectivelyonce.jdbc.table.DeletedRowsTable;
 import io.effectivelyonce.jdbc.table.EncodedChange;
 import io.effectivelyonce.jdbc.table.RowState;
 import io.effectivelyonce.jdbc.table.RowStore;
 import io.effectivelyonce.jdbc.table.RowWrite;
 import io.effectivelyonce.jdbc.table.TableDefinition;
 import io.effectivelyonce.jdbc.table.WritePlanner;
-import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.inspect.Effect;
 import java.sql.SQLException;
@@ -40,26 +37,24 @@ final class MySqlRows implements RowStore {
     private final TableConfig config;
     private final Optional<String> versionColumn;
     private final RowStates states;
-    private final Optional<DeletedRowsTable> deletedRows;
 
     /** The columns that statements have named, by table. */
     private final Map<String, Set<String>> named = new HashMap<>();
 
     private String target = "no table";
 
-    MySqlRows(SqlRunner runner, MySqlTableCatalog catalog, TableConfig config, Optional<DeletedRowsTable> deletedRows) {
+    MySqlRows(SqlRunner runner, MySqlTableCatalog catalog, TableConfig config) {
         this.runner = runner;
         this.catalog = catalog;
         this.config = config;
         this.versionColumn = config.guard().map(TableConfig.Guard::column);
         this.states = new RowStates(runner, versionColumn);
-        this.deletedRows = deletedRows;
     }
 
     @Override
-    public List<RowState> lock(List<EncodedChange> rows) throws SQLException {
+    public List<RowState> read(List<EncodedChange> rows, boolean lock) throws SQLException {
         target = "table " + rows.get(0).definition().sql();
-        return states.read(rows, true);
+        return states.read(rows, lock);
     }
 
     @Override
@@ -170,29 +165,8 @@ final class MySqlRows implements RowStore {
     }
 
     @Override
-    public boolean exists(TableDefinition table, RowChange change) throws SQLException {
-        return states.read(List.of(EncodedChange.keyOf(change, table, config.encoder())), false)
-                .get(0)
-                .exists();
-    }
-
-    @Override
-    public boolean isNewer(TableDefinition table, RowChange change) throws SQLException {
-        return outcomeWithoutValues(table, change).isEmpty();
-    }
-
-    /** Encoding checks lengths and ranges, which don't matter for a change that is too old to be written. */
-    @Override
-    public Optional<Outcome> outcomeWithoutValues(TableDefinition table, RowChange change) throws SQLException {
-        if (versionColumn.isEmpty()) {
-            return Optional.empty();
-        }
-        List<EncodedChange> key = List.of(EncodedChange.keyOf(change, table, config.encoder()));
-        List<RowState> state = states.read(key, false);
-        if (deletedRows.isPresent()) {
-            deletedRows.get().readVersions(key, state);
-        }
-        return WritePlanner.late(key.get(0), state.get(0));
+    public boolean encodingChecksLimits() {
+        return true;
     }
 
     /** The definition decides how each value is converted, and whether an upsert is safe. */

@@ -47,11 +47,6 @@ final class MySqlTableCatalog implements TableCatalog {
     }
 
     @Override
-    public boolean exists(TableName table) throws SQLException {
-        return new MySqlDatabase().exists(connection, table);
-    }
-
-    @Override
     public Optional<TableDefinition> read(TableName table) throws SQLException {
         Optional<Entry> entry = new MySqlTableDescription(connection, table).entry();
         return entry.isEmpty() ? Optional.empty() : Optional.of(read(table, entry.get()));
@@ -146,7 +141,7 @@ final class MySqlTableCatalog implements TableCatalog {
     }
 
     @Override
-    public List<SharedState> sharedState(TableName table, String writes, TableConfig config) throws SQLException {
+    public List<SharedState> sharedState(TableName table, TableConfig config) throws SQLException {
         List<CatalogTable> found = CatalogTable.read(connection, table, new MySqlGrants(connection)).stream()
                 .toList();
         hiddenTriggers.warn(connection, found);

@@ -35,7 +35,7 @@ public final class MySqlTables {
                 catalog,
                 columns,
                 new MySqlEvolver(others, config, columns),
-                new MySqlRows(runner, catalog, config, deletedRows),
+                new MySqlRows(runner, catalog, config),
                 deletedRows);
     }
 }

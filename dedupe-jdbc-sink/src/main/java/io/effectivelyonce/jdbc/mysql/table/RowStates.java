@@ -4,13 +4,11 @@ import io.effectivelyonce.jdbc.statement.KeySort;
 import io.effectivelyonce.jdbc.table.EncodedChange;
 import io.effectivelyonce.jdbc.table.RowState;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Collectors;
 
 /** Reads the states of rows that have one table and the same key columns. */
 final class RowStates {
@@ -46,7 +44,7 @@ final class RowStates {
                         key, states.get(key).written(row.wasNull() ? OptionalLong.empty() : OptionalLong.of(stored)));
             });
         }
-        return keys.stream().map(states::get).collect(Collectors.toCollection(ArrayList::new));
+        return keys.stream().map(states::get).toList();
     }
 
     /** A number with more digits comes later, as in the index. */

@@ -92,12 +92,12 @@ public final class BlockedRows {
     private Collection<List<RowChange>> byTable(List<RowChange> changes) {
         return changes.stream()
                 .filter(definitions::isPrepared)
-                .collect(Collectors.groupingBy(change -> List.of(change.table(), RowLookup.keyNames(List.of(change)))))
+                .collect(Collectors.groupingBy(change -> List.of(change.table(), change.keyNames())))
                 .values();
     }
 
     private List<RowChange> refusedBy(Rule rule, TableDefinition table, List<RowChange> changes) throws SQLException {
-        List<String> key = RowLookup.keyNames(changes);
+        List<String> key = changes.get(0).keyNames();
         List<String> columns =
                 Stream.concat(key.stream(), rule.columns().stream()).toList();
         if (!columns.stream().allMatch(table::has)

@@ -6,15 +6,15 @@ import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.postgres.statement.SqlFragments;
 import io.effectivelyonce.jdbc.table.DeletedRowsTable;
 import io.effectivelyonce.jdbc.table.EncodedChange;
-import io.effectivelyonce.jdbc.table.RowState;
 import io.effectivelyonce.jdbc.table.TableDefinition;
-import io.effectivelyonce.postgres.Catalog;
 import io.effectivelyonce.postgres.PostgresDatabase;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.function.Function;
 
 /**
@@ -61,26 +61,16 @@ final class PostgresDeletedRows extends DeletedRowsTable {
     }
 
     @Override
-    public void readVersions(List<EncodedChange> rows, List<RowState> states) throws SQLException {
+    protected List<OptionalLong> versions(List<EncodedChange> rows) throws SQLException {
         int size = rows.get(0).key().size();
         String sql = "SELECT a.ord, g.version FROM (SELECT ord, " + key(rows.get(0)) + " AS row_key FROM "
                 + SqlFragments.numberedRows(size, "s") + ") a JOIN " + name.sql()
                 + " AS g ON g.table_name = ? AND g.row_key = a.row_key";
-        Sql.RowUser add = found -> {
-            int row = found.getInt(1) - 1;
-            states.set(row, states.get(row).deletedAt(found.getLong(2)));
-        };
+        List<OptionalLong> versions = new ArrayList<>(Collections.nCopies(rows.size(), OptionalLong.empty()));
+        Sql.RowUser add = found -> versions.set(found.getInt(1) - 1, OptionalLong.of(found.getLong(2)));
         String table = rows.get(0).definition().sql();
         Sql.forEach(connection, sql, add, SqlFragments.arguments(connection, rows, EncodedChange::key, table));
-    }
-
-    @Override
-    public boolean hasNewerDelete(List<EncodedChange> inserted) throws SQLException {
-        int size = inserted.get(0).key().size();
-        String sql = "SELECT count(*) > 0 FROM (SELECT " + key(inserted.get(0)) + " AS row_key, s.c" + size
-                + "::bigint AS version FROM " + SqlFragments.rows(size + 1, "s") + ") a JOIN " + name.sql()
-                + " AS g ON g.table_name = ? AND g.row_key = a.row_key AND g.version >= a.version";
-        return Catalog.isTrue(connection, sql, withVersions(inserted));
+        return versions;
     }
 
     @Override
@@ -88,7 +78,11 @@ final class PostgresDeletedRows extends DeletedRowsTable {
         int size = deleted.get(0).key().size();
         String rows = "own.name, " + key(deleted.get(0)) + ", s.c" + size + "::bigint FROM "
                 + SqlFragments.rows(size + 1, "s") + ", (SELECT ?::text) AS own (name)";
-        Sql.execute(connection, save(name, rows), withVersions(deleted));
+        String table = deleted.get(0).definition().sql();
+        Sql.execute(
+                connection,
+                save(name, rows),
+                SqlFragments.arguments(connection, deleted, PostgresDeletedRows::keyAndVersion, table));
     }
 
     /** The statement that stores versions. The rows are what follows SELECT in a query for the table's name, the key and the version. */
@@ -96,12 +90,6 @@ final class PostgresDeletedRows extends DeletedRowsTable {
         return "INSERT INTO " + guardTable.sql() + " AS g (table_name, row_key, version) SELECT " + rows
                 + " ORDER BY 2 ON CONFLICT (table_name, row_key) DO UPDATE SET version = EXCLUDED.version, deleted_at = now()"
                 + " WHERE g.version < EXCLUDED.version";
-    }
-
-    /** The keys and versions of rows, and then their table. */
-    private Object[] withVersions(List<EncodedChange> rows) throws SQLException {
-        String table = rows.get(0).definition().sql();
-        return SqlFragments.arguments(connection, rows, PostgresDeletedRows::keyAndVersion, table);
     }
 
     private static List<String> keyAndVersion(EncodedChange row) {

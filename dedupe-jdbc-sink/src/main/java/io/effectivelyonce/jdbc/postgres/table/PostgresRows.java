@@ -2,7 +2,6 @@ package io.effectivelyonce.jdbc.postgres.table;
 
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.jdbc.config.TableConfig;
-import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.table.DeletedRowsTable;
 import io.effectivelyonce.jdbc.table.EncodedChange;
 import io.effectivelyonce.jdbc.table.RowState;
@@ -21,22 +20,22 @@ import java.util.Optional;
 /** The rows of PostgreSQL's tables. */
 final class PostgresRows implements RowStore {
     private final RowLocker locker;
-    private final RowLookup lookup;
+
     private final RowSqlBuilder sql;
     private final RowWriter writer;
     private final BacklogWriter backlog;
 
     PostgresRows(Connection connection, TableConfig config, Optional<DeletedRowsTable> deletedRows) {
         this.locker = new RowLocker(connection, config);
-        this.lookup = new RowLookup(connection, config);
+
         this.sql = new RowSqlBuilder(config.guard().map(TableConfig.Guard::column));
         this.writer = new RowWriter(connection, sql);
         this.backlog = new BacklogWriter(config, writer, deletedRows);
     }
 
     @Override
-    public List<RowState> lock(List<EncodedChange> rows) throws SQLException {
-        return locker.lock(rows);
+    public List<RowState> read(List<EncodedChange> rows, boolean lock) throws SQLException {
+        return locker.read(rows, lock);
     }
 
     @Override
@@ -47,19 +46,6 @@ final class PostgresRows implements RowStore {
     @Override
     public boolean writeBacklog(List<EncodedChange> rows) throws SQLException, DatabaseException {
         return backlog.write(rows);
-    }
-
-    @Override
-    public boolean exists(TableDefinition table, RowChange change) throws SQLException {
-        List<String> key = RowLookup.keyNames(List.of(change));
-        String condition =
-                "EXISTS (SELECT FROM " + table.sql() + " AS o WHERE " + RowLookup.equal(table, key, key, 0) + ")";
-        return !lookup.matching(table, List.of(change), key, condition).isEmpty();
-    }
-
-    @Override
-    public boolean isNewer(TableDefinition table, RowChange change) throws SQLException {
-        return !lookup.newerThanTheirRows(table, List.of(change)).isEmpty();
     }
 
     /** The definition decides how rows are combined. */

@@ -18,19 +18,19 @@ import java.util.OptionalLong;
 final class RowLocker {
     private final Connection connection;
     private final Optional<String> versionColumn;
-    private final boolean deletes;
+    private final String lockClause;
 
     RowLocker(Connection connection, TableConfig config) {
         this.connection = connection;
         this.versionColumn = config.guard().map(TableConfig.Guard::column);
-        this.deletes = config.deletes().isPresent();
+        this.lockClause = config.deletes().isPresent() ? " FOR UPDATE OF t" : " FOR NO KEY UPDATE OF t";
     }
 
     /** Locks rows of one table and returns their states in the order of the changes. All keys have the same columns. */
-    List<RowState> lock(List<EncodedChange> rows) throws SQLException {
+    List<RowState> read(List<EncodedChange> rows, boolean lock) throws SQLException {
         return Sql.query(
                 connection,
-                sql(rows.get(0)),
+                sql(rows.get(0), lock ? lockClause : ""),
                 row -> new RowState(row.getLong(1), row.getBoolean(2), version(row), OptionalLong.empty()),
                 SqlFragments.arguments(connection, rows, EncodedChange::key));
     }
@@ -40,7 +40,7 @@ final class RowLocker {
         return resultSet.wasNull() ? OptionalLong.empty() : OptionalLong.of(version);
     }
 
-    private String sql(EncodedChange row) {
+    private String sql(EncodedChange row, String locking) {
         int size = row.keyNames().size();
         String keyColumns = SqlFragments.listed(size, i -> "k" + i);
         return "WITH requested AS (SELECT ord, "
@@ -54,7 +54,7 @@ final class RowLocker {
                 + " FROM requested) a ON "
                 + SqlFragments.joined(size, " AND ", i -> "t." + column(row, i) + " = a.k" + i) + " ORDER BY "
                 + SqlFragments.listed(size, i -> "t." + column(row, i))
-                + (deletes ? " FOR UPDATE OF t" : " FOR NO KEY UPDATE OF t")
+                + locking
                 + ") SELECT dense_rank() OVER (ORDER BY " + SqlFragments.listed(size, i -> "requested.k" + i)
                 + "), held.k0 IS NOT NULL, held.version FROM requested LEFT JOIN held ON "
                 + SqlFragments.joined(size, " AND ", i -> "held.k" + i + " = requested.k" + i) + " ORDER BY ord";

@@ -7,7 +7,6 @@ import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
 import io.effectivelyonce.jdbc.postgres.encoding.ValueEncoder;
 import io.effectivelyonce.jdbc.postgres.statement.SqlFragments;
-import io.effectivelyonce.jdbc.row.ColumnValue;
 import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.table.TableDefinition;
 import java.sql.Connection;
@@ -31,7 +30,7 @@ final class RowLookup {
             return changes;
         }
         TableConfig.Guard guard = config.guard().get();
-        List<String> key = keyNames(changes);
+        List<String> key = changes.get(0).keyNames();
         String version = "(SELECT o." + POSTGRES.quoted(guard.column()) + " FROM " + table.sql() + " AS o WHERE "
                 + equal(table, key, key, 0) + ")";
         if (config.remembersDeleted()) {
@@ -43,7 +42,7 @@ final class RowLookup {
 
     /** The changes whose rows exist with a lower version or none. */
     List<RowChange> withOlderRows(TableDefinition table, List<RowChange> changes) throws SQLException {
-        List<String> key = keyNames(changes);
+        List<String> key = changes.get(0).keyNames();
         String version = POSTGRES.quoted(config.guard().orElseThrow().column());
         return matching(
                 table,
@@ -51,10 +50,6 @@ final class RowLookup {
                 key,
                 "(SELECT coalesce(o." + version + " < s.c" + key.size() + "::bigint, true) FROM " + table.sql()
                         + " AS o WHERE " + equal(table, key, key, 0) + ")");
-    }
-
-    static List<String> keyNames(List<RowChange> changes) {
-        return changes.get(0).key().stream().map(ColumnValue::name).toList();
     }
 
     /** The condition that columns of the row {@code o} have the values of a change, which begin at {@code s.c<first>}. */

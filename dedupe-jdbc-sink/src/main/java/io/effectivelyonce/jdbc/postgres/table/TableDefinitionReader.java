@@ -65,11 +65,6 @@ final class TableDefinitionReader implements TableCatalog {
     }
 
     @Override
-    public boolean exists(TableName table) throws SQLException {
-        return Catalog.exists(connection, table);
-    }
-
-    @Override
     public Map<TableName, String> digests(Set<TableName> tables) throws SQLException {
         CatalogVersion version = CatalogVersion.read(
                 connection, tables.stream().map(TableName::sql).collect(Collectors.toSet()), List.of());
@@ -89,7 +84,7 @@ final class TableDefinitionReader implements TableCatalog {
     }
 
     @Override
-    public List<SharedState> sharedState(TableName table, String writes, TableConfig config) throws SQLException {
+    public List<SharedState> sharedState(TableName table, TableConfig config) throws SQLException {
         if (config.transactionPerEvent() != TransactionPerEvent.AUTO) {
             return List.of();
         }
