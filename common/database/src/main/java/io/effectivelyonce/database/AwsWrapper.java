@@ -9,17 +9,22 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Amazon's driver for URLs with {@code jdbc:aws-wrapper:}, which logs in and then uses the usual driver. The user supplies its jar. */
+/**
+ * Supports the AWS Advanced JDBC Wrapper, which handles URLs that begin with {@code jdbc:aws-wrapper:}. The wrapper logs in and then
+ * delegates to the database's usual driver. The user supplies its jar.
+ */
 public final class AwsWrapper {
     private static final String PREFIX = "jdbc:aws-wrapper:";
     private static final String DRIVER = "software.amazon.jdbc.Driver";
     private static final String PLUGINS = "wrapperPlugins";
 
-    /** The others may move a session to another server, where it would lack its settings and its locks. */
+    /**
+     * Only these login plugins are used. Other plugins may move a session to another server, where it would lack its settings and locks.
+     */
     private static final Set<String> LOGINS = Set.of("iam", "awsSecretsManager", "federatedAuth", "okta");
 
     public static final String MISSING = "the driver " + DRIVER
-            + " is missing; put the jar aws-advanced-jdbc-wrapper into the folder lib of the plugin and of the command";
+            + " is missing; put the jar aws-advanced-jdbc-wrapper into the folder lib of the plugin and of the CLI";
 
     private AwsWrapper() {}
 
@@ -31,12 +36,12 @@ public final class AwsWrapper {
         return isNamedBy(url) && !DriverPlugins.isPresent(DRIVER);
     }
 
-    /** The URL for the usual driver. */
+    /** Returns the URL without the wrapper's prefix, as the database's usual driver expects it. */
     public static String unwrapped(String url) {
         return isNamedBy(url) ? "jdbc:" + url.substring(PREFIX.length()) : url;
     }
 
-    /** The properties without the wrapper's plugins that do more than log in. */
+    /** Returns a copy of the properties that enables only the wrapper's login plugins. */
     static Properties withLoginsOnly(Properties properties) {
         Properties all = new Properties();
         all.putAll(properties);
@@ -47,13 +52,13 @@ public final class AwsWrapper {
                         .map(String::strip)
                         .filter(LOGINS::contains)
                         .collect(Collectors.joining(",")));
-        // these choose plugins too, or keep closed connections
+        // These two properties also enable plugins, or keep closed connections in a pool.
         all.remove("wrapperProfileName");
         all.remove("connectionPoolType");
         return all;
     }
 
-    /** Connects with a URL for the usual driver, which has no properties. */
+    /** Connects through the wrapper. The URL must have neither the wrapper's prefix nor any properties. */
     public static Connection connect(String url, Properties properties) throws SQLException {
         try {
             return Class.forName(DRIVER)

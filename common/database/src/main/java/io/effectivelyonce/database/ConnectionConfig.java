@@ -6,7 +6,7 @@ import java.util.OptionalInt;
 import org.apache.kafka.common.config.types.Password;
 
 /**
- * How to reach the database.
+ * The settings of a connection to a database.
  *
  * @param url the JDBC URL, without credentials
  * @param user the role; empty for the driver's default
@@ -48,7 +48,7 @@ public record ConnectionConfig(
         return password.isPresent() && !password.get().value().isEmpty();
     }
 
-    /** The same database with short timeouts, for a quick check. */
+    /** Returns a copy whose timeouts all have this length, for a check that must end quickly. */
     public ConnectionConfig within(int seconds) {
         return new ConnectionConfig(
                 url, user, password, driver, applicationName, OptionalInt.of(seconds), severalStatements, readsOnly);
@@ -58,13 +58,13 @@ public record ConnectionConfig(
         return new ConnectionConfig(url, user, password, driver, applicationName, timeoutSeconds, true, readsOnly);
     }
 
-    /** The same database for a session that only reads. */
+    /** Returns a copy for a session that only reads, which a read-only replica can serve. */
     public ConnectionConfig forReading() {
         return new ConnectionConfig(
                 url, user, password, driver, applicationName, timeoutSeconds, severalStatements, true);
     }
 
-    /** Leaves out the password. */
+    /** Leaves out the password, so that the result can be logged. */
     @Override
     public String toString() {
         return "connection as " + user.orElse("the default user");

@@ -5,19 +5,19 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.stream.Stream;
 
-/** Opens connections to the database in addition to the one that writes. */
+/** Opens new connections to a database. The static methods do so for a given configuration. */
 @FunctionalInterface
 public interface ConnectionFactory {
     /**
-     * The fetch size of all statements that write, whatever the URL says. With any other value the server would suspend a statement after
-     * that number of rows, and would never process the others.
+     * The JDBC fetch size for all statements that write, whatever the URL says. With any other value the server would suspend a statement
+     * after that number of rows, and would never process the remaining rows.
      */
     int ALL_ROWS = 0;
 
-    /** How long a server has to report that it has ended a statement. */
+    /** How long the driver waits for a response after the server's statement timeout has passed. */
     Duration REPLY = Duration.ofSeconds(30);
 
-    /** A new connection, which the caller closes. */
+    /** Returns a new connection, which the caller closes. */
     Connection open() throws SQLException;
 
     /**
@@ -38,7 +38,7 @@ public interface ConnectionFactory {
         }
     }
 
-    /** A connection that also works through a pooler. */
+    /** Opens a connection, and adapts it if it goes through a connection pooler such as PgBouncer. */
     static Connection connectThroughPooler(ConnectionConfig config) throws SQLException {
         Connection connection = connect(config);
         try {

@@ -7,44 +7,47 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** A kind of database. The JDBC URL chooses it, so that shared code need not ask which one it has. */
+/** The operations that differ between PostgreSQL and MySQL. The JDBC URL selects the implementation. */
 public interface Database {
-    /** The kind that a URL names. A URL that validation refuses gets the first kind, so that the other options can still be read. */
+    /**
+     * Returns the database that a URL names. An unsupported URL, which validation refuses, gets the first implementation, so that the
+     * other options can still be parsed.
+     */
     static Database of(String url) {
         return Databases.named(url).orElse(Databases.FIRST);
     }
 
     DatabaseKind kind();
 
-    /** The beginnings of its URLs. */
+    /** Returns the prefixes with which JDBC URLs of this database begin. */
     List<String> urlPrefixes();
 
     /**
-     * The properties that a URL sets.
+     * Returns the driver properties that a URL sets.
      *
-     * @throws IllegalArgumentException with the end of a sentence about the URL, if it can't be read
+     * @throws IllegalArgumentException if the URL can't be parsed; the message continues a sentence whose subject is the URL
      */
     Map<String, String> propertiesIn(String url);
 
     /**
-     * Why a property of the driver is refused; empty if it is accepted.
+     * Returns the reason why a driver property is refused, or empty if it is accepted.
      *
-     * @param all the names of all properties, in the URL and beside it
+     * @param all the names of all driver properties, from the URL and from the connector's options
      */
     Optional<String> refusal(String url, String property, String value, Set<String> all);
 
-    /** The name of the database that the user gets with a URL; empty if the URL can't be read. */
+    /** Returns the name of the database to which this user connects with this URL, or empty if the URL can't be parsed. */
     Optional<String> databaseName(String url, String user);
 
     Connection connect(ConnectionConfig config) throws SQLException;
 
-    /** Makes a new connection work through a pooler, if it goes through one. */
+    /** Adapts a new connection if it goes through a connection pooler. */
     default void adaptToPooler(Connection connection, ConnectionConfig config) throws SQLException {}
 
-    /** Limits the waits of the current transaction to the few seconds that validation has. */
+    /** Sets short timeouts for the current transaction, because the validation of a configuration has only a few seconds. */
     void limitForValidation(Connection connection) throws SQLException;
 
-    /** Adds to a validation what keeps every connector from writing to this server. */
+    /** Adds to a validation the problems that keep any connector from writing to this server, such as a read-only server. */
     void checkServer(Connection connection, ConnectionConfig config, DatabaseCheck check) throws SQLException;
 
     DatabaseError errorOf(SQLException thrown);
@@ -55,34 +58,34 @@ public interface Database {
         return TableName.parse(text, identifiers());
     }
 
-    /** The user of the connection, as GRANT names it. */
+    /** Returns the connection's user as it has to be written in a GRANT statement. */
     String grantee(Connection connection) throws SQLException;
 
-    /** Whether the table exists, as far as the user can see it. */
+    /** Returns whether the table exists and the user can see it. */
     boolean exists(Connection connection, TableName table) throws SQLException;
 
     /** Runs a {@code CREATE TABLE IF NOT EXISTS} and commits. Several tasks may do so at the same time. */
     void create(Connection connection, TableName table, String definition) throws SQLException;
 
-    /** Why the user can't create the table, as the end of a sentence; empty if it can. */
+    /** Returns the reason why the user can't create the table, as the end of a sentence, or empty if the user can create it. */
     Optional<String> reasonNotCreatable(Connection connection, TableName table) throws SQLException;
 
-    /** Whether the user has SELECT, INSERT, UPDATE or DELETE on the table or on one of its columns. */
+    /** Returns whether the user has a privilege (SELECT, INSERT, UPDATE or DELETE) on the table or on one of its columns. */
     boolean isGranted(Connection connection, TableName table, String privilege) throws SQLException;
 
-    /** The types of the table's columns, by name. */
+    /** Returns the types of the table's columns, by the columns' names. */
     Map<String, String> columns(Connection connection, TableName table) throws SQLException;
 
-    /** The columns of each unique key that an upsert can match. A part of a column has an empty name. */
+    /** Returns the columns of each unique key that an upsert can match. A column that is indexed by a prefix has an empty name. */
     List<Set<String>> uniqueKeys(Connection connection, TableName table) throws SQLException;
 
-    /** Why the table may not keep exactly what was committed, as a predicate that follows its name. */
+    /** Returns why a crash or a rollback could corrupt the table, as a text that follows the table's name in a message. */
     Optional<String> durabilityProblem(Connection connection, TableName table) throws SQLException;
 
-    /** The same for triggers and rules, which may change what INSERT or UPDATE writes. */
+    /** Names the triggers or rules that may change written rows, in a text that follows the table's name in a message. */
     Optional<String> triggerProblem(Connection connection, TableName table, List<String> writes) throws SQLException;
 
-    /** Whether the table is divided into partitions that have settings and triggers of their own. */
+    /** Returns whether the table is divided into partitions that have their own settings and triggers. */
     default boolean isPartitioned(Connection connection, TableName table) throws SQLException {
         return false;
     }

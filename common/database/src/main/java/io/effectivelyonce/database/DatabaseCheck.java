@@ -8,12 +8,15 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Validation against a database: checks the login, that the server accepts writes and a pooler, and then what the connector needs. */
+/**
+ * Validates a connector's configuration against its database. It checks the login, that the server accepts writes and that a connection
+ * pooler is compatible, and then runs the connector's own checks.
+ */
 public final class DatabaseCheck {
-    /** Short enough to report which step took too long. */
+    /** The timeout of each step is shorter than that of the whole validation, so that the message can name the step that took too long. */
     private static final int STEP_SECONDS = 4;
 
-    /** The connector's own checks. */
+    /** The checks that are specific to one connector. */
     public interface Steps {
         void run(Connection connection) throws SQLException;
     }
@@ -25,12 +28,12 @@ public final class DatabaseCheck {
         this.config = config;
     }
 
-    /** The problems, by key, within 10 seconds. */
+    /** Runs all checks within 10 seconds, and returns each problem under the name of the option that causes it. */
     public Map<String, String> problems(Steps steps) {
         return ServerCheck.run(DatabaseOptions.URL, () -> check(steps));
     }
 
-    /** Adds problems that a step has found, by key. */
+    /** Adds problems that a check has found, each under the name of its option. */
     public void add(Map<String, String> found) {
         problems.putAll(found);
     }

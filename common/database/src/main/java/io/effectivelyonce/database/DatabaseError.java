@@ -6,21 +6,21 @@ import java.util.Optional;
 
 /** An error of a server or its driver. It keeps only the parts that can't contain a value of a row. */
 public interface DatabaseError {
-    /** What identifies the error: PostgreSQL's SQLSTATE or MySQL's number; empty if there is none. */
+    /** Returns PostgreSQL's SQLSTATE or MySQL's error number, or an empty text if the error has no code. */
     String code();
 
-    /** The code and its meaning, for messages. */
+    /** Returns the error's code with a short description, for messages. */
     String title();
 
     FailureCause cause();
 
-    /** The cause if the error means something special for the insert of claims. */
+    /** Returns the cause if this error has a special meaning when it occurs while event ids are inserted into the claims table. */
     Optional<FailureCause> causeOfClaim();
 
-    /** The parameter, constraint, table and so on that the error is about, for messages. */
+    /** Returns the names of the parameter, constraint, table or column that the error is about, for messages. */
     List<String> details(List<BoundValue> values);
 
-    /** The server's own text in the exception of this error. It may quote the values that were sent. */
+    /** Returns the server's original message. That message may quote the values that were sent. */
     String textOf(SQLException thrown);
 
     Optional<String> column();
@@ -29,18 +29,18 @@ public interface DatabaseError {
 
     Optional<TableName> tableName();
 
-    /** Why a login failed, if the error says so. */
+    /** Returns the reason why the login failed, if this error is about a login. */
     Optional<LoginProblem> loginProblem();
 
-    /** What an operator can do, if the error has a remedy of its own. */
+    /** Returns advice for the operator, if there is a specific remedy for this error. */
     Optional<String> hint(ConnectionOptionNames options);
 
     /** The part of the configuration that a failed login points to. */
     enum LoginProblem {
         WRONG_CREDENTIALS,
-        /** The server asks for something that the driver doesn't have, usually a password. */
+        /** The server asks for a credential that the driver wasn't given, usually a password. */
         MISSING_CREDENTIALS,
-        /** Another setting, which the hint names. */
+        /** A setting other than the user and the password is wrong. The error's hint names that setting. */
         SETTING
     }
 }

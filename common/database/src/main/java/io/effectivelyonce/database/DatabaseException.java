@@ -13,20 +13,20 @@ public final class DatabaseException extends Exception {
 
     private static final String SERIALIZATION_FAILURE = "40001";
 
-    /** The session has outdated information about the database; a new session reads it again. */
+    /** Returns the failure for a session whose cached view of the database is outdated, so that a new session is needed. */
     public static DatabaseException outdated(String message) {
         return new DatabaseException(FailureCause.UNAVAILABLE, "", message);
     }
 
-    /** Whose fault a failure is. */
+    /** The party that is responsible for a failure, which decides whether the sink rejects a record, retries or fails. */
     public enum Kind {
         RECORD,
-        /** The server or the connection to it. */
+        /** The server or the connection to it has failed. */
         ENVIRONMENT,
         CONFIGURATION,
-        /** The record or its table. */
+        /** Either the record or the definition of its table may be at fault. */
         UNDECIDED,
-        /** Nobody: something has changed since the transaction was planned. It is tried again at once, in a new transaction. */
+        /** The database has changed since the transaction was planned, so the sink tries again at once in a new transaction. */
         CONFLICT
     }
 
@@ -46,17 +46,17 @@ public final class DatabaseException extends Exception {
         this.serverText = serverText;
     }
 
-    /** The configuration doesn't match the database, so one of them has to be changed. */
+    /** Returns the failure for a configuration that doesn't match the database, so that an operator has to change one of the two. */
     public static DatabaseException configuration(String message) {
         return new DatabaseException(FailureCause.MISCONFIGURED, "", message);
     }
 
-    /** The transaction rests on outdated knowledge, as when another session has changed its rows; a new one will succeed. */
+    /** Returns the failure for a transaction whose rows or tables another session has changed. The sink retries at once. */
     public static DatabaseException conflict(String message) {
         return new DatabaseException(FailureCause.CONFLICT, SERIALIZATION_FAILURE, message);
     }
 
-    /** Other sessions keep changing the same rows; the transaction is retried after a pause. */
+    /** Returns the failure for rows that other sessions keep changing. The sink retries the transaction after a pause. */
     public static DatabaseException lastingConflict(String message) {
         return new DatabaseException(FailureCause.LASTING_CONFLICT, SERIALIZATION_FAILURE, message);
     }
@@ -69,32 +69,31 @@ public final class DatabaseException extends Exception {
         return reason;
     }
 
-    /** For logs and metrics: the SQLSTATE, or MySQL's more exact number; empty if there is none. Decisions go by {@link #reason}. */
+    /** Returns the SQLSTATE or MySQL's error number, if any. It is only for logs and metrics; decisions use {@link #reason}. */
     public String sqlState() {
         return failure.code();
     }
 
-    /** What the server said about a statement; empty if nothing. It may quote values, so it must not be logged. */
+    /** Returns the server's original message, if there is one. That message may quote values, so it must not be logged. */
     public String serverText() {
         return serverText;
     }
 
-    /** The column that caused the failure; empty if it wasn't a single column. */
+    /** Returns the column that caused the failure, if the server has named one. */
     public Optional<String> column() {
         return failure.column();
     }
 
-    /** The violated constraint. */
     public Optional<String> constraint() {
         return failure.constraint();
     }
 
-    /** The table that caused the failure, quoted for SQL. */
+    /** Returns the name of the table that caused the failure, quoted for SQL. */
     public Optional<String> table() {
         return failure.tableName().map(TableName::sql);
     }
 
-    /** The same failure, after a check has shown that the column or key which caused it gets no value from the record. */
+    /** Returns a copy that also suspects the table, because the record gives no value to the column or key that has failed. */
     public DatabaseException notFromRecord() {
         return new DatabaseException(
                 FailureCause.RECORD_OR_TABLE,
@@ -107,7 +106,7 @@ public final class DatabaseException extends Exception {
         return new DatabaseException(reason, failure, getMessage() + "; " + remedy, serverText);
     }
 
-    /** Whether the login was refused, possibly because the credentials have changed. */
+    /** Returns whether the login was refused, possibly because the credentials have changed. */
     public boolean refusesLogin() {
         return reason == FailureCause.LOGIN_REFUSED || is(DatabaseError.LoginProblem.SETTING);
     }
@@ -120,12 +119,12 @@ public final class DatabaseException extends Exception {
         return failure.hint(options);
     }
 
-    /** Whether the connection can be used again after a rollback. */
+    /** Returns whether the connection can be used again after a rollback. */
     public boolean sparesConnection() {
         return reason != FailureCause.UNAVAILABLE && kind() != Kind.CONFIGURATION;
     }
 
-    /** What records wait for while this is retried. */
+    /** Returns the cause that metrics and logs report while records wait for the retry of this failure. */
     public WaitCause waitCause() {
         return switch (reason()) {
             case UNAVAILABLE -> WaitCause.UNAVAILABLE;

@@ -1,9 +1,9 @@
 package io.effectivelyonce.database;
 
-/** The kinds of database. Code that differs between them switches over this, so that the compiler finds each such place. */
+/** The supported databases. Code that differs between them switches over this enum, so that the compiler finds each such place. */
 public enum DatabaseKind {
     POSTGRES,
-    /** MariaDB too. */
+    /** This constant also stands for MariaDB. */
     MYSQL;
 
     public Database database() {

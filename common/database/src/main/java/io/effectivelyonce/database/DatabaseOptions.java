@@ -26,10 +26,10 @@ public final class DatabaseOptions {
     private DatabaseOptions() {}
 
     /**
-     * Defines the options.
+     * Defines the connection options.
      *
-     * @param privileges what the role needs
-     * @param checked what validation checks in the database
+     * @param privileges the privileges that the role needs, for the option's description
+     * @param checked the objects that validation checks in the database, for the option's description
      */
     public static void define(OptionGroup group, String privileges, String checked) {
         group.add(
@@ -67,14 +67,16 @@ public final class DatabaseOptions {
                         + " passed to the driver as its property NAME.");
     }
 
-    /** The database of a configuration as its user has written it. */
+    /** Returns the kind of database that the URL of an unparsed configuration names. */
     public static DatabaseKind kindOf(Map<String, String> config) {
         return Database.of(DriverSettingsValidator.URL_SPELLINGS.normalize(
                         config.getOrDefault(URL, "").strip()))
                 .kind();
     }
 
-    /** The properties for the driver: the keys with the prefix that are no options of the connector. */
+    /**
+     * Returns the properties for the driver. They are the keys that begin with {@code connection.} and aren't options of the connector.
+     */
     public static Map<String, String> driverProperties(Map<String, String> config, Predicate<String> isOption) {
         Map<String, String> properties = new LinkedHashMap<>();
         config.forEach((key, value) -> {
@@ -85,7 +87,7 @@ public final class DatabaseOptions {
         return properties;
     }
 
-    /** The problems of the URL and of the driver's properties, by key. No message contains a value. */
+    /** Returns the problems of the URL and of the driver's properties, by the names of their options. No message contains a value. */
     public static Map<String, String> problems(Map<String, String> config, Map<String, String> driver) {
         DriverSettingsValidator settings = new DriverSettingsValidator(NAMES, driver.keySet());
         Map<String, String> problems = new LinkedHashMap<>();

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
 
-/** Finds the kinds of database. They are services, because their packages depend on this one. */
+/** Finds the implementations of {@link Database}. They are loaded as services, because their packages depend on this package. */
 final class Databases {
     static final List<Database> ALL = ServiceLoader.load(Database.class, Database.class.getClassLoader()).stream()
             .map(ServiceLoader.Provider::get)

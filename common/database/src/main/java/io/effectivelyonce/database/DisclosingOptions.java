@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The options with which a driver or a cloud's plugin reads a variable, a system property, a file or a secret of the worker and can
- * repeat it in an error message. Whoever may validate a connector could read those values, whatever the config providers allow.
+ * Refuses the driver options that read an environment variable, a system property, a file or a secret of the worker. An error message
+ * could repeat the value, so anyone who may validate a connector could read it, whatever the config providers allow.
  */
 public final class DisclosingOptions {
     private static final String PROVIDER = "take the value from a config provider instead";
@@ -19,24 +19,25 @@ public final class DisclosingOptions {
     }
 
     private static final List<Rule> RULES = List.of(
-            // MariaDB's driver
+            // These options belong to MariaDB's driver.
             new Rule("credentialType", "ENV|PROPERTY", "a variable or a system property", PROVIDER),
             new Rule("userKey|pwdKey", ".*", "a variable or a system property", PROVIDER),
-            // Oracle's driver, which takes any file for a named pipe
+            // These options belong to Oracle's MySQL driver, which opens any file as a named pipe.
             new Rule("socketFactory", ".*NamedPipeSocketFactory", "a file", NO_PIPE),
             new Rule("protocol", "pipe", "a file", NO_PIPE),
             new Rule("path|namedPipePath", ".*", "a file", NO_PIPE),
             new Rule("idTokenFile|ociConfigFile|ociConfigProfile", ".*", "a file", PROVIDER),
-            // PostgreSQL's driver
+            // These options belong to PostgreSQL's driver.
             new Rule("service", ".*", "the file pg_service.conf", "name the host and the database in the URL"),
             new Rule("sslfactoryarg", "(env|sys):.*", "a variable or a system property", PROVIDER),
-            // Google's socket factory
+            // This option belongs to Google's Cloud SQL socket factory.
             new Rule(
                     "cloudSqlGoogleCredentialsPath",
                     ".*",
                     "a file",
                     "set GOOGLE_APPLICATION_CREDENTIALS for the worker instead"),
-            // Amazon's wrapper, which also appends the property "database" to the URL, with any options in it
+            // These options belong to the AWS JDBC wrapper. It appends the property "database" to the URL, with any
+            // options that the property contains.
             new Rule(
                     "secretsManagerSecretUsernameProperty",
                     "(?!.*user).*",
@@ -46,7 +47,7 @@ public final class DisclosingOptions {
 
     private DisclosingOptions() {}
 
-    /** Why the option is refused; empty if it is none of these. The reason never contains the value. */
+    /** Returns the reason why the option is refused, or empty if it can't disclose anything. The reason never contains the value. */
     public static Optional<String> refusal(String name, String value) {
         return RULES.stream()
                 .filter(rule -> rule.option().matcher(name + "=" + value).matches())

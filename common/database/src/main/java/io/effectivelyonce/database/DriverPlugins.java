@@ -7,7 +7,10 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Classes that a user adds to a driver to reach a cloud's database or to log in there. They read properties that the driver doesn't know. */
+/**
+ * Recognizes the plugins that a user adds to a JDBC driver to reach a cloud database or to log in there. Such plugins read properties that
+ * the driver itself doesn't know.
+ */
 public final class DriverPlugins {
     private static final List<String> CLASS_PROPERTIES =
             List.of("socketFactory", "authenticationPluginClassName", "authenticationPlugins");
@@ -15,20 +18,20 @@ public final class DriverPlugins {
     private static final List<String> OTHER_PROPERTIES = List.of("credentialType");
     private static final Pattern TLS = Pattern.compile("(?i).*(ssl|tls).*");
 
-    /** Names of properties that must not be shown. */
+    /** Matches the names of properties whose values must not be shown. */
     public static final Pattern SECRET = Pattern.compile("(?i).*(password\\d?|secret|secretKey|token)");
 
-    /** The end of the refusal of a property that the driver doesn't know. */
+    /** The advice that ends the message about a property which the driver doesn't know. */
     public static final String REMEDY =
             "correct or remove it. If it is for a plugin of the driver, name that plugin too";
 
     private DriverPlugins() {}
 
     /**
-     * Whether a property that the driver doesn't know may be meant for a plugin. A misspelt TLS option isn't, because ignoring it would
-     * weaken the connection.
+     * Returns whether a property that the driver doesn't know may be meant for a plugin. A misspelt TLS option never counts as a plugin's
+     * property, because ignoring it would weaken the connection.
      *
-     * @param all the names of all properties, in the URL and beside it
+     * @param all the names of all driver properties, from the URL and from the connector's options
      */
     public static boolean mayRead(String property, String url, Set<String> all) {
         boolean hasPlugin = AwsWrapper.isNamedBy(url)
@@ -37,7 +40,7 @@ public final class DriverPlugins {
         return hasPlugin && !TLS.matcher(property).matches();
     }
 
-    /** The problem if a plugin's class is missing, which the drivers would report as an outage. */
+    /** Returns a message if the class of a configured plugin is missing. The drivers would report that as an outage. */
     public static Optional<String> missing(Map<?, ?> properties) {
         return CLASS_PROPERTIES.stream()
                 .filter(property -> properties.get(property) instanceof String classes
@@ -45,7 +48,7 @@ public final class DriverPlugins {
                 .findFirst()
                 .map(property ->
                         "the class that " + property + " names is missing; put its jar, and those that it needs,"
-                                + " into the folder lib of the plugin and of the command");
+                                + " into the folder lib of the plugin and of the CLI");
     }
 
     public static boolean isPresent(String className) {

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  */
 public final class DriverSettingsValidator {
 
-    /** Also accepts the URLs that psql and managed databases use. */
+    /** Rewrites the URLs that psql and managed databases use, such as {@code postgres://host/db}, as JDBC URLs. */
     public static final NormalizingValidator URL_SPELLINGS =
             url -> url.replaceFirst("(?i)^(jdbc:)?postgres(ql)?:(?=//)", "jdbc:postgresql:")
                     .replaceFirst("(?i)^(jdbc:)?mysql:", "jdbc:mysql:")
@@ -26,13 +26,13 @@ public final class DriverSettingsValidator {
         this(options, Set.of());
     }
 
-    /** @param besideUrl the names of the driver's properties that have options of their own */
+    /** @param besideUrl the names of the driver properties that are set as connector options and not in the URL */
     DriverSettingsValidator(ConnectionOptionNames options, Set<String> besideUrl) {
         this.options = options;
         this.besideUrl = besideUrl;
     }
 
-    /** The problem with the JDBC URL, if there is one. */
+    /** Returns the problem with the JDBC URL, if there is one. */
     public Optional<String> urlProblem(String url) {
         if (Databases.named(url).isEmpty()) {
             return Optional.of(options.url() + " must start with "
@@ -63,14 +63,14 @@ public final class DriverSettingsValidator {
                 .findFirst();
     }
 
-    /** The problem with a property of the URL's driver, if there is one. */
+    /** Returns the problem with a property for the driver that the URL selects, if there is one. */
     public Optional<String> propertyProblem(String url, String property, String value) {
         return Database.of(url)
                 .refusal(url, property, value, allNames(url))
                 .map(why -> options.driverPrefix() + property + " is refused: " + why);
     }
 
-    /** The name of the database that the user gets with a URL; empty if the URL can't be read. */
+    /** Returns the name of the database to which this user connects with this URL, or empty if the URL can't be parsed. */
     public static Optional<String> database(String url, String user) {
         return Databases.named(url).flatMap(database -> database.databaseName(url, user));
     }
@@ -80,7 +80,7 @@ public final class DriverSettingsValidator {
         try {
             names.addAll(Database.of(url).propertiesIn(url).keySet());
         } catch (IllegalArgumentException e) {
-            // that is the URL's own problem
+            // The check of the URL reports that it can't be parsed.
         }
         return names;
     }

@@ -26,7 +26,7 @@ public enum FailureCause {
     INVALID_DATA(Kind.RECORD),
     NO_DEFAULT(Kind.UNDECIDED),
     RECORD_OR_TABLE(Kind.UNDECIDED),
-    /** Nothing says whose fault it is. It may be an outage, so it never fails a task. */
+    /** The error doesn't show who is at fault. It may be an outage, so it never fails a task. */
     UNKNOWN(Kind.UNDECIDED);
 
     private final Kind kind;
@@ -39,7 +39,7 @@ public enum FailureCause {
         return kind;
     }
 
-    /** Whether it is an error of configuration whose remedy is known to lie in the database. */
+    /** Returns whether this is a configuration error that the operator corrects in the database and not in the connector's options. */
     public boolean isMendedInDatabase() {
         return this == COLUMN_TOO_NARROW || this == UNKNOWN_SETTING;
     }

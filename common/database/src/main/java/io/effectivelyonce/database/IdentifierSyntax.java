@@ -2,7 +2,7 @@ package io.effectivelyonce.database;
 
 import java.util.Locale;
 
-/** How a database reads the names of tables and columns. */
+/** The rules by which a database quotes, lower-cases and truncates the names of tables and columns. */
 public enum IdentifierSyntax {
     POSTGRES("\"", true, 63),
     MYSQL("`", false, 64);
@@ -17,17 +17,17 @@ public enum IdentifierSyntax {
         this.longestBytes = longestBytes;
     }
 
-    /** The name in quotes, so that it keeps its case and may contain any character. */
+    /** Returns the name in quotes, so that it keeps its case and may contain any character. */
     public String quoted(String name) {
         return quote + name.replace(quote, quote + quote) + quote;
     }
 
-    /** Whether the name before a table is that of a database, and not of a schema inside the connection's database. */
+    /** Returns whether the first part of a qualified table name is a database, as in MySQL, and not a schema. */
     public boolean qualifiesByDatabase() {
         return this == MYSQL;
     }
 
-    /** The name that the server means by one without quotes. */
+    /** Returns the name as the server understands it when it is written without quotes. */
     String unquoted(String name) {
         return foldsCase ? name.toLowerCase(Locale.ROOT) : name;
     }

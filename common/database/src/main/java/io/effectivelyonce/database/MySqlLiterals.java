@@ -7,18 +7,19 @@ import java.time.LocalDate;
 import java.util.HexFormat;
 
 /**
- * Writes values into statements for MySQL and MariaDB, in forms that mean the same in every {@code sql_mode}.
+ * Writes values into statements for MySQL and MariaDB, as literals that mean the same in every {@code sql_mode}.
  *
- * <p>The drivers can't be left to do it. They escape by the mode that the server last reported, and that report is wrong after a
- * procedure has changed the mode. So no literal here contains a backslash, the only character that the modes read differently.
+ * <p>The drivers' own escaping isn't safe. They escape by the mode that the server last reported, and that report is wrong after a
+ * procedure has changed the mode. So no literal from this class contains a backslash, which is the only character that the modes read
+ * differently.
  */
 public final class MySqlLiterals {
-    /** The characters that can stand in for the backslashes of a text that doesn't contain them. */
+    /** A text's backslashes are replaced by the first of these characters that the text doesn't contain. */
     private static final String SUBSTITUTES = "~^|`\1\2\3\4\5\6\7\16\17\20\21\22\23\24\25\26\27\30\31";
 
     private MySqlLiterals() {}
 
-    /** The statement with a literal for each {@code ?} outside of quotes and comments. */
+    /** Returns the statement with a literal in place of each {@code ?} outside of quotes and comments. */
     public static String inline(String sql, Object... arguments) {
         if (arguments.length == 0) {
             return sql;
@@ -37,7 +38,7 @@ public final class MySqlLiterals {
         return text.append(sql, from, sql.length()).toString();
     }
 
-    /** The literal for null, a text, bytes, a number, a boolean or a date. */
+    /** Returns the SQL literal for null, a text, bytes, a number, a boolean or a date. */
     public static String of(Object value) {
         if (value == null) {
             return "NULL";
@@ -66,8 +67,8 @@ public final class MySqlLiterals {
     }
 
     /**
-     * The server puts the backslashes back. A hexadecimal literal is only the last resort, because it has twice the size, and because its
-     * collation may not be the connection's, so that the server would refuse to compare it with a literal of the statement.
+     * Sends the text with a substitute for each backslash, inside a call of {@code replace} that restores the backslashes. A hexadecimal
+     * literal is only the last resort: it has twice the size, and the server may refuse to compare it with a literal of another collation.
      */
     private static String withBackslashes(String text) {
         for (int i = 0; i < SUBSTITUTES.length(); i++) {
@@ -105,7 +106,7 @@ public final class MySqlLiterals {
         return sql.startsWith("--", at) && (at + 2 == sql.length() || sql.charAt(at + 2) <= ' ');
     }
 
-    /** The statement's own strings may have escapes, because a session never begins with NO_BACKSLASH_ESCAPES. */
+    /** Strings in the statement may contain backslash escapes, because no session begins with the mode NO_BACKSLASH_ESCAPES. */
     private static int afterQuotes(String sql, int opening) {
         char quote = sql.charAt(opening);
         int at = opening + 1;

@@ -4,11 +4,11 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import org.apache.kafka.connect.errors.ConnectException;
 
-/** A tool's connection, which is opened at its first use. Nothing is retried, because someone waits for the answer. */
+/** A connection for the CLI, which is opened at its first use. Failures aren't retried, because a person is waiting for the result. */
 public final class OnDemandConnection implements AutoCloseable {
     private static final int TIMEOUT_SECONDS = 30;
 
-    /** Work that begins with auto-commit on. */
+    /** An operation on the connection. Auto-commit is on when the operation begins. */
     @FunctionalInterface
     public interface Work<T> {
         T run(Connection connection) throws SQLException, DatabaseException;
@@ -24,7 +24,7 @@ public final class OnDemandConnection implements AutoCloseable {
     /** Runs the work, or throws a {@link ConnectException} that names the activity and no values. */
     public <T> T run(String activity, Work<T> work) {
         try {
-            // the server may have closed it while the tool was busy elsewhere
+            // The server may have closed the idle connection while the CLI was doing other work.
             if (connection == null || !connection.isValid(TIMEOUT_SECONDS)) {
                 close();
                 connection = ConnectionFactory.connectThroughPooler(config.within(TIMEOUT_SECONDS));

@@ -13,13 +13,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A table that a plugin creates for itself, with the tables that belong to it. What it holds keeps events from being applied twice, so
- * {@link #prepare} never replaces one that was in use by an empty one.
+ * A table that a plugin creates for its own state, together with any auxiliary tables. That state keeps events from being applied twice,
+ * so {@link #prepare} never creates an empty table in place of one that was in use.
  */
 public abstract class OwnTable {
     private static final Logger LOG = LoggerFactory.getLogger(OwnTable.class);
 
-    /** Tells from other tables whether this one has been in use. */
+    /** Looks in the plugin's other tables for evidence that this table has been in use. */
     public interface Traces {
         Traces NONE = () -> false;
 
@@ -32,8 +32,8 @@ public abstract class OwnTable {
     private final Optional<String> refusal;
 
     /**
-     * @param kind what messages call the table
-     * @param refusal the setting that forbids creating it, as the end of a sentence
+     * @param kind the words for the table in messages, such as {@code claims table}
+     * @param refusal the setting that forbids creating the table, as the end of a sentence; empty if the plugin may create it
      */
     protected OwnTable(Database database, String kind, TableName name, Optional<String> refusal) {
         this.database = database;
@@ -42,28 +42,28 @@ public abstract class OwnTable {
         this.refusal = refusal;
     }
 
-    /** The refusal by an option that says whether to create the table. */
+    /** Returns the reason for not creating the table if the option that allows creating it is false. */
     protected static Optional<String> unless(boolean create, String option) {
         return create ? Optional.empty() : Optional.of(option + " is false");
     }
 
-    /** The table and those that belong to it. */
+    /** Returns the names of the main table and of its auxiliary tables. */
     protected List<TableName> parts() {
         return List.of(name);
     }
 
-    /** A {@code CREATE TABLE IF NOT EXISTS} for each part, as an administrator would type it. */
+    /** Returns a {@code CREATE TABLE IF NOT EXISTS} for the main table and for each auxiliary table, as an administrator would type it. */
     protected abstract List<String> definitions();
 
-    /** Why the existing table can't be used, with the remedy. Other parts may be missing. */
+    /** Returns the reason why the existing main table can't be used, with the remedy. Auxiliary tables may still be missing. */
     protected abstract Optional<String> defect(Connection connection) throws SQLException;
 
-    /** What follows the table's name in the message that it is gone. */
+    /** Returns the text that follows the table's name in the message about a table that was in use and is now missing. */
     protected String loss() {
         return "is missing; restore it";
     }
 
-    /** What an administrator runs if the plugin can't create the table. */
+    /** Returns the SQL that an administrator runs if the plugin can't create the table. */
     protected String creationByHand(Connection connection) throws SQLException {
         return definition();
     }
@@ -72,7 +72,7 @@ public abstract class OwnTable {
         return String.join("; ", definitions());
     }
 
-    /** Whether all parts exist. */
+    /** Returns whether the main table and all auxiliary tables exist. */
     public boolean exists(Connection connection) throws SQLException {
         return missingPart(connection).isEmpty();
     }
@@ -86,7 +86,7 @@ public abstract class OwnTable {
         return Optional.empty();
     }
 
-    /** Why the table can't be used; empty if it can, or if it is new and can be created. Changes nothing. */
+    /** Returns the reason why the table can't be used, or empty if it is usable or can be created. This method changes nothing. */
     public Optional<String> problem(Connection connection, Traces traces) throws SQLException {
         if (isLost(connection, traces)) {
             return Optional.of(this + " " + loss());
@@ -96,7 +96,10 @@ public abstract class OwnTable {
                 () -> creationProblem(connection));
     }
 
-    /** In this order, because another task may be creating the table and leaving the first traces. */
+    /**
+     * Looks for evidence of earlier use before it looks for the table. In the other order, a table that another task creates and uses
+     * between the two queries would seem lost.
+     */
     private boolean isLost(Connection connection, Traces traces) throws SQLException {
         return traces.exist() && !database.exists(connection, name);
     }
@@ -136,7 +139,7 @@ public abstract class OwnTable {
         }
     }
 
-    /** Creates the missing parts if that is allowed, each in a transaction of its own. */
+    /** Creates the missing tables if the configuration allows it, each in a transaction of its own. */
     public void create(Connection connection) throws SQLException {
         if (refusal.isEmpty() && !exists(connection)) {
             for (String definition : definitions()) {
@@ -146,10 +149,13 @@ public abstract class OwnTable {
         }
     }
 
-    /** Adds to a usable table what it needs before the first write. */
+    /** Lets a subclass add columns or rows that a usable table needs before the first write. */
     protected void complete(Connection connection) throws SQLException {}
 
-    /** For what {@link #defect} lets pass, because tables like that are in use. */
+    /**
+     * Warns if a crash or a trigger could change the table's rows. {@link #defect} doesn't refuse all such tables, because existing
+     * installations use them.
+     */
     public void warnIfUnreliable(Connection connection) throws SQLException {
         for (TableName part : parts()) {
             unreliability(connection, part, "INSERT", "UPDATE")
@@ -157,7 +163,7 @@ public abstract class OwnTable {
         }
     }
 
-    /** Why a part may not hold what these statements have committed, as a predicate that follows its name. */
+    /** Returns why a table may not keep the rows that these statements write, as a text that follows its name in a message. */
     protected Optional<String> unreliability(Connection connection, TableName part, String... writes)
             throws SQLException {
         return Check.first(
@@ -165,15 +171,18 @@ public abstract class OwnTable {
                 () -> database.triggerProblem(connection, part, List.of(writes)));
     }
 
-    /** For a check that refuses a plain table. Partitioned tables that fail it are in use, and get a {@linkplain #warnIfUnreliable warning}. */
+    /**
+     * Returns the problem unless the table is partitioned. Existing installations use partitioned tables with such problems, so those
+     * tables only get a {@linkplain #warnIfUnreliable warning}.
+     */
     protected Optional<String> unlessPartitioned(Connection connection, Optional<String> problem) throws SQLException {
         return problem.isEmpty() || database.isPartitioned(connection, name) ? Optional.empty() : problem;
     }
 
     /**
-     * How a part differs from its definition, as a predicate that follows its name.
+     * Returns how a table differs from the expected columns and key. The text follows the table's name in a message.
      *
-     * @param columns each with its type; a length that is left out may be any
+     * @param columns the name and type of each expected column; a type without a length matches any length
      */
     protected Optional<String> layoutProblem(Connection connection, TableName part, List<String> columns, String... key)
             throws SQLException {
@@ -185,7 +194,7 @@ public abstract class OwnTable {
             return Optional.of("has no column " + String.join(", ", missing));
         }
         List<Set<String>> keys = database.uniqueKeys(connection, part);
-        // ON DUPLICATE KEY UPDATE matches any unique key
+        // MySQL's ON DUPLICATE KEY UPDATE matches any unique key, so the table must have only one.
         boolean onlyKey = database.kind() == DatabaseKind.MYSQL;
         return keys.contains(Set.of(key)) && (!onlyKey || keys.size() == 1)
                 ? Optional.empty()
@@ -193,12 +202,12 @@ public abstract class OwnTable {
                         + (onlyKey ? ", and no other unique key" : ""));
     }
 
-    /** The message for a predicate about the table's layout. */
+    /** Returns the full message for a problem with the table's layout, including the expected definition. */
     protected String unlikeDefinition(String problem) {
         return this + " " + problem + "; expected: " + definition();
     }
 
-    /** Those of the privileges on a part that the role lacks, with the remedy. */
+    /** Returns a message with the GRANT statement if the role lacks some of these privileges on the table. */
     protected Optional<String> privilegeProblem(Connection connection, TableName part, String... privileges)
             throws SQLException {
         StringJoiner lacking = new StringJoiner(", ");

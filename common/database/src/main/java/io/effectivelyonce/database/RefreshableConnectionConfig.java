@@ -18,12 +18,12 @@ public final class RefreshableConnectionConfig implements ConnectionFactory {
         this.current = initial;
     }
 
-    /** The current configuration. Thread-safe. */
+    /** Returns the current configuration. Any thread may call this method. */
     public ConnectionConfig current() {
         return current;
     }
 
-    /** A connection that also works through a pooler, with the current credentials. */
+    /** Opens a connection with the current credentials, and adapts it if it goes through a connection pooler. */
     @Override
     public Connection open() throws SQLException {
         try {
@@ -34,14 +34,14 @@ public final class RefreshableConnectionConfig implements ConnectionFactory {
         }
     }
 
-    /** Records whether the server refused the role or its password. Thread-safe. */
+    /** Remembers a refused login, so that the task reads its configuration again. Any thread may call this method. */
     public void connectionFailed(DatabaseException error) {
         if (error.refusesLogin()) {
             refresher.refused();
         }
     }
 
-    /** Reads the configuration again if a login was refused since the last time. To be called by the task thread. */
+    /** Reads the configuration again if a login was refused since the last call. Only the task thread may call this method. */
     public void refreshIfRefused(Supplier<ConnectionConfig> configuration) {
         refresher.readIfRefused(configuration).ifPresent(read -> current = read);
     }

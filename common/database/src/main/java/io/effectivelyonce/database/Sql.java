@@ -10,22 +10,22 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/** Sends a plugin's own SQL, to any kind of database. */
+/** Helpers that run a plugin's own SQL over JDBC, on any supported database. */
 public final class Sql {
 
-    /** Converts the current row. */
+    /** Converts the current row of a result set to an object. */
     @FunctionalInterface
     public interface RowReader<T> {
         T read(ResultSet row) throws SQLException;
     }
 
-    /** Uses the current row. */
+    /** Processes the current row of a result set. */
     @FunctionalInterface
     public interface RowUser {
         void use(ResultSet row) throws SQLException;
     }
 
-    /** Work with a connection that the caller has. */
+    /** An operation on a connection that the caller already has. */
     @FunctionalInterface
     public interface Work {
         void run() throws SQLException;
@@ -51,18 +51,18 @@ public final class Sql {
         }
     }
 
-    /** The first value of each row. */
+    /** Runs a query and returns the first column of each row as text. */
     public static List<String> texts(Connection connection, String sql, Object... arguments) throws SQLException {
         return query(connection, sql, row -> row.getString(1), arguments);
     }
 
-    /** The first value of the first row; empty for NULL and if there is no row. */
+    /** Runs a query and returns the first column of its first row, or empty if that value is NULL or there is no row. */
     public static Optional<String> text(Connection connection, String sql, Object... arguments) throws SQLException {
         List<String> texts = texts(connection, sql, arguments);
         return texts.isEmpty() ? Optional.empty() : Optional.ofNullable(texts.get(0));
     }
 
-    /** Returns the number of affected rows. */
+    /** Runs a statement and returns the number of affected rows. */
     public static int execute(Connection connection, String sql, Object... arguments) throws SQLException {
         try (PreparedStatement statement = prepare(connection, sql, arguments)) {
             statement.execute();
@@ -70,14 +70,14 @@ public final class Sql {
         }
     }
 
-    /** Sends a text as it is, without preparing it. */
+    /** Runs SQL that has no parameters, without preparing it. */
     public static void run(Connection connection, String sql) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.execute(sql);
         }
     }
 
-    /** A statement with its arguments, which the caller closes. For MySQL they become {@link MySqlLiterals}. */
+    /** Returns a statement with its arguments bound, which the caller closes. For MySQL the arguments become {@link MySqlLiterals}. */
     public static PreparedStatement prepare(Connection connection, String sql, Object... arguments)
             throws SQLException {
         if (!connection.getMetaData().getDatabaseProductName().equals("PostgreSQL")) {
@@ -94,37 +94,37 @@ public final class Sql {
         }
     }
 
-    /** Only for PostgreSQL, whose driver sends the values apart from the statement. */
+    /** Binds the arguments as parameters. This is safe only on PostgreSQL, whose driver sends the values separately from the statement. */
     public static void bind(PreparedStatement statement, Object... arguments) throws SQLException {
         for (int i = 0; i < arguments.length; i++) {
             statement.setObject(i + 1, arguments[i]);
         }
     }
 
-    /** The text several times, with commas between. */
+    /** Returns the text repeated several times and separated by commas, as in a list of placeholders. */
     public static String repeated(int times, String text) {
         return String.join(",", Collections.nCopies(times, text));
     }
 
-    /** Closes a connection, if there is one. */
+    /** Closes a connection, which may be null, and ignores errors. */
     public static void closeQuietly(Connection connection) {
         try {
             if (connection != null) {
                 connection.close();
             }
         } catch (SQLException e) {
-            // the server rolls back what a lost connection has left open
+            // The server rolls back the open transaction of a lost connection.
         }
     }
 
-    /** Closes this side of a connection, if there is one, on any thread. The server may finish the running statement. */
+    /** Closes the socket of a connection, which may be null, from any thread. The server may still finish the running statement. */
     public static void abortQuietly(Connection connection) {
         try {
             if (connection != null) {
                 connection.abort(Runnable::run);
             }
         } catch (SQLException e) {
-            // nothing else can be done to close it
+            // There is no other way to close the connection, so the error is ignored.
         }
     }
 }

@@ -2,7 +2,7 @@ package io.effectivelyonce.database;
 
 import java.util.Map;
 
-/** The first two characters of a SQLSTATE, which describe an error that has no entry of its own. */
+/** Names the class of a SQLSTATE (its first two characters), for messages about errors that have no description of their own. */
 public final class SqlStateClass {
     private static final Map<String, String> NAMES = Map.ofEntries(
             Map.entry("01", "a warning that counts as an error"),
@@ -42,7 +42,7 @@ public final class SqlStateClass {
 
     private SqlStateClass() {}
 
-    /** Empty if there is no SQLSTATE. */
+    /** Returns the first two characters of a SQLSTATE, or an empty text if there is no SQLSTATE. */
     public static String of(String state) {
         return state.length() == 5 ? state.substring(0, 2) : "";
     }

@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Converts errors of the server to {@link DatabaseException}. The message consists only of
- * parts that can't contain a value of a row. The server's own message may quote values.
+ * Converts a driver's exceptions to {@link DatabaseException}. The server's own message may quote values, so the new message is built only
+ * from parts that can't contain a value of a row.
  */
 public final class SqlStateClassifier {
     private SqlStateClassifier() {}
 
-    /** No record can be the cause if none of its values were sent. */
+    /** Replaces a cause that would blame a record. No record can be at fault if none of its values were sent. */
     private static FailureCause withoutRecord(FailureCause cause) {
         if (cause == FailureCause.UNKNOWN) {
             return FailureCause.UNAVAILABLE;
@@ -23,7 +23,6 @@ public final class SqlStateClassifier {
                 : cause;
     }
 
-    /** The cause of a failed statement. */
     public static FailureCause causeOf(DatabaseKind kind, SQLException thrown) {
         return kind.database().errorOf(thrown).cause();
     }
@@ -51,7 +50,7 @@ public final class SqlStateClassifier {
                 error.textOf(thrown));
     }
 
-    /** Classifies a failure to insert claims. */
+    /** Classifies a failure to insert event ids into the claims table. */
     public static DatabaseException ofClaim(DatabaseKind kind, String doing, SQLException thrown) {
         DatabaseError error = kind.database().errorOf(thrown);
         FailureCause cause = error.causeOfClaim().orElse(withoutRecord(error.cause()));

@@ -3,7 +3,7 @@ package io.effectivelyonce.database;
 import java.util.Map;
 import java.util.Optional;
 
-/** What an operator can do about a failure, by its code. */
+/** Chooses the advice that an operator gets for a database failure, by the error's code. */
 public final class SqlStateHints {
     private static final String CORRECT = "correct it in the database or in the configuration";
 
@@ -19,7 +19,7 @@ public final class SqlStateHints {
         this.more = more;
     }
 
-    /** The hint for a server that doesn't respond. */
+    /** Returns the advice for a server that doesn't respond. */
     public static String network(ConnectionOptionNames options) {
         return "it continues automatically when the server responds; check the server, the network and "
                 + options.url();

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Closes connections whose server has stopped reading, after the timeout that also applies to its responses. */
+/** Closes a socket whose write has blocked for longer than its read timeout, which happens when the server has stopped reading. */
 final class StuckWriteWatchdog {
 
     private static final long PERIOD_MS = 500;
@@ -24,7 +24,7 @@ final class StuckWriteWatchdog {
         }
     }
 
-    /** Ends when all sockets are closed. */
+    /** The thread ends when all watched sockets are closed. */
     private synchronized void run() {
         try {
             while (!sockets.isEmpty()) {

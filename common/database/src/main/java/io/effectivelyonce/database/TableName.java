@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.config.ConfigDef;
 
 /**
- * The name of a table, with or without a schema, read as its database reads it.
+ * The name of a table, with or without a schema, parsed by the rules of its database.
  *
  * @param parts schema and table, or the table alone
  * @param syntax the rules of its database
@@ -22,12 +22,12 @@ public record TableName(List<String> parts, IdentifierSyntax syntax) {
     private static final Pattern PART =
             Pattern.compile("([\\p{L}_][\\p{L}\\p{N}_$]*)|\"(?:[^\"\\x00]|\"\")+\"|`(?:[^`\\x00]|``)+`");
 
-    /** A name in PostgreSQL. */
+    /** Creates a name that follows PostgreSQL's rules. */
     public TableName(List<String> parts) {
         this(parts, IdentifierSyntax.POSTGRES);
     }
 
-    /** Reads a name as PostgreSQL does. */
+    /** Parses a name by PostgreSQL's rules. */
     public static TableName parse(String text) {
         return parse(text, IdentifierSyntax.POSTGRES);
     }
@@ -65,12 +65,12 @@ public record TableName(List<String> parts, IdentifierSyntax syntax) {
         return parts.get(parts.size() - 1);
     }
 
-    /** The name for SQL, every part quoted. */
+    /** Returns the name for use in SQL, with every part quoted. */
     public String sql() {
         return parts.stream().map(syntax::quoted).collect(Collectors.joining("."));
     }
 
-    /** The name as PostgreSQL stores it: it silently truncates names to 63 bytes. */
+    /** Returns the name as the server stores it. PostgreSQL silently truncates names to 63 bytes. */
     public TableName asStored() {
         return new TableName(
                 parts.stream()
@@ -79,7 +79,7 @@ public record TableName(List<String> parts, IdentifierSyntax syntax) {
                 syntax);
     }
 
-    /** The name of another table in the same schema: this name with a suffix. */
+    /** Returns this name with a suffix, in the same schema. A long name is shortened so that the suffix fits. */
     public TableName with(String suffix) {
         List<String> others = new ArrayList<>(parts);
         String last = others.remove(others.size() - 1);
@@ -95,7 +95,7 @@ public record TableName(List<String> parts, IdentifierSyntax syntax) {
         return kept;
     }
 
-    /** The name for messages. */
+    /** Returns the name without quotes, for messages. */
     @Override
     public String toString() {
         return String.join(".", parts);

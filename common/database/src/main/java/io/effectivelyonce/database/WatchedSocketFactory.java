@@ -23,13 +23,15 @@ public final class WatchedSocketFactory extends SocketFactory {
         private volatile boolean writing;
         private volatile boolean stuck;
 
-        /** Ends the current write. The writing thread logs why, because the watchdog belongs to no task. */
+        /**
+         * Closes the socket to end a blocked write. The writing thread logs the reason, because the watchdog's thread belongs to no task.
+         */
         void closeAsStuck() throws IOException {
             stuck = true;
             close();
         }
 
-        /** The duration of the current write in milliseconds; 0 if there is none. */
+        /** Returns how many milliseconds the current write has taken so far, or 0 if no write is in progress. */
         long writingFor() {
             long begun = since;
             return writing ? (System.nanoTime() - begun) / 1_000_000 : 0;

@@ -1,2 +1,2 @@
-/** Connections, names and the meaning of failures, for every kind of database. */
+/** Opens connections, parses table names and classifies errors, in the same way for every supported database. */
 package io.effectivelyonce.database;

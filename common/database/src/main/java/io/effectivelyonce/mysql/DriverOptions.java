@@ -9,15 +9,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What becomes of each option of the two drivers. An option that is not listed here is refused, unless a plugin may read it: the drivers ignore what they don't know, so
- * a misspelt or foreign TLS option would silently weaken the connection.
+ * Decides for each option of the MariaDB and MySQL drivers whether it is passed on, ignored or refused. An option that isn't listed here
+ * is refused, unless a plugin may read it. The drivers ignore unknown options, so a misspelt TLS option would silently weaken the
+ * connection.
  */
 final class DriverOptions {
     private static final String RECONNECTS =
             "the driver would continue a transaction on another connection; remove it, because the connector reconnects by itself";
     private static final String FILES = "the server could read the worker's files; remove it";
 
-    /** Why each of these must be false. */
+    /** The options that must be false, each with the reason. */
     private static final Map<String, String> UNSAFE = Map.of(
             "transactionReplay", RECONNECTS,
             "autoReconnect", RECONNECTS,
@@ -29,7 +30,7 @@ final class DriverOptions {
             "allowLoadLocalInfile", FILES,
             "allowUrlInLocalInfile", FILES);
 
-    /** The connector decides about time zones, encodings, batches, transactions and failover, so these have no effect. */
+    /** These options are ignored, because the connector itself sets time zones, encodings, batching, transactions and failover. */
     private static final List<String> IGNORED = List.of("""
             serverTimezone connectionTimeZone forceConnectionTimeZoneToSession timezone useTimezone preserveInstants
             useLegacyDatetimeCode useJDBCCompliantTimezoneShift zeroDateTimeBehavior sendFractionalSeconds yearIsDateType
@@ -41,7 +42,9 @@ final class DriverOptions {
             nullCatalogMeansCurrent nullDatabaseMeansCurrent nullNamePatternMatchesAll useOldAliasMetadataBehavior
             failOverReadOnly maxReconnects retriesAllDown initialTimeout permitMysqlScheme""".split("\\s+"));
 
-    /** An option that the driver gets, under its own name. The name is empty in a driver that lacks it. */
+    /**
+     * An option that is passed to the driver, with its name in each of the two drivers. The name is empty if a driver lacks the option.
+     */
     private record Passed(String inMariaDb, String inOracle) {
         Passed(String inBoth) {
             this(inBoth, inBoth);
@@ -86,9 +89,9 @@ final class DriverOptions {
     private DriverOptions() {}
 
     /**
-     * Why the option is refused; empty if it is accepted.
+     * Returns the reason why the option is refused, or empty if it is accepted.
      *
-     * @param forPlugin whether a plugin may read it if the driver doesn't
+     * @param forPlugin whether a configured plugin may read an option that the driver doesn't know
      */
     static Optional<String> refusal(MySqlDriver driver, String name, String value, boolean forPlugin) {
         Optional<String> disclosing = DisclosingOptions.refusal(name, value);
@@ -120,7 +123,7 @@ final class DriverOptions {
                                 : "only MariaDB's driver has it; start the URL with jdbc:mariadb:");
     }
 
-    /** Whether neither the connector nor the driver has the option, so that only a plugin can read it. */
+    /** Returns whether neither the connector nor the driver knows the option, so that only a plugin can read it. */
     static boolean isForeign(MySqlDriver driver, String name) {
         return nameIn(driver, name).isEmpty()
                 && Stream.of(IGNORED, UNSAFE.keySet(), TlsMode.MODE_OPTIONS, TlsMode.SWITCHES)
@@ -128,7 +131,7 @@ final class DriverOptions {
                 && find(name, driver.optionNames()).isEmpty();
     }
 
-    /** The driver's name for an option that it gets. */
+    /** Returns the name under which this driver knows the option, or empty if the option isn't passed to drivers. */
     static Optional<String> nameIn(MySqlDriver driver, String name) {
         return PASSED.stream()
                 .filter(option -> option.inMariaDb().equalsIgnoreCase(name)

@@ -11,11 +11,11 @@ import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Queries the catalog of MySQL and MariaDB. */
+/** Asks MySQL or MariaDB about its settings, its tables and the user's privileges. */
 public final class MySqlCatalog {
     private static final Logger LOG = LoggerFactory.getLogger(MySqlDatabase.class);
 
-    /** The condition for one table of {@code information_schema}, whose parameters {@link #about} sets. */
+    /** The WHERE clause that selects one table in {@code information_schema}. {@link #about} binds its two parameters. */
     public static final String OF_TABLE = " WHERE TABLE_SCHEMA = coalesce(?, database()) AND TABLE_NAME = ?";
 
     private static final String TRIGGERS = "SELECT trigger_name FROM information_schema.triggers"
@@ -26,13 +26,13 @@ public final class MySqlCatalog {
 
     private MySqlCatalog() {}
 
-    /** Why the server would refuse every write; empty if it would not. Warns of settings that hide a loss. */
+    /** Returns why the server would refuse every write, if it would. Also warns of server settings that could hide lost data. */
     public static Optional<String> serverProblem(Connection connection) throws SQLException {
         if (!isDurable(connection)) {
             LOG.warn("The database may lose committed transactions in a crash."
                     + " Set innodb_flush_log_at_trx_commit and sync_binlog to 1.");
         }
-        // MySQL lets only administrators change this for their session
+        // The connector can't correct this setting, because MySQL lets only administrators change it for a session.
         if (MySqlSessions.value(connection, "@@max_error_count").equals("0")) {
             LOG.warn("The database keeps no warnings, so an incomplete rollback or a changed value would go unnoticed."
                     + " Set max_error_count to its default.");
@@ -44,13 +44,16 @@ public final class MySqlCatalog {
                 : Optional.empty();
     }
 
-    /** Recovery rolls back what the binary log lacks, and MariaDB doesn't sync that log by default. */
+    /**
+     * Returns whether commits survive a crash. Crash recovery rolls back transactions that the binary log lacks, and MariaDB doesn't sync
+     * that log by default.
+     */
     static boolean isDurable(Connection connection) throws SQLException {
         String durable = "@@innodb_flush_log_at_trx_commit IN (1, 3) AND (NOT @@log_bin OR @@sync_binlog = 1)";
         return MySqlSessions.value(connection, durable).equals("1");
     }
 
-    /** Whether the server refuses XA transactions. Inside a transaction it can't be told. */
+    /** Returns whether the server refuses XA transactions. The test works only outside of a transaction. */
     public static boolean lacksXa(Connection connection) throws SQLException {
         String name = "'" + UUID.randomUUID() + "'";
         try {
@@ -66,7 +69,7 @@ public final class MySqlCatalog {
         return false;
     }
 
-    /** Why a rollback would not undo writes to the table; empty if it would, and for a view or a missing table. */
+    /** Returns a message if the table's storage engine isn't known to roll back writes. A view or a missing table has no such problem. */
     public static Optional<String> engineProblem(Connection connection, TableName table) throws SQLException {
         return new MySqlTableDescription(connection, table)
                 .entry()
@@ -77,30 +80,30 @@ public final class MySqlCatalog {
                         + " ENGINE=InnoDB");
     }
 
-    /** The names of the table's triggers, as far as the user may see them; see {@link MySqlGrants#showsTriggers}. */
+    /** Returns the names of the table's triggers, as far as the user may see them; see {@link MySqlGrants#showsTriggers}. */
     public static List<String> triggers(Connection connection, TableName table) throws SQLException {
         return about(connection, table, TRIGGERS);
     }
 
-    /** The collation that tells all texts apart, also by their trailing spaces. */
+    /** Returns the server's binary collation, under which texts that differ in case or in trailing spaces are different. */
     public static String exactCollation(Connection connection) throws SQLException {
         return MySqlSessions.isMariaDb(connection) ? "utf8mb4_nopad_bin" : "utf8mb4_0900_bin";
     }
 
-    /** The first column of a query about the table. */
+    /** Runs a catalog query about the table and returns the first column of each row. */
     public static List<String> about(Connection connection, TableName table, String sql) throws SQLException {
         return about(connection, table, sql, row -> row.getString(1));
     }
 
-    /** Runs a query whose parameters are the database, which may be null, and the name of the table. */
+    /** Runs a catalog query whose two parameters are the table's database, which may be null, and the table's name. */
     public static <T> List<T> about(Connection connection, TableName table, String sql, Sql.RowReader<T> reader)
             throws SQLException {
         return Sql.query(connection, sql, reader, table.schema().orElse(null), table.simpleName());
     }
 
     /**
-     * Whether the user has the privileges for a statement, which is prepared and not run. The catalog's lists of privileges leave out
-     * those of roles.
+     * Returns whether the user has the privileges for a statement, by preparing the statement without running it. The catalog can't be
+     * used for this, because its lists leave out privileges that come from roles.
      */
     public static boolean permits(Connection connection, String statement) throws SQLException {
         try {
@@ -129,7 +132,7 @@ public final class MySqlCatalog {
         return permits(connection, statement);
     }
 
-    /** Lets the server check the syntax, tables, columns and privileges of a statement, which a driver's prepareStatement doesn't. */
+    /** Lets the server check a statement's syntax, tables, columns and privileges, which JDBC's {@code prepareStatement} doesn't do. */
     public static void check(Connection connection, String statement) throws SQLException {
         Sql.execute(connection, "SET @effectively_once = ?", statement);
         Sql.run(connection, "PREPARE effectively_once FROM @effectively_once");
@@ -150,7 +153,7 @@ public final class MySqlCatalog {
         }
     }
 
-    /** Why the user can't create the table, as the end of a sentence; empty if it can. */
+    /** Returns the reason why the user can't create the table, as the end of a sentence, or empty if the user can create it. */
     public static Optional<String> reasonNotCreatable(Connection connection, TableName table) throws SQLException {
         String findDatabase = "SELECT 1 FROM information_schema.schemata WHERE schema_name = ?";
         if (table.schema().isPresent()

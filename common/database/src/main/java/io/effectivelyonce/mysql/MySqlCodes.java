@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The cause of each error of MySQL and MariaDB, by its number. SQLSTATEs differ between the drivers, and put unlike errors together, so
- * their class judges only a number that has no row. The manual shows both tables.
+ * Maps the error numbers of MySQL and MariaDB to causes. SQLSTATEs differ between the drivers and group unrelated errors, so the
+ * SQLSTATE's class is used only for a number that isn't listed. The manual shows both mappings.
  */
 final class MySqlCodes {
     static final int CHANGED_MEANWHILE = 1020;
@@ -28,13 +28,17 @@ final class MySqlCodes {
     static final int SIGNAL = 1644;
     static final int TLS_REQUIRED = 3159;
 
-    // The drivers' own errors have no numbers, and get those of MySQL's client library.
+    // Errors that a driver raises itself have no number, so they get the numbers of MySQL's client library.
     static final int OF_DRIVER = 2000;
     static final int NO_CONNECTION = 2013;
     static final int TLS_FAILED = 2026;
     static final int PASSWORD_UNPROTECTED = 2061;
 
-    /** @param hint what an operator can do, with the names of options in braces; empty if the description says it */
+    /**
+     * A group of error numbers with the same cause.
+     *
+     * @param hint the advice for the operator, with the names of options in braces; empty if the description is enough
+     */
     record Row(List<Integer> numbers, FailureCause cause, String description, String hint) {}
 
     static final List<Row> ROWS = List.of(
@@ -94,8 +98,8 @@ final class MySqlCodes {
                     FailureCause.RECORD_OR_TABLE,
                     "collations don't match",
                     "convert the columns to utf8mb4 with one collation"),
-            // statements are checked before any record, so a value has made this one: a search text, or SQL that a
-            // procedure builds
+            // Statements are checked before any record is written, so a later syntax error comes from a value, such as
+            // a search text or SQL that a procedure builds.
             new Row(List.of(1064), FailureCause.RECORD_OR_TABLE, "syntax error", ""),
             new Row(
                     List.of(DEADLOCK, 1614),
@@ -163,8 +167,8 @@ final class MySqlCodes {
                     "table changed meanwhile",
                     "it continues automatically"),
             new Row(
-                    // MySQL pretends that an unknown user has some login method, which the driver or the server may
-                    // lack
+                    // For an unknown user MySQL pretends to require some login method, which the driver or the server
+                    // may lack.
                     List.of(1045, 1130, 1251, 1524, 1698, 1820, 1862, 3118, 4151),
                     FailureCause.LOGIN_REFUSED,
                     "login refused",
@@ -228,7 +232,7 @@ final class MySqlCodes {
                     "a table has no transactions",
                     "change its engine to InnoDB"));
 
-    /** The cause of a number without a row, by the classes of SQLSTATE. */
+    /** Gives the cause of unlisted error numbers whose SQLSTATE has one of these classes. */
     record ByClass(List<String> classes, FailureCause cause) {}
 
     static final List<ByClass> BY_CLASS = List.of(
@@ -238,7 +242,7 @@ final class MySqlCodes {
             new ByClass(List.of("28"), FailureCause.LOGIN_REFUSED),
             new ByClass(List.of("3D"), FailureCause.MISCONFIGURED));
 
-    /** MySQL goes on with the highest {@code int} when the numbers are used up, and reports it as a duplicate. */
+    /** Matches the error of an exhausted AUTO_INCREMENT column. MySQL then reuses the highest {@code int} and reports a duplicate key. */
     private static final Pattern LAST_NUMBER =
             Pattern.compile("Duplicate entry '(2147483647|4294967295)' for key '[^']+\\.PRIMARY'$");
 
@@ -267,16 +271,17 @@ final class MySqlCodes {
                 : Optional.empty();
     }
 
-    /** Another session has claimed the id since this one looked. */
+    /** A duplicate key in the claims table means that another session has claimed the event id since this session looked for it. */
     static Optional<FailureCause> causeOfClaim(int number) {
         return number == DUPLICATE ? Optional.of(FailureCause.CONFLICT) : Optional.empty();
     }
 
-    /** The number that an exception is judged by. */
+    /** Returns the error number by which an exception is classified, which may differ from the number that the driver reports. */
     static int numberOf(SQLException thrown) {
         int number = thrown.getErrorCode();
         String state = String.valueOf(thrown.getSQLState());
-        // MariaDB's driver reads the highest numbers of SIGNAL as negative ones
+        // Errors of the driver have no positive number. But MariaDB's driver also reports the highest numbers of
+        // SIGNAL as negative.
         if (number <= 0 && !state.startsWith("45")) {
             return ofDriver(thrown, state);
         }
@@ -284,7 +289,8 @@ final class MySqlCodes {
                 && LAST_NUMBER.matcher(String.valueOf(thrown.getMessage())).find()) {
             return AUTO_INCREMENT;
         }
-        // a user's number may happen to be that of an outage; only those of locks ask for another attempt
+        // A number that a routine chose in SIGNAL may happen to be that of an outage. Only the numbers for lock errors
+        // are taken as a request to retry.
         if (state.startsWith("45") && number != LOCK_TIMEOUT && number != DEADLOCK) {
             return SIGNAL;
         }

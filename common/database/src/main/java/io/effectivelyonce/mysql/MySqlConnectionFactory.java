@@ -27,7 +27,7 @@ final class MySqlConnectionFactory implements ConnectionFactory {
     private final MySqlDriver driver;
     private final Map<String, String> options = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
-    /** Checks the options again, because those from a config provider or from another connector have not been validated. */
+    /** Checks the options again, because options from a config provider or from another connector have not been validated. */
     MySqlConnectionFactory(ConnectionConfig config) throws SQLException {
         this.config = config;
         this.driver = MySqlDriver.of(config.url());
@@ -61,7 +61,7 @@ final class MySqlConnectionFactory implements ConnectionFactory {
         }
     }
 
-    /** If all hosts fail, an error that waiting doesn't mend is reported before any other. */
+    /** Tries the hosts in order. If all of them fail, an error that a retry can't cure is reported in preference to an outage. */
     @Override
     public Connection open() throws SQLException {
         List<SQLException> failures = new ArrayList<>();
@@ -78,7 +78,10 @@ final class MySqlConnectionFactory implements ConnectionFactory {
                 .orElse(failures.get(0));
     }
 
-    /** Logs in twice, because the drivers take the packet limit and the session's variables only while they connect. */
+    /**
+     * Connects twice. The first connection reads the server's packet limit and SQL modes, which the drivers accept only as settings of a
+     * new connection.
+     */
     private Connection open(String host) throws SQLException {
         TlsMode tls = TlsMode.of(options, url.forMariaDb());
         MySqlDriver.Target target = new MySqlDriver.Target(host, url.database(), AwsWrapper.isNamedBy(config.url()));
@@ -111,7 +114,7 @@ final class MySqlConnectionFactory implements ConnectionFactory {
         }
     }
 
-    /** Whether this version of MariaDB's driver is older than 3.5.11. */
+    /** Returns whether this version of MariaDB's driver is older than 3.5.11, and so logs error messages that quote values. */
     static boolean logsValues(String version) {
         return version.matches("([0-2]\\.|3\\.[0-4]\\.|3\\.5\\.(\\d|10)\\b).*");
     }

@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** MySQL and MariaDB. Either kind of URL works with either server. */
+/** The implementation for MySQL and MariaDB. Both {@code jdbc:mysql:} and {@code jdbc:mariadb:} URLs work with either server. */
 public final class MySqlDatabase implements Database {
 
     private static final String TRIGGERS =
@@ -100,7 +100,7 @@ public final class MySqlDatabase implements Database {
         return new MySqlTableDescription(connection, table).entry().isPresent();
     }
 
-    /** The server makes tasks wait for each other, and commits what the connection has open. */
+    /** No lock is needed, because the server serializes concurrent CREATE TABLE statements. The statement commits the open transaction. */
     @Override
     public void create(Connection connection, TableName table, String definition) throws SQLException {
         Sql.run(connection, definition);
@@ -111,7 +111,7 @@ public final class MySqlDatabase implements Database {
         return MySqlCatalog.reasonNotCreatable(connection, table);
     }
 
-    /** The catalog hides the columns from a user who may neither read nor write them. */
+    /** A user who may neither read nor write the table sees no columns in the catalog, and so gets false. */
     @Override
     public boolean isGranted(Connection connection, TableName table, String privilege) throws SQLException {
         for (String column : columns(connection, table).keySet()) {

@@ -11,7 +11,7 @@ import java.util.Properties;
 import java.util.ServiceConfigurationError;
 import java.util.stream.Stream;
 
-/** The two drivers. They are loaded by name, so that the user can add, replace or remove their jars. */
+/** The JDBC drivers of MariaDB and of Oracle. They are loaded by name, so that the user can add, replace or remove their jars. */
 enum MySqlDriver {
     MARIADB("jdbc:mariadb://", "org.mariadb.jdbc.Driver") {
         @Override
@@ -19,14 +19,14 @@ enum MySqlDriver {
             properties.putIfAbsent("socketFactory", WatchedSocketFactory.class.getName());
             properties.setProperty("database", target.database());
             properties.setProperty("allowLocalInfile", "false");
-            // the bulk protocol reports no count for each row
+            // The bulk protocol is turned off because it doesn't report the affected rows of each execution.
             properties.setProperty("useBulkStmts", "false");
             properties.setProperty("useBulkStmtsForInserts", "false");
             properties.setProperty("sslMode", (tls == TlsMode.PREFERRED ? TlsMode.REQUIRED : tls).inMariaDb);
             try {
                 return open(ServerName.usable(target.host(), tls), target, properties);
             } catch (SQLException e) {
-                // this driver has no mode that leaves TLS to the server
+                // MariaDB's driver has no mode for optional TLS, so the connection is tried again without TLS.
                 if (tls == TlsMode.PREFERRED && String.valueOf(e.getMessage()).contains(NO_TLS)) {
                     return connect(target, TlsMode.DISABLED, properties);
                 }
@@ -46,10 +46,14 @@ enum MySqlDriver {
         }
     };
 
-    /** What MariaDB's driver says about a server without TLS. */
+    /** The text in the error of MariaDB's driver if the server doesn't offer TLS. */
     private static final String NO_TLS = "ssl not enabled in the server";
 
-    /** @param wrapped whether Amazon's wrapper logs in */
+    /**
+     * The host and database to connect to.
+     *
+     * @param wrapped whether the connection is opened through the AWS JDBC wrapper
+     */
     record Target(String host, String database, boolean wrapped) {}
 
     private final String scheme;
@@ -62,15 +66,17 @@ enum MySqlDriver {
         this.className = className;
     }
 
-    /** Oracle's for {@code jdbc:mysql:} if the user has supplied it, otherwise the one that is shipped. */
+    /**
+     * Returns Oracle's driver for a {@code jdbc:mysql:} URL if the user has supplied it, and otherwise MariaDB's driver, which is shipped.
+     */
     static MySqlDriver of(String url) {
         return !MySqlUrl.isForMariaDb(url) && DriverPlugins.isPresent(ORACLE.className) ? ORACLE : MARIADB;
     }
 
-    /** Connects to one host, so that the driver never moves to another by itself. Adds the driver's own settings to the properties. */
+    /** Adds the driver's own settings to the properties and connects to one host, so that the driver never fails over by itself. */
     abstract Connection connect(Target target, TlsMode tls, Properties properties) throws SQLException;
 
-    /** The drivers pass on what their plugins throw. */
+    /** Converts unchecked exceptions to {@link SQLException}, because the drivers let the exceptions of their plugins through. */
     Connection open(String host, Target target, Properties properties) throws SQLException {
         Driver driver = load();
         try {
@@ -85,14 +91,14 @@ enum MySqlDriver {
         }
     }
 
-    /** All options that the driver reads. */
+    /** Returns the names of all options that the driver reads. */
     List<String> optionNames() {
         try {
             return Stream.of(load().getPropertyInfo(scheme + "localhost", new Properties()))
                     .map(option -> option.name)
                     .toList();
         } catch (SQLException e) {
-            // without a driver no option has an effect
+            // If the driver can't be loaded, it reads no options.
             return List.of();
         }
     }

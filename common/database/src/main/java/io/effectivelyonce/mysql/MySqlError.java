@@ -17,12 +17,16 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** An error of MySQL or MariaDB. The server sends names only as part of a text that also quotes values, so they are cut out of it. */
+/**
+ * An error of MySQL or MariaDB. The server names tables, columns and constraints only inside a message that may also quote values, so the
+ * names are extracted from that message.
+ */
 record MySqlError(
         int number, String state, Optional<TableName> tableName, Optional<String> column, Optional<String> constraint)
         implements DatabaseError {
 
-    // Each pattern starts at the beginning of a message without a value, or ends at the end of one, after the value.
+    // No pattern can capture a value: each is anchored at the beginning of a message that has no value, or at the end
+    // of a message after the value.
     private static final Pattern COLUMN =
             Pattern.compile("^(?:Column|Field) '([^']+)' (?:cannot be null|doesn't have a default value)$"
                     + "|^Unknown column '([^']+)' in '[^']+'$"
@@ -39,7 +43,8 @@ record MySqlError(
     static MySqlError of(SQLException thrown) {
         SQLException cause = unwrapped(thrown);
         int number = MySqlCodes.numberOf(cause);
-        // a trigger may raise any text
+        // No names are extracted from an error that SIGNAL raised, because a trigger may put any value into its
+        // message.
         String text = number == MySqlCodes.SIGNAL
                         || String.valueOf(cause.getSQLState()).startsWith("45")
                 ? ""
@@ -53,7 +58,7 @@ record MySqlError(
                 names(CONSTRAINT, text).stream().findFirst());
     }
 
-    /** The settings allow no attempt to connect. */
+    /** Returns the exception for settings that are so wrong that no connection is attempted. */
     static SQLException ofSettings(String problem) {
         return new SQLException(problem, "HY000", MySqlCodes.OF_DRIVER);
     }
@@ -64,7 +69,7 @@ record MySqlError(
                 : thrown;
     }
 
-    /** The message, without what the drivers put before it. */
+    /** Returns the server's message without the prefixes that the drivers add. */
     private static String text(SQLException thrown) {
         return String.valueOf(thrown.getMessage()).replaceFirst("^(\\(conn=-?\\d+\\) |Data truncation: )+", "");
     }

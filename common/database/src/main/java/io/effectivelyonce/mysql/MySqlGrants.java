@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The privileges of the session's user with its active roles, for what no statement can try out. */
+/** Parses SHOW GRANTS to find out whether the user has the TRIGGER privilege, which can't be tested by preparing a statement. */
 public final class MySqlGrants {
     private static final String NAME = "(\\*|`(?:[^`]|``)+`|\"(?:[^\"]|\"\")+\"|[^ .]+)";
     private static final Pattern LINE =
@@ -25,18 +25,20 @@ public final class MySqlGrants {
         this.database = MySqlSessions.value(connection, "database()");
     }
 
-    /** Whether the catalog shows the table's triggers for certain. Otherwise it may show none although there are some. */
+    /**
+     * Returns whether the user certainly sees the table's triggers. Otherwise the catalog may show no trigger although the table has some.
+     */
     public boolean showsTriggers(TableName table) {
         String schema = table.schema().orElse(database);
         boolean granted = false;
-        // the server applies only one of the patterns that match a database, so each of them must have the privilege
+        // If several database patterns match, the server applies only one of them, so each must include the privilege.
         Map<String, Boolean> byPattern = new HashMap<>();
         for (String line : lines) {
             Matcher grant = LINE.matcher(line);
             if (grant.matches() && covers(grant.group(3), grant.group(4), schema, table.simpleName())) {
                 boolean names = grant.group(2).matches("ALL PRIVILEGES|(.*, )?TRIGGER(,.*)?");
                 if (grant.group(1).equals("REVOKE")) {
-                    // a partial revoke follows the global grant that it limits
+                    // SHOW GRANTS lists a partial revoke after the global grant that it limits.
                     granted &= !names;
                 } else if (grant.group(4).equals("*") && !grant.group(3).equals("*")) {
                     byPattern.merge(grant.group(3), names, Boolean::logicalOr);
@@ -48,7 +50,7 @@ public final class MySqlGrants {
         return granted || (!byPattern.isEmpty() && !byPattern.containsValue(false));
     }
 
-    /** Only a grant on a whole database may have wildcards. */
+    /** Returns whether a grant applies to the table. Only a grant on a whole database may contain wildcards. */
     private static boolean covers(String grantedSchema, String grantedTable, String schema, String table) {
         if (!grantedTable.equals("*")) {
             return unquoted(grantedSchema).equals(schema)

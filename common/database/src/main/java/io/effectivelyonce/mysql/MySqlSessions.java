@@ -9,15 +9,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The settings that every session has, whatever the server's defaults are. */
+/** Gives every MySQL session the same modes, isolation level and timeouts, whatever the server's defaults are. */
 public final class MySqlSessions {
     private static final Duration LOCK_WAIT = Duration.ofSeconds(10);
     private static final Duration IDLE = Duration.ofSeconds(60);
 
-    /** The highest value that both servers accept for all the limits. */
+    /** The longest timeout that MySQL and MariaDB accept for all the settings that this class changes. */
     private static final Duration LONGEST = Duration.ofDays(24);
 
-    /** Without these, the server stores another value or uses another engine than it was given, and only warns. */
+    /** Without these SQL modes, the server stores an adjusted value or uses another storage engine, and only issues a warning. */
     private static final List<String> STRICT_MODES = List.of(
             "STRICT_ALL_TABLES",
             "STRICT_TRANS_TABLES",
@@ -27,13 +27,16 @@ public final class MySqlSessions {
             "NO_AUTO_VALUE_ON_ZERO",
             "NO_ENGINE_SUBSTITUTION");
 
-    /** These change values, or where a string ends. The server's other modes stay, because the user's statements are written for them. */
+    /**
+     * These SQL modes are removed because they change values or the end of a string literal. The server's other modes stay, because the
+     * user's statements are written for them.
+     */
     private static final Set<String> REMOVED_MODES =
             Set.of("NO_BACKSLASH_ESCAPES", "EMPTY_STRING_IS_NULL", "ALLOW_INVALID_DATES", "PAD_CHAR_TO_FULL_LENGTH");
 
     private MySqlSessions() {}
 
-    /** The assignments for a new session on the same server. {@link MySqlError} reads names from English messages. */
+    /** Returns the variables for a new session. Error messages are set to English, because {@link MySqlError} parses them. */
     static String variables(Connection connection) throws SQLException {
         String modes = Stream.concat(Stream.of(value(connection, "@@sql_mode").split(",")), STRICT_MODES.stream())
                 .filter(mode -> !mode.isEmpty() && !REMOVED_MODES.contains(mode))
@@ -42,7 +45,10 @@ public final class MySqlSessions {
         return "sql_mode='" + modes + "',unique_checks=1,completion_type=0,lc_messages='en_US'";
     }
 
-    /** The default, REPEATABLE READ, would hide what others have committed, and lock gaps. Names of zones need the server's zone tables. */
+    /**
+     * Sets READ COMMITTED, because the default REPEATABLE READ hides other sessions' commits and locks gaps. The time zone is set as an
+     * offset, because a zone's name needs the server's time zone tables.
+     */
     static void begin(Connection connection) throws SQLException {
         connection.setAutoCommit(true);
         Sql.run(connection, "SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED");
@@ -51,10 +57,11 @@ public final class MySqlSessions {
     }
 
     /**
-     * Sets the session's limits, rounded up to seconds. Zero means no limit.
+     * Sets the session's timeouts, rounded up to seconds. Zero means no limit.
      *
-     * @param lock how long a statement waits for a row or a table
-     * @param idle when the server ends a silent session and frees its locks; MySQL, unlike MariaDB, does so outside of transactions too
+     * @param lock how long a statement waits for the lock on a row or a table
+     * @param idle after how long the server ends an idle session and frees its locks; MySQL, unlike MariaDB, does so outside of
+     *     transactions too
      */
     public static void limit(Connection connection, Duration lock, Duration idle) throws SQLException {
         Sql.run(
@@ -73,12 +80,12 @@ public final class MySqlSessions {
         return Integer.parseInt(value(connection, "@@max_allowed_packet"));
     }
 
-    /** Asks the server, because a proxy greets with a version of its own, and a server can be given any. Only MariaDB runs the comment. */
+    /** Runs a comment that only MariaDB executes. The version string isn't reliable, because a proxy reports its own. */
     public static boolean isMariaDb(Connection connection) throws SQLException {
         return value(connection, "0 /*M! + 1 */").equals("1");
     }
 
-    /** An administrator could write to a replica in spite of this setting, so the server's own refusal is not enough. */
+    /** Reads the server's read-only setting, because an administrator's writes would succeed even on a read-only replica. */
     public static boolean isReadOnly(Connection connection) throws SQLException {
         return !value(connection, "concat(@@read_only, @@innodb_read_only)").matches("(0|OFF)+");
     }

@@ -13,13 +13,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The parts of a URL for MySQL or MariaDB.
+ * The parts of a JDBC URL for MySQL or MariaDB.
  *
- * @param forMariaDb whether it is written for MariaDB's driver, where some options have another meaning
- * @param hosts each with its port, if it has one
+ * @param forMariaDb whether the URL is written for MariaDB's driver, in which some options have another meaning
+ * @param hosts the host names, each with its port if the URL gives one
  */
 record MySqlUrl(boolean forMariaDb, List<String> hosts, String database, Map<String, String> options) {
-    /** The drivers' modes of failover are accepted and not used: the first host that accepts writes is taken. */
+    /** The drivers' failover modes in a URL are accepted and ignored, because the connector takes the first host that accepts writes. */
     private static final Pattern URL =
             Pattern.compile("jdbc:(mysql|mariadb):(?:(?:aurora|aws|failover|load-?balance|replication|sequential):)?"
                     + "//([^/?]*)/([^/?;&=]+)(?:\\?(.*))?");
@@ -30,14 +30,15 @@ record MySqlUrl(boolean forMariaDb, List<String> hosts, String database, Map<Str
 
     static MySqlUrl parse(String url) {
         Matcher parts = URL.matcher(AwsWrapper.unwrapped(url));
-        // the wrapper gets the database in a URL, where a decoded question mark would begin unchecked options
+        // The AWS wrapper receives the database's name inside a URL, where a decoded question mark would begin options
+        // that nobody has checked.
         if (!parts.matches()
                 || (AwsWrapper.isNamedBy(url) && decoded(parts.group(3)).contains("?"))) {
             throw unreadable();
         }
         return new MySqlUrl(
                 parts.group(1).equals("mariadb"),
-                // a socket factory may need no host
+                // The host may be empty, because a socket factory may not need one.
                 parts.group(2).isEmpty()
                         ? List.of("localhost")
                         : Stream.of(parts.group(2).split(",", -1))
@@ -59,7 +60,7 @@ record MySqlUrl(boolean forMariaDb, List<String> hosts, String database, Map<Str
         return host.group();
     }
 
-    /** A URL that was copied from XML has escaped ampersands. */
+    /** Also accepts {@code &amp;amp;} between options, which appears in URLs that were copied from XML. */
     private static Map<String, String> options(String query) {
         Map<String, String> options = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         for (String pair : query.split("&(?:amp;)?", -1)) {
@@ -77,7 +78,7 @@ record MySqlUrl(boolean forMariaDb, List<String> hosts, String database, Map<Str
         try {
             return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
         } catch (IllegalArgumentException e) {
-            throw unreadable(); // the decoder's message quotes the text
+            throw unreadable(); // The decoder's message would quote the text.
         }
     }
 

@@ -7,7 +7,9 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.UUID;
 
-/** A lock on a table that a plugin owns, for work that only one task at a time may do. It is independent of transactions. */
+/**
+ * A MySQL named lock ({@code GET_LOCK}) for work on a table that only one task at a time may do. The lock is independent of transactions.
+ */
 public final class NamedLock {
     private static final int WAIT_SECONDS = 10;
 
@@ -17,20 +19,20 @@ public final class NamedLock {
         this.table = table;
     }
 
-    /** Waits for other tasks, then runs the work, which commits by itself. */
+    /** Waits until no other task holds the lock, and then runs the work. The work has to commit by itself. */
     public void run(Connection connection, Sql.Work work) throws SQLException {
         if (!runWithin(WAIT_SECONDS, connection, work)) {
             throw new SQLException("another task is working on " + table, "HY000", MySqlCodes.LOCK_TIMEOUT);
         }
     }
 
-    /** Runs the work unless another task holds the lock. Returns whether it has run. */
+    /** Runs the work unless another task holds the lock. Returns whether the work has run. */
     public boolean tryRun(Connection connection, Sql.Work work) throws SQLException {
         return runWithin(0, connection, work);
     }
 
     private boolean runWithin(int seconds, Connection connection, Sql.Work work) throws SQLException {
-        // the names are shared by all databases of a server, and have at most 64 characters
+        // Lock names are shared by all databases of a server, and have at most 64 characters.
         String qualified = (table.schema().isEmpty() ? connection.getCatalog() + "." : "") + table;
         String name = "effectively once: " + UUID.nameUUIDFromBytes(qualified.getBytes(StandardCharsets.UTF_8));
         if (!Sql.text(connection, "SELECT get_lock(?, " + seconds + ")", name)

@@ -6,11 +6,14 @@ import java.net.UnknownHostException;
 import java.sql.SQLException;
 import javax.net.ssl.SNIHostName;
 
-/** MariaDB's driver announces the host's name in TLS, and fails if Java refuses it there, as it does Compose's {@code mysql_db}. */
+/**
+ * Works around host names that Java refuses as TLS server names (SNI), such as {@code mysql_db} in Docker Compose. MariaDB's driver can't
+ * connect to such a name with TLS.
+ */
 final class ServerName {
     private ServerName() {}
 
-    /** The host with its port; by its address if TLS can't have its name. */
+    /** Returns the host with its port. The IP address replaces a name that isn't valid in TLS. */
     static String usable(String host, TlsMode tls) throws SQLException {
         String name = host.replaceFirst(":\\d+$", "");
         if (tls == TlsMode.DISABLED || name.startsWith("[") || isValid(name)) {

@@ -6,10 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** How a connection is protected, from the weakest to the strongest. The names are those of Oracle's driver. */
+/** The TLS modes of a MySQL connection, from the weakest to the strongest. The constants have the names that Oracle's driver uses. */
 enum TlsMode {
     DISABLED("disable"),
-    /** Encrypted if the server can; its certificate is not checked. */
+    /** The connection is encrypted if the server supports TLS. The server's certificate isn't checked. */
     PREFERRED("preferred"),
     REQUIRED("trust"),
     VERIFY_CA("verify-ca"),
@@ -17,7 +17,7 @@ enum TlsMode {
 
     static final List<String> MODE_OPTIONS = List.of("sslMode", "ssl-mode");
 
-    /** The older options, which are true or false. */
+    /** The older TLS options, whose values are true or false. */
     static final List<String> SWITCHES = List.of(
             "useSSL",
             "ssl",
@@ -42,9 +42,9 @@ enum TlsMode {
     }
 
     /**
-     * The strongest mode that any of the options asks for.
+     * Returns the strongest mode that any of the options asks for.
      *
-     * @param options accepted options, whose names are compared in any case
+     * @param options the validated options, in a map that ignores the case of their names
      */
     static TlsMode of(Map<String, String> options, boolean forMariaDb) {
         return Stream.concat(

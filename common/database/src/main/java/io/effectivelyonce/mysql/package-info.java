@@ -1,2 +1,2 @@
-/** The drivers, sessions, errors, catalog and locks of MySQL and MariaDB. */
+/** Connects to MySQL and MariaDB, classifies their errors, reads their catalog and takes their locks. */
 package io.effectivelyonce.mysql;

@@ -7,11 +7,11 @@ import java.sql.SQLException;
 import java.time.Duration;
 
 /**
- * A lock on a table that a plugin owns, for work that only one task at a time may do. The work runs in its own transaction, and the server
- * releases the lock when that ends.
+ * A PostgreSQL advisory lock for work on a table that only one task at a time may do. The work runs in its own transaction, and the server
+ * releases the lock when that transaction ends.
  */
 public final class AdvisoryLock {
-    /** Other sessions queue behind a session that waits for a table's lock, so this one may wait only briefly. */
+    /** Optional work waits only briefly for a table lock, because other sessions queue behind a session that is waiting. */
     private static final Duration SHORT_WAIT = Duration.ofMillis(300);
 
     private static final Duration LONG_WAIT = Duration.ofSeconds(10);
@@ -29,12 +29,12 @@ public final class AdvisoryLock {
         this.lockTimeout = lockTimeout;
     }
 
-    /** Waits for other tasks, then runs the work. */
+    /** Waits until no other task holds the lock, and then runs the work. */
     public void run(Connection connection, Sql.Work work) throws SQLException {
         inTransaction(connection, lockTimeout, "SELECT true FROM pg_advisory_xact_lock(hashtextextended(?, 0))", work);
     }
 
-    /** Runs the work unless another task holds the lock. Returns whether it has run. */
+    /** Runs the work unless another task holds the lock. Returns whether the work has run. */
     public boolean tryRun(Connection connection, Sql.Work work) throws SQLException {
         return inTransaction(connection, SHORT_WAIT, "SELECT pg_try_advisory_xact_lock(hashtextextended(?, 0))", work);
     }

@@ -13,10 +13,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/** Queries the server's catalog. */
+/** Helpers for queries on PostgreSQL's system catalog. */
 public final class Catalog {
 
-    /** The table and its partitions, each of which may have triggers and settings of its own. */
+    /** Defines {@code tree} as the table and its partitions, each of which may have its own triggers and settings. */
     private static final String TREE = """
             WITH named AS (SELECT to_regclass(?)::oid AS id),
                  tree AS (SELECT id FROM named UNION SELECT relid FROM named, pg_partition_tree(id))
@@ -24,21 +24,17 @@ public final class Catalog {
 
     private Catalog() {}
 
-    /** Whether the table exists, as far as the role can see it. */
+    /** Returns whether the table exists and the role can see it. */
     public static boolean exists(Connection connection, TableName table) throws SQLException {
         return isTrue(connection, "SELECT to_regclass(?) IS NOT NULL", table.sql());
     }
 
-    /**
-     * Runs a query that returns one boolean; false if it returns no row.
-     *
-     * @param arguments the value of each parameter
-     */
+    /** Runs a query that selects one boolean, and returns false if the query finds no row. */
     public static boolean isTrue(Connection connection, String query, Object... arguments) throws SQLException {
         return Sql.query(connection, query, row -> row.getBoolean(1), arguments).contains(true);
     }
 
-    /** Runs a query that the planner takes for so expensive that it would compile it, which takes far longer than running it. */
+    /** Runs a query without JIT compilation, which for some catalog queries takes far longer than the query itself. */
     public static <T> List<T> uncompiled(
             Connection connection, String query, Sql.RowReader<T> reader, Object... arguments) throws SQLException {
         try (PreparedStatement message =
@@ -57,24 +53,24 @@ public final class Catalog {
         }
     }
 
-    /** The role whose privileges count, as SQL. It isn't the login's name after {@code SET role} or behind some poolers. */
+    /** Returns the quoted name of the role whose privileges apply, which may differ from the login after {@code SET role}. */
     public static String currentRole(Connection connection) throws SQLException {
         return Sql.text(connection, "SELECT quote_ident(current_user)").orElseThrow();
     }
 
-    /** Whether the role may alter the table, which isn't a view. */
+    /** Returns whether the role owns the table and so may alter it. The result is false for a view. */
     public static boolean owns(Connection connection, TableName table) throws SQLException {
         String query =
                 "SELECT pg_has_role(relowner, 'USAGE') AND relkind <> 'v' FROM pg_class WHERE oid = to_regclass(?)";
         return isTrue(connection, query, table.sql());
     }
 
-    /** The names that a query about the table's {@link #TREE} finds, with commas between; empty if there are none. */
+    /** Runs a query over the table and its partitions (see {@link #TREE}), and returns the names that it finds, separated by commas. */
     public static Optional<String> inTree(Connection connection, TableName table, String query) throws SQLException {
         return Sql.texts(connection, TREE + query, table.sql()).stream().reduce((first, next) -> first + ", " + next);
     }
 
-    /** Texts as one parameter. */
+    /** Converts texts to an SQL array, so that they can be bound as one parameter. */
     public static Array array(Connection connection, Collection<String> texts) throws SQLException {
         return connection.createArrayOf("text", texts.toArray());
     }

@@ -24,8 +24,8 @@ public final class PoolerDetector {
     private static final String THRESHOLD = PGProperty.PREPARE_THRESHOLD.getName();
 
     /**
-     * Finds this statement itself if the server has it under the name that the driver gave it. A pooler that tracks prepared statements
-     * gives them its own names.
+     * This query finds itself among the prepared statements only under the name that the driver gave it. A pooler that tracks prepared
+     * statements renames them.
      */
     private static final String OWN_NAME = "SELECT name FROM pg_prepared_statements WHERE starts_with(name, 'S_')"
             + " AND statement LIKE '%who keeps track of this%' /* who keeps track of this */";
@@ -43,21 +43,21 @@ public final class PoolerDetector {
         }
     }
 
-    /** The threshold that the configuration sets. */
+    /** Returns the driver's {@code prepareThreshold} if the URL or an option sets it. */
     private Optional<String> threshold() {
         Properties inUrl = PostgresDriver.parse(settings.url(), new Properties());
         return Optional.ofNullable(settings.driver().get(THRESHOLD))
                 .or(() -> Optional.ofNullable(inUrl).map(properties -> properties.getProperty(THRESHOLD)));
     }
 
-    /** The option that sets the threshold. */
+    /** Returns the name of the connector option through which {@code prepareThreshold} is set. */
     public String chosenBy(ConnectionOptionNames options) {
         return settings.driver().containsKey(THRESHOLD) ? options.driverPrefix() + THRESHOLD : options.url();
     }
 
     /**
-     * Why the configured threshold can't work on this connection; empty if it works, or if that is not certain. To be called outside of a
-     * transaction, with autocommit off.
+     * Returns a message if the configured {@code prepareThreshold} certainly can't work through this connection's pooler. Must be called
+     * outside of a transaction, with auto-commit off.
      */
     public Optional<String> problem(Connection connection) throws SQLException {
         boolean prepares = threshold().filter(value -> !value.equals("0")).isPresent();
@@ -68,7 +68,9 @@ public final class PoolerDetector {
                 : Optional.empty();
     }
 
-    /** Compares process ids: a pooler reports an invented one when the connection is opened, and the server its real one. */
+    /**
+     * Compares two process ids. A pooler reports an invented id when the connection is opened, while a query returns the server's real id.
+     */
     private static boolean isPooled(Connection connection) throws SQLException {
         return server(connection) != connection.unwrap(PGConnection.class).getBackendPID();
     }
@@ -81,7 +83,7 @@ public final class PoolerDetector {
         }
     }
 
-    /** Whether two transactions got different server connections, or two client connections got the same one. */
+    /** Returns whether the pooler gave two transactions different server connections, or gave two clients the same server connection. */
     private boolean sharesServers(Connection connection) throws SQLException {
         connection.rollback();
         int one = server(connection);
@@ -106,7 +108,8 @@ public final class PoolerDetector {
                 }
             }
             if (name.isPresent()) {
-                // otherwise the next client that gets this server connection could not use the name
+                // Otherwise the next client that gets this server connection could not prepare a statement under this
+                // name.
                 Sql.run(connection, "DEALLOCATE \"" + name.get() + "\"");
             }
             return name.isPresent();

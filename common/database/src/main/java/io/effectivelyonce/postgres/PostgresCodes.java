@@ -8,18 +8,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** The cause of each of PostgreSQL's errors. The manual shows the rows. */
+/** Maps PostgreSQL's errors to causes. The manual shows this mapping as a table. */
 final class PostgresCodes {
-    /** The SQLSTATE classes that PostgreSQL documents, and 72, which releases before 17 use. Any other comes from a user's own function. */
+    /** The SQLSTATE classes that PostgreSQL itself uses (72 only before release 17). Any other class comes from a user's function. */
     private static final Set<String> SERVER_CLASSES = Set.of(
             "00", "01", "02", "03", "08", "09", "0A", "0B", "0F", "0L", "0P", "0Z", "10", "20", "21", "22", "23", "24",
             "25", "26", "27", "28", "2B", "2D", "2F", "34", "38", "39", "3B", "3D", "3F", "40", "42", "44", "53", "54",
             "55", "57", "58", "72", "F0", "HV", "P0", "XX");
 
     /**
-     * A condition on the server's error in addition to the SQLSTATE.
+     * A condition that an error must meet in addition to its SQLSTATE.
      *
-     * @param text the condition in the manual
+     * @param text the condition's description in the manual
      */
     record Clue(String text, Predicate<ServerFailure> fits) {
         static final Clue ANYTHING = new Clue("", failure -> true);
@@ -60,7 +60,11 @@ final class PostgresCodes {
                 failure -> !SERVER_CLASSES.contains(failure.state().substring(0, 2)));
     }
 
-    /** @param states SQLSTATEs or their classes; empty for all */
+    /**
+     * Gives the cause of the errors that have one of these SQLSTATEs and meet a further condition.
+     *
+     * @param states SQLSTATEs or their classes; an empty list matches every SQLSTATE
+     */
     record Row(List<String> states, Clue clue, FailureCause cause, String description) {
         boolean fits(ServerFailure failure) {
             return (states.isEmpty() || states.stream().anyMatch(failure.state()::startsWith))
@@ -68,7 +72,7 @@ final class PostgresCodes {
         }
     }
 
-    /** The first row that fits applies. */
+    /** The first entry that matches an error decides its cause. */
     static final List<Row> ROWS = List.of(
             row("", Clue.NO_STATE, FailureCause.UNAVAILABLE, "connection lost"),
             row("08004 08P01", Clue.LOGIN_REFUSED, FailureCause.LOGIN_REFUSED, "a wrong password or startup parameter"),
@@ -144,10 +148,11 @@ final class PostgresCodes {
         };
     }
 
-    /** A claim contains only the record's id, which fails only if the encoding of the database lacks its characters. */
+    /** A record supplies only the event id of a claim, so it is at fault only if the database's encoding can't store that id. */
     static Optional<FailureCause> causeOfClaim(ServerFailure failure) {
         if (failure.state().equals("23514") && causeOf(failure) == FailureCause.RECORD_OR_TABLE) {
-            // the partition of a day was dropped after the session had found it; a new session searches again
+            // The claims table's partition for a day was dropped after this session had found it. A new session looks
+            // for the partitions again.
             return Optional.of(FailureCause.UNAVAILABLE);
         }
         return Set.of("22021", "22P05").contains(failure.state()) ? Optional.of(causeOf(failure)) : Optional.empty();

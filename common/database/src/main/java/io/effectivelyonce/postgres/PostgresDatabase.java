@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.postgresql.PGProperty;
 
-/** PostgreSQL. */
+/** The implementation for PostgreSQL. */
 public final class PostgresDatabase implements Database {
     /**
      * A statement that waits for a table lock doesn't notice that its connection was closed. Without timeouts, its backend would keep waiting
@@ -39,7 +39,7 @@ public final class PostgresDatabase implements Database {
     private static final String UNLOGGED =
             "SELECT relname FROM pg_class JOIN tree ON pg_class.oid = id WHERE relpersistence <> 'p'";
 
-    /** Bit 2 is BEFORE, bit 4 INSERT and bit 16 UPDATE. AFTER triggers, such as pg_repack's, can't change the row. */
+    /** In {@code tgtype}, the bit 2 means BEFORE, 4 INSERT and 16 UPDATE. AFTER triggers, such as pg_repack's, can't change the row. */
     private static final String TRIGGERS = """
             SELECT DISTINCT tgname FROM pg_trigger JOIN tree ON tgrelid = id
             WHERE NOT tgisinternal AND tgenabled <> 'D' AND tgtype & 2 <> 0 AND tgtype & %d <> 0""";

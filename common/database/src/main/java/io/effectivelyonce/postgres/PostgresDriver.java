@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import org.postgresql.Driver;
 import org.postgresql.PGProperty;
 
-/** The properties that PostgreSQL's driver gets, and those that it must not get. */
+/** Opens connections with PostgreSQL's driver. It sets the driver's default properties and refuses unsafe ones. */
 public final class PostgresDriver {
     private record Rule(PGProperty property, String only, String why) {
         boolean allows(String value) {
@@ -40,7 +40,7 @@ public final class PostgresDriver {
                 "it fetches rows in parts, so that a statement that returns rows would stop before its end"),
     };
 
-    /** A server that no longer responds must not block the task for longer than its transactions may take. */
+    /** These defaults keep a server that no longer responds from blocking a task indefinitely. */
     private static final Map<PGProperty, String> DEFAULTS = Map.of(
             PGProperty.CONNECT_TIMEOUT, "10",
             PGProperty.LOGIN_TIMEOUT, "30",
@@ -58,8 +58,8 @@ public final class PostgresDriver {
     private PostgresDriver() {}
 
     /**
-     * Properties for the driver. The user's settings take precedence, except that the server's detail lines are always left out, because
-     * they quote rows.
+     * Returns the properties for the driver. The user's settings take precedence, except that the detail lines of server errors are always
+     * left out, because they quote rows.
      */
     public static Properties properties(ConnectionConfig config) {
         Properties properties = new Properties();
@@ -73,10 +73,11 @@ public final class PostgresDriver {
         return properties;
     }
 
-    /** The properties in a URL, and the defaults for those that it lacks; null if it can't be read. */
+    /** Returns the properties that a URL sets, on top of the defaults. The result is null if the URL can't be parsed. */
     static Properties parse(String url, Properties defaults) {
         if (SERVICE.matcher(url).find()) {
-            // the driver would replace this property, which is refused, by the contents of a file
+            // The driver's parser would replace the property "service" by the contents of a file. Only the property
+            // itself is returned, so that it gets refused.
             Properties onlyService = new Properties();
             PGProperty.SERVICE.set(onlyService, "");
             return onlyService;
@@ -84,7 +85,7 @@ public final class PostgresDriver {
         return Driver.parseURL(AwsWrapper.unwrapped(url), defaults);
     }
 
-    /** The options that the CLI takes from Debezium, and those that a config provider has changed, have not been validated. */
+    /** Checks the options again, because options that come from Debezium or from a config provider have not been validated. */
     private static void refuseDisclosure(Properties all) throws SQLException {
         for (String name : all.stringPropertyNames()) {
             Optional<String> refusal = DisclosingOptions.refusal(name, all.getProperty(name));
@@ -120,7 +121,7 @@ public final class PostgresDriver {
         inUrl.stringPropertyNames().stream()
                 .filter(name -> !name.startsWith("PG"))
                 .forEach(name -> properties.setProperty(name, inUrl.getProperty(name)));
-        // the wrapper counts in milliseconds, and so do its users
+        // The AWS wrapper expects timeouts in milliseconds, so a value that the user has set is already in that unit.
         for (PGProperty timeout : TIMEOUTS) {
             if (config.timeoutSeconds().isPresent()) {
                 timeout.set(properties, 1000 * config.timeoutSeconds().getAsInt());
@@ -131,7 +132,11 @@ public final class PostgresDriver {
         return AwsWrapper.connect(AwsWrapper.unwrapped(config.url()).replaceFirst("\\?.*", ""), properties);
     }
 
-    /** @param forPlugin whether a plugin may read it if the driver doesn't */
+    /**
+     * Returns the reason why a driver property is refused, or empty if it is accepted.
+     *
+     * @param forPlugin whether a configured plugin may read a property that the driver doesn't know
+     */
     static Optional<String> refusal(String property, String value, boolean forPlugin) {
         Optional<String> disclosing = DisclosingOptions.refusal(property, value);
         if (disclosing.isPresent()) {

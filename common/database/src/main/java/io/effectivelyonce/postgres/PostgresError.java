@@ -15,9 +15,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * An error of PostgreSQL, as messages describe it.
+ * Describes an error of PostgreSQL for messages, and gives its cause.
  *
- * @param unanswered whether the driver has given up waiting, which it reports as a lost connection
+ * @param unanswered whether the driver's socket timeout has passed, which the driver reports as a lost connection
  */
 record PostgresError(ServerFailure failure, boolean unanswered) implements DatabaseError {
     private static final Map<String, String> NAMES = Map.ofEntries(
@@ -88,7 +88,7 @@ record PostgresError(ServerFailure failure, boolean unanswered) implements Datab
     @Override
     public String title() {
         if (unanswered) {
-            return "SQLSTATE 08006 (no answer within socketTimeout)";
+            return "SQLSTATE 08006 (no response within socketTimeout)";
         }
         return code().isEmpty()
                 ? "SQLSTATE unknown"

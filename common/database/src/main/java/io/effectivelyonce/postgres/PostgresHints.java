@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** What an operator can do about a failure, by its SQLSTATE. */
+/** Chooses the advice that an operator gets for an error of PostgreSQL, by its SQLSTATE. */
 final class PostgresHints {
     private static final String LOCKS = "find the session that holds the lock (pg_locks, pg_stat_activity)";
     private static final String LOG = "look at the server's log";

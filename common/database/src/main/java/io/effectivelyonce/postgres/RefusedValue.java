@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Finds the value of a statement that an error is about. */
+/** Finds the parameter or column whose value has caused an error of PostgreSQL. */
 final class RefusedValue {
-    /** The catalog's names of types that have another name in the server's messages. */
+    /** Maps the type names in the server's messages to the names in the catalog, where they differ. */
     private static final Map<String, String> CATALOG_NAMES = Map.ofEntries(
             Map.entry("smallint", "int2"),
             Map.entry("integer", "int4"),
@@ -20,12 +20,12 @@ final class RefusedValue {
             Map.entry("character", "bpchar"),
             Map.entry("bit varying", "varbit"));
 
-    /** The server's word for an array of any type. */
+    /** The server's messages use this word for an array of any type. */
     private static final String ARRAY = "array";
 
     private RefusedValue() {}
 
-    /** The name of the value that the server refuses, or those that may be it; empty if that is unknown. */
+    /** Returns the name of the refused parameter or column. If the error names only a type, all values of that type are listed. */
     static Optional<String> among(List<BoundValue> given, ServerFailure failure) {
         int number = failure.parameter().orElse(0);
         if (number > 0 && number <= given.size()) {

@@ -40,27 +40,24 @@ record ServerFailure(
         Optional<String> type,
         boolean loginRefused) {
 
-    /** The routine that raises exceptions in PL/pgSQL functions. */
+    /** The function in the server's source code that executes RAISE in PL/pgSQL. */
     static final String FUNCTION = "exec_stmt_raise";
 
-    /** The context of a value that can't be read: {@code unnamed portal parameter $3 = '...'}. */
+    /** Matches the error context for a parameter that can't be parsed, such as {@code unnamed portal parameter $3 = '...'}. */
     private static final Pattern PARAMETER = Pattern.compile("(?m)^[^'\"=\\n]*\\$(\\d{1,5})(?: = '|$)");
 
-    /** Messages of the server that name a type, with or without a value before it. In other languages the type is not recognised. */
+    /** Matches the server's English messages that name a type. In other languages the type is not recognised. */
     private static final Pattern TYPE = Pattern.compile(
             "^[^:\"]* (?:type|enum) ([^:\"]{1,99})(?::.*)?$|^[^:\"]*\"[^\"]*\" [a-z ]+ type ([a-z ]+)$"
                     + "|^((?:small|big)?int(?:eger)?) out.*$|^malformed ([a-z]+) literal.*$",
             Pattern.DOTALL);
 
-    /**
-     * Messages about missing privileges, such as {@code permission denied for sequence orders_id_seq}, which name only the object. In other
-     * languages they are not recognised.
-     */
+    /** Matches English messages such as {@code permission denied for sequence orders_id_seq}, which never quote a value. */
     private static final Pattern DENIED = Pattern.compile("[a-z ]+ (?:denied for|owner of) ([a-z ]+ .+)");
 
     private static final Pattern NUMERIC = Pattern.compile("precision (\\d+), scale (-?\\d+)");
 
-    /** PgBouncer's messages for a refused login. They have the SQLSTATE 08P01, which it also uses while the server is unreachable. */
+    /** Matches PgBouncer's messages for a refused login, whose SQLSTATE 08P01 it also uses while the server is unreachable. */
     private static final Pattern LOGIN = Pattern.compile(
             "authentication|such user|login rejected|such database|^database .* not exist|startup parameter",
             Pattern.CASE_INSENSITIVE);
@@ -105,7 +102,7 @@ record ServerFailure(
     }
 
     private static OptionalInt parameter(String context) {
-        // The text before it may quote the value.
+        // The last match is taken, because the text before it may quote a value that looks like a parameter.
         return PARAMETER
                 .matcher(context)
                 .results()
@@ -137,7 +134,7 @@ record ServerFailure(
         return found.group(group);
     }
 
-    /** The most specific exception: the driver wraps those of a batch. */
+    /** Returns the exception that the server sent. The driver wraps that exception if the statement was part of a batch. */
     static SQLException deepest(SQLException thrown) {
         SQLException here = thrown;
         while (here.getNextException() != null && !(here instanceof PSQLException)) {

@@ -12,7 +12,7 @@ import org.postgresql.util.PGobject;
  * which the server need not parse, and otherwise as text.
  */
 public final class UuidArray extends PGobject implements PGBinaryObject {
-    /** Its name for the driver's property {@code binaryTransferEnable}. */
+    /** The name of this type in the driver's property {@code binaryTransferEnable}. */
     public static final String ENABLED = "UUID_ARRAY";
 
     private static final long serialVersionUID = 1;
@@ -40,8 +40,8 @@ public final class UuidArray extends PGobject implements PGBinaryObject {
     }
 
     /**
-     * Writes the number of dimensions, whether there are nulls, and the type; for each dimension its size and first index; then each
-     * element.
+     * Writes PostgreSQL's binary array format: the number of dimensions, a flag for nulls, the element type, the size and first index of
+     * each dimension, and the elements.
      */
     @Override
     public void toBytes(byte[] bytes, int offset) {
@@ -55,7 +55,7 @@ public final class UuidArray extends PGobject implements PGBinaryObject {
         }
     }
 
-    /** The driver would call this to read an array, which the plugins never do. */
+    /** The driver would call this method to read an array of UUIDs, which the plugins never do. */
     @Override
     public void setByteValue(byte[] value, int offset) {
         throw new UnsupportedOperationException("only sent");

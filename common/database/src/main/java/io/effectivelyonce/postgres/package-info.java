@@ -1,2 +1,2 @@
-/** PostgreSQL's driver, errors, catalog and locks. */
+/** Connects to PostgreSQL, classifies its errors, reads its catalog and takes its locks. */
 package io.effectivelyonce.postgres;

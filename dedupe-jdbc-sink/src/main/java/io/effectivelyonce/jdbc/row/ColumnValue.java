@@ -8,7 +8,7 @@ import io.effectivelyonce.sink.selector.SelectedValue;
  * @param name the column's name in the database
  */
 public record ColumnValue(String name, SelectedValue value) {
-    /** The name of a column for messages. */
+    /** Returns the name of a column in double quotes, for messages. */
     public static String quoted(String name) {
         return '"' + name.replace("\"", "\"\"") + '"';
     }

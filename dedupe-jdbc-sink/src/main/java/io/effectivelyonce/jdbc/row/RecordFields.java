@@ -13,16 +13,16 @@ import org.apache.kafka.connect.data.Struct;
 
 /** Reads the fields of a record's key or value, which may be a struct or a schemaless map. */
 final class RecordFields {
-    /** The fields that JsonConverter writes if schemas are enabled. */
+    /** The two top-level fields that JsonConverter writes if schemas are enabled. */
     private static final Set<String> WITH_SCHEMA = Set.of("schema", "payload");
 
     private RecordFields() {}
 
     /**
-     * The fields with their original names. A null field stays null, even if its schema has a default.
+     * Returns the fields with their original names. A null field stays null, even if its schema has a default.
      *
-     * @param part {@code key} or {@code value}, for the message
-     * @throws RecordException if it has no fields
+     * @param part {@code key} or {@code value}, for the error message
+     * @throws RecordException if the data is neither a struct nor a map
      */
     static List<ColumnValue> of(Schema schema, Object data, String part) {
         List<ColumnValue> fields = new ArrayList<>();

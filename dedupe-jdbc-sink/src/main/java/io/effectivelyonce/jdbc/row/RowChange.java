@@ -25,12 +25,12 @@ public final class RowChange {
     private boolean tookValues;
 
     /**
-     * @param key the columns of the key
-     * @param others the other columns; none for a deletion
-     * @param version the record's version; only if rows are guarded
-     * @param described whether the record has a schema that describes its fields
-     * @param moved whether the row had another key before, and is new under this one
-     * @param followed whether the record is a row of another table, whose schema shows the types of that table
+     * @param key the key columns with their values
+     * @param others the other columns with their values; none for a deletion
+     * @param version the record's version; empty unless the table has a version column
+     * @param hasSchema whether the record has a schema that describes its fields
+     * @param keyChanged whether the row had another key before, and is new under this key
+     * @param fromSourceTable whether the record is a captured row of another table, whose column types its schema shows
      * @param whole whether the source is known to send all columns with each change
      */
     RowChange(
@@ -54,7 +54,7 @@ public final class RowChange {
         this.whole = whole;
     }
 
-    /** The columns for which the record has a field. */
+    /** Returns the names of the columns for which the record has a field. */
     public List<String> columnNames() {
         return Stream.concat(key.stream(), others.stream())
                 .map(ColumnValue::name)
@@ -101,12 +101,15 @@ public final class RowChange {
         return followed;
     }
 
-    /** Whether later changes may be written first. The version then makes this one stale, so they have to be whole rows. */
+    /**
+     * Returns whether later changes of the row may be written before this one. Their versions then make this change stale, which is right
+     * only if each change has the whole row.
+     */
     public boolean mayBeOvertaken() {
         return version.isPresent() && (whole || deletion);
     }
 
-    /** Whether the record by itself gives the row's whole state, so that no earlier change matters. */
+    /** Returns whether this record alone determines the row's whole state, so that no earlier change matters. */
     public boolean replacesEarlierChanges() {
         return mayBeOvertaken() && !tookValues && !lacksValues();
     }
@@ -115,13 +118,13 @@ public final class RowChange {
         return others.stream().anyMatch(column -> !column.value().present());
     }
 
-    /** The deletion of the same row. */
+    /** Returns a change that deletes the same row with the given version. */
     public RowChange asDeletion(long atVersion) {
         return new RowChange(
                 table, true, key, List.of(), OptionalLong.of(atVersion), described, false, followed, whole);
     }
 
-    /** Equal for all changes of one row. */
+    /** Returns an identifier that is equal for all changes with the same table and the same key values. */
     public List<Object> rowId() {
         List<Object> id = new ArrayList<>(List.of(table));
         for (ColumnValue column : key) {
@@ -134,7 +137,10 @@ public final class RowChange {
         return id;
     }
 
-    /** Returns the newer of two changes of a row. If that is the next one, it first takes the values that its source left out. */
+    /**
+     * Returns the newer of this change and the next change of the same row. If the next change is newer, it first takes from this change
+     * the values that its source left out.
+     */
     public RowChange passOnTo(RowChange next) {
         if (next.version.orElse(0) <= version.orElse(0)) {
             return this;

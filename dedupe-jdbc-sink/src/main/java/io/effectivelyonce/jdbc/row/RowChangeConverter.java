@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 public final class RowChangeConverter {
     private static final Logger LOG = LoggerFactory.getLogger(RowChangeConverter.class);
 
-    /** Debezium's header on the record that inserts a row under its new key, after the key was changed. */
+    /** Debezium puts this header on the record that inserts a row under its new key, after the key was changed. */
     private static final String OLD_KEY = "__debezium.oldkey";
 
     private final TableConfig config;
@@ -50,7 +50,7 @@ public final class RowChangeConverter {
     }
 
     /**
-     * Converts a record; empty for a tombstone that deletes nothing.
+     * Converts a record to a change. The result is empty for a tombstone that deletes nothing.
      *
      * @throws RecordException if the record can't become a row
      */
@@ -99,8 +99,8 @@ public final class RowChangeConverter {
     }
 
     /**
-     * Whether it is a tombstone that follows a delete event. It exists only for log compaction, and lacks the key or the version that were in
-     * the event's value.
+     * Returns whether the record is a tombstone that only follows a delete event. Such a tombstone exists for log compaction, and lacks
+     * the key or the version that the event's value contained.
      */
     public boolean repeatsDeletion(SinkRecord record) {
         return record.value() == null
@@ -176,7 +176,7 @@ public final class RowChangeConverter {
         return others;
     }
 
-    /** A field of the value may contain the version that the producer sends, but never the offset. */
+    /** Returns whether the sink writes Kafka offsets into this column, so that a field with the same name would be lost. */
     private boolean isOverwritten(String column) {
         return config.offsetsAreVersions()
                 && config.guard().orElseThrow().column().equals(column);

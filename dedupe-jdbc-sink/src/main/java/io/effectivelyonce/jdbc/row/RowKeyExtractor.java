@@ -36,7 +36,7 @@ public final class RowKeyExtractor {
         return Selector.parse("header.`" + name.replace("\\", "\\\\").replace("`", "\\`") + "`");
     }
 
-    /** The columns of the key; their values may be missing. */
+    /** Returns the key columns of the record's row. The caller checks whether their values are present. */
     List<ColumnValue> of(SinkRecord record) {
         return switch (config.keyMode()) {
             case NONE -> List.of();
@@ -83,7 +83,8 @@ public final class RowKeyExtractor {
 
     private List<ColumnValue> selectColumns(List<ColumnValue> fields) {
         if (config.keyFields().isEmpty()) {
-            // sorted, because maps and other versions of the schema may have another order
+            // The columns are sorted, because maps and other versions of the schema may have the fields in another
+            // order.
             return fields.stream()
                     .map(field -> column(field.name(), field.value()))
                     .sorted(Comparator.comparing(ColumnValue::name))

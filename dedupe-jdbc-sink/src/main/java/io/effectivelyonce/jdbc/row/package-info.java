@@ -1,2 +1,2 @@
-/** Table mode: turns a record into the change of a row, without asking the database. */
+/** Converts a record to the change of a row for table mode, without asking the database. */
 package io.effectivelyonce.jdbc.row;

@@ -19,7 +19,10 @@ import java.util.WeakHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Widens the columns of a copy whose source has changed their types, or names the statement that does it. */
+/**
+ * Widens a column of the target table when the source table sends values that no longer fit. If the sink may not alter the table, the
+ * error gives the operator the ALTER TABLE statement.
+ */
 final class ColumnWidener {
     private static final Logger LOG = LoggerFactory.getLogger(ColumnWidener.class);
 
@@ -29,7 +32,7 @@ final class ColumnWidener {
     private final ColumnRules rules;
     private final Set<String> warned = new HashSet<>();
 
-    /** Changes that don't fit but won't be written, as in a replay after source and copy were given a narrower type. */
+    /** The changes whose values don't fit but which are too old to be written, as in a replay after a column was narrowed. */
     private final Set<RowChange> stale = Collections.newSetFromMap(new WeakHashMap<>());
 
     private record Widening(String column, String type) {}
@@ -84,8 +87,8 @@ final class ColumnWidener {
     /**
      * Widens the first column that is too narrow for these changes. Must be called between transactions.
      *
-     * @return whether the table has to be read again
-     * @throws DatabaseException if the sink may not or can't widen it
+     * @return whether a column was altered, so that the table's definition has to be read again
+     * @throws DatabaseException if the sink may not or can't widen the column
      */
     boolean widen(TableName name, TableDefinition table, List<RowChange> changes)
             throws SQLException, DatabaseException {
@@ -118,7 +121,8 @@ final class ColumnWidener {
                 return;
             } catch (SQLException e) {
                 DatabaseException failure = SqlStateClassifier.ofStatement(access.kind(), "widening it", e);
-                // the server's text quotes a row only if one is the cause
+                // The server's message is shown unless an existing row caused the error, because it would then quote
+                // that row.
                 boolean quotesRow = failure.kind() == DatabaseException.Kind.RECORD;
                 obstacle = (quotesRow ? failure : SqlStateClassifier.beforeAnyRecord(access.kind(), "widening it", e))
                         .getMessage();

@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * A change with its values encoded for the columns of the table.
+ * A change of a row whose values have been encoded as text for the types of the table's columns.
  *
- * @param index its index among the changes of the transaction
- * @param keyNames the columns of the key
- * @param key their values; not null
- * @param names the other columns that it sets
- * @param textValues their values, encoded as text
- * @param kept the columns for which the record has no value, so that the row keeps its own
- * @param moved whether the row had another key before
+ * @param index the change's position among the changes of the transaction
+ * @param keyNames the names of the key columns
+ * @param key the values of the key columns, none of which is null
+ * @param names the names of the other columns that the change sets
+ * @param textValues the values of those other columns
+ * @param kept the columns for which the source sent no value, so that the row keeps its current value
+ * @param keyChanged whether the row had another key before this change
  */
 public record EncodedChange(
         int index,
@@ -32,7 +32,7 @@ public record EncodedChange(
         boolean moved) {
 
     /**
-     * Encodes the values.
+     * Encodes the key and the other values of a change.
      *
      * @throws RecordException if a value can't be encoded
      */
@@ -76,7 +76,7 @@ public record EncodedChange(
                 change.moved());
     }
 
-    /** Encodes only the key. */
+    /** Encodes only the key of a change, which is enough to find or delete its row. */
     public static EncodedChange keyOf(RowChange change, TableDefinition definition, NamedValueEncoder encoder) {
         return of(0, change, List.of(), definition, encoder);
     }
@@ -88,7 +88,7 @@ public record EncodedChange(
                 () -> "column " + ColumnValue.quoted(column.name()));
     }
 
-    /** Whether an insert would fail because of a missing value, although an update of an existing row could succeed. */
+    /** Returns whether an insert would fail because of a missing value, although an update of an existing row could succeed. */
     boolean lacksRequired() {
         if (!kept.isEmpty()) {
             return true;

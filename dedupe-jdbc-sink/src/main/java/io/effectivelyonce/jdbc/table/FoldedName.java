@@ -9,15 +9,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The name that SQL uses if a name isn't quoted: the same in lower case. So a table that was created as {@code Orders} without quotes is
- * called {@code orders}, and isn't found under the name of the topic {@code Orders}.
+ * Gives advice when a table or column is missing but exists under its name in lower case. PostgreSQL stores an unquoted name such as
+ * {@code Orders} as {@code orders}, so the table isn't found under the name of the topic {@code Orders}.
  */
 final class FoldedName {
     private static final Logger LOG = LoggerFactory.getLogger(FoldedName.class);
 
     private FoldedName() {}
 
-    /** The name in lower case; empty if that is the same name. */
+    /** Returns the name in lower case, or empty if it is in lower case already. */
     static Optional<String> of(String name) {
         return Optional.of(name.toLowerCase(Locale.ROOT)).filter(folded -> !folded.equals(name));
     }
@@ -31,7 +31,7 @@ final class FoldedName {
                 : Optional.empty();
     }
 
-    /** The first part of a remedy if a missing table or column exists under its name in lower case. */
+    /** Returns the first part of a message's advice, which is to turn off quoting, or an empty text if no lower-case name exists. */
     static String remedy(Optional<String> existing) {
         return existing.map(name -> "set " + TableModeOptions.QUOTE + "=never to write to " + name + ", or ")
                 .orElse("");

@@ -13,8 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Warns of a copy whose key takes different texts for equal. When a key changes from {@code Ann} to {@code ann}, the source sends a delete
- * and an insert. Kafka puts them into different partitions and keeps no order between them, so the delete may remove the new row.
+ * Warns if the target table's key ignores case, accents or trailing spaces. When a key changes from {@code Ann} to {@code ann}, the source
+ * sends a delete and an insert. Kafka puts them into different partitions and keeps no order between them, so the delete may remove the
+ * new row.
  */
 final class InexactKeys {
 
@@ -27,7 +28,7 @@ final class InexactKeys {
         this.access = access;
     }
 
-    /** Logs the warning, once for each table. */
+    /** Logs the warning about the table's key, at most once for each table. */
     void warn(TableDefinition table, RowChange change) throws SQLException {
         warning(table, change).filter(warned::add).ifPresent(LOG::warn);
     }
@@ -43,7 +44,7 @@ final class InexactKeys {
         return remedies.isEmpty()
                 ? Optional.empty()
                 : Optional.of("The key of table " + table.sql()
-                        + " takes different texts for equal, by their case, accents or trailing spaces. If the source changes only"
+                        + "  treats texts as equal that differ in case, accents or trailing spaces. If the source changes only"
                         + " the spelling of a key, the row can get lost, because Kafka keeps no order between the two spellings."
                         + " If the table is a copy, make its key exact, and the columns that refer to it: "
                         + String.join("; ", remedies));

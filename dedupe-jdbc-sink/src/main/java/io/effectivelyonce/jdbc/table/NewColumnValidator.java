@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Refuses new columns for the fields of a record if they must not or can't be created. */
+/** Checks the fields of a record before the sink creates columns for them. */
 final class NewColumnValidator {
 
     private static final Set<String> ENVELOPE = Set.of("op", "source");
@@ -19,15 +19,18 @@ final class NewColumnValidator {
     /**
      * Checks the columns that a table lacks for a change.
      *
-     * @throws DatabaseException if the records are change events instead of rows
-     * @throws RecordException if a column can't have the name
+     * @throws DatabaseException if the record is a whole Debezium envelope instead of a row
+     * @throws RecordException if the database allows no column with a field's name
      */
     static void validate(ColumnRules rules, RowChange change, List<ColumnValue> columns) throws DatabaseException {
         rejectEnvelope(change);
         columns.forEach(column -> checkName(rules, column.name()));
     }
 
-    /** A change event of Debezium contains rows, but isn't one. A table that is meant for such events has their columns. */
+    /**
+     * Refuses to create columns for Debezium's envelope, which contains rows but isn't a row. A table that is meant to store envelopes
+     * already has their columns.
+     */
     private static void rejectEnvelope(RowChange change) throws DatabaseException {
         List<String> fields = change.others().stream().map(ColumnValue::name).toList();
         if (fields.containsAll(ENVELOPE) && (fields.contains("before") || fields.contains("after"))) {

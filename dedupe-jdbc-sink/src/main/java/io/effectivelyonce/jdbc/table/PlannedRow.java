@@ -4,9 +4,9 @@ import io.effectivelyonce.sink.Outcome;
 import java.util.Optional;
 
 /**
- * What a change does in a transaction of its own.
+ * The planned write and outcome of one change that is applied in a transaction of its own.
  *
- * @param expected the state of the row for which the plan holds; empty if it holds for any
- * @param write empty if nothing is written to the table
+ * @param expected the state that the row must have for the plan to be valid; empty if the plan is valid for any state
+ * @param write the write to the table; empty if nothing has to be written
  */
 public record PlannedRow(EncodedChange row, Optional<RowState> expected, Optional<RowWrite> write, Outcome outcome) {}

@@ -18,12 +18,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.errors.ConnectException;
 
-/** Plans the write of a change as a task would, without writing, locking or altering anything. */
+/** Shows the statement that a task would run for a change, without writing, locking or altering anything. */
 public final class RowPreview {
     private final TableAccess access;
     private final TableConfig config;
 
-    /** The access gets a factory that opens no connection, so that it can't change a table. */
+    /** The preview can't create or alter a table, because the connection factory that it supplies for such statements always throws. */
     public RowPreview(TableName table, Function<ConnectionFactory, TableAccess> access) {
         this.access = access.apply(() -> {
             throw new ConnectException("the task would first create or alter table " + table);
@@ -32,7 +32,7 @@ public final class RowPreview {
     }
 
     /**
-     * The statement with its parameters.
+     * Returns the statement that the change would run, with its parameters.
      *
      * @throws ConnectException if the table has to be created or altered first
      * @throws RecordException if the change doesn't fit the table
@@ -82,7 +82,7 @@ public final class RowPreview {
         return definitions.of(change.table());
     }
 
-    /** The guard table is missing before a task's first start. */
+    /** Before a task has first started, the guard table doesn't exist, and every change counts as newer than its row. */
     private boolean isNewer(TableDefinition table, RowChange change) throws SQLException {
         return (config.remembersDeleted() && !access.deletedRows().orElseThrow().exists(access.connection()))
                 || access.outcomeIfLate(table, change).isEmpty();

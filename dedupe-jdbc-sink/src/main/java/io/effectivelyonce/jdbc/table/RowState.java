@@ -5,10 +5,10 @@ import java.util.OptionalLong;
 /**
  * The state of a row before a transaction changes it.
  *
- * @param key identifies the row within its table, even if the text of equal keys differs
- * @param exists whether the row exists, and is therefore locked
- * @param version its version; empty if it has none
- * @param deleted the version with which it was last deleted; empty if unknown
+ * @param key a number that is the same for all changes of one row in the batch, even if they spell the key differently
+ * @param exists whether the row exists; only an existing row can be locked
+ * @param version the value of the row's version column; empty if it has none
+ * @param deleted the version with which the row was last deleted; empty if none is stored
  */
 public record RowState(long key, boolean exists, OptionalLong version, OptionalLong deleted) {
 
@@ -24,7 +24,7 @@ public record RowState(long key, boolean exists, OptionalLong version, OptionalL
         return new RowState(key, false, OptionalLong.empty(), atVersion.isPresent() ? atVersion : deleted);
     }
 
-    /** The version that a change must exceed; empty if it may have any. */
+    /** Returns the version that a change must exceed to be applied, or empty if any version is accepted. */
     OptionalLong floor() {
         if (version.isEmpty() || deleted.isEmpty()) {
             return version.isPresent() ? version : deleted;

@@ -15,14 +15,16 @@ public interface RowStore {
     List<RowState> read(List<EncodedChange> rows, boolean lock) throws SQLException;
 
     /**
-     * Writes the steps, which may be for several tables, with the same result as one by one.
+     * Performs the planned writes, which may be for several tables, with the same result as if they ran one by one.
      *
-     * @param locked whether they were planned from the states of their rows
-     * @throws DatabaseException a conflict, if another session has changed such a state
+     * @param locked whether the rows were locked and read before the writes were planned
+     * @throws DatabaseException a conflict, if another session has changed one of those rows since then
      */
     void write(List<WritePlanner.Step> steps, boolean locked) throws SQLException, DatabaseException;
 
-    /** Writes all rows in a way that is faster than planning them, or does nothing and returns false. */
+    /**
+     * Writes a large batch without reading its rows first and returns true, or does nothing and returns false if the batch isn't suitable.
+     */
     default boolean writeBacklog(List<EncodedChange> rows) throws SQLException, DatabaseException {
         return false;
     }
@@ -35,21 +37,25 @@ public interface RowStore {
         return false;
     }
 
-    /** Whether this many rows may be stored wrongly, without an error, if the definition of their table is outdated. */
+    /**
+     * Returns whether a batch of this size could be stored wrongly, without an error, if the cached definition of its table is outdated.
+     */
     boolean dependsOnDefinition(int rows);
 
-    /** Drops what was prepared for tables, because they may have been altered. */
+    /** Discards the statements that were prepared for tables, because the tables may have been altered. */
     default void forgetTables() {}
 
-    /** Notes a write that the server's loop is to make, for {@link #hasNamed}. */
+    /**
+     * Records the columns of a write that runs in the server-side loop and not through this store, so that {@link #hasNamed} knows them.
+     */
     default void planned(RowWrite write) {}
 
-    /** Whether any statement for this table has named the column. */
+    /** Returns whether any statement of this session has written this column of the table. */
     boolean hasNamed(TableDefinition table, String column);
 
-    /** The table that is being written, for messages. */
+    /** Returns the name of the table that is being written, for error messages. */
     String target();
 
-    /** The statement for one write, with its parameters. */
+    /** Returns the statement for one write, with its parameters, without running it. */
     Effect preview(String action, RowWrite write);
 }

@@ -4,13 +4,12 @@ import io.effectivelyonce.jdbc.statement.RowToInsert;
 import java.util.List;
 
 /**
- * The write of one row.
+ * The insert, upsert, update or delete of one row.
  *
- * @param kind the kind of statement
- * @param definition the table
- * @param keyColumns the number of key columns, which are the first ones
+ * @param definition the definition of the row's table
+ * @param keyColumns the number of key columns, which come first in {@code columns}
  * @param columns the columns that get a value
- * @param textValues their values, encoded as text
+ * @param textValues the values of those columns, encoded as text
  */
 public record RowWrite(
         Kind kind, TableDefinition definition, int keyColumns, List<String> columns, List<String> textValues)
@@ -23,7 +22,7 @@ public record RowWrite(
         DELETE
     }
 
-    /** What writes must have in common to be combined into one statement. */
+    /** The properties that writes must share to be combined into one statement. */
     public record Form(Kind kind, TableDefinition definition, int keyColumns, List<String> columns) {}
 
     public Form form() {
@@ -34,12 +33,12 @@ public record RowWrite(
         return new RowWrite(Kind.INSERT, definition, keyColumns, columns, textValues);
     }
 
-    /** Whether the statement could change a row. */
+    /** Returns false for an update that has no column to set, and true for every other write. */
     public boolean hasEffect() {
         return kind != Kind.UPDATE || setsAnyColumn();
     }
 
-    /** Whether it sets any column of an existing row. */
+    /** Returns whether this write would set any column of a row that already exists. */
     public boolean setsAnyColumn() {
         for (int i = keyColumns; i < columns.size(); i++) {
             if (sets(i)) {
@@ -49,12 +48,12 @@ public record RowWrite(
         return false;
     }
 
-    /** Whether it sets this column of an existing row. An identity that is always generated can't be changed. */
+    /** Returns whether this write would set the column in an existing row. Keys and GENERATED ALWAYS identities are never set. */
     public boolean sets(int column) {
         return column >= keyColumns && !definition.column(columns.get(column)).identity();
     }
 
-    /** Whether the server fills a column with a value that depends on the order in which rows are inserted. */
+    /** Returns whether the new row gets a default that depends on the order of inserts, such as a sequence number. */
     public boolean isNumbered() {
         return (kind == Kind.INSERT || kind == Kind.UPSERT) && !columns.containsAll(definition.numbered());
     }

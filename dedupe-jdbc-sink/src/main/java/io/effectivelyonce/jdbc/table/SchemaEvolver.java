@@ -21,13 +21,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates tables, and adds and widens columns. Each statement runs on a separate connection, because it doesn't depend on the rows that
- * made it necessary, and because some servers would commit them with it.
+ * Creates tables, and adds and widens columns. Each statement runs on a separate connection, because MySQL would otherwise commit the
+ * writer's open transaction, and because the statement should last even if that transaction fails.
  */
 public abstract class SchemaEvolver {
     private static final Logger LOG = LoggerFactory.getLogger(SchemaEvolver.class);
 
-    /** Short, because other sessions queue behind one that waits for a table's lock. The batch is retried anyway. */
+    /** The wait for a table lock is short, because other sessions queue behind it. The batch is retried after a timeout. */
     protected static final Duration LOCK_TIMEOUT = Duration.ofSeconds(2);
 
     private final ConnectionFactory connections;
@@ -43,32 +43,32 @@ public abstract class SchemaEvolver {
         this.names = names;
     }
 
-    /** Does the work while no other task alters the table. */
+    /** Runs the work under a lock that keeps other tasks from altering the table. */
     protected abstract void exclusively(Connection connection, TableName table, Sql.Work work) throws SQLException;
 
     protected abstract TableCatalog catalog(Connection connection);
 
-    /** What follows the columns in CREATE TABLE. */
+    /** Returns the table options that follow the list of columns in CREATE TABLE. */
     protected abstract String tableOptions(Connection connection) throws SQLException;
 
-    /** The clause of ALTER TABLE that adds a column. */
+    /** Returns the clause of ALTER TABLE that adds a column. */
     protected abstract String addColumn(String definition);
 
-    /** The statement that changes the type of a column and nothing else. */
+    /** Returns the ALTER TABLE statement that changes the type of a column and keeps its other attributes. */
     protected abstract String widening(TableDefinition table, String column, String type);
 
-    /** The SQL with which an operator widens a column, together with what the server demands for that. */
+    /** Returns the SQL with which an operator widens a column, which also recreates views or foreign keys that block the change. */
     protected String wideningByHand(Connection connection, TableDefinition table, String column, String type)
             throws SQLException {
         return widening(table, column, type);
     }
 
-    /** Runs a statement that may convert times. */
+    /** Runs a statement with the time zone set to UTC, because a change of type may convert timestamps. */
     protected void executeInUtc(Connection connection, String sql) throws SQLException {
         Sql.run(connection, sql);
     }
 
-    /** Creates the table with the columns of this row. */
+    /** Creates the table with a column for each field of the example change. */
     void create(TableName table, RowChange example) throws SQLException {
         List<String> columns = new ArrayList<>();
         for (ColumnValue column : example.key()) {
@@ -89,7 +89,10 @@ public abstract class SchemaEvolver {
         }
     }
 
-    /** The statement that adds those of these columns, and of the ones that the sink itself fills, which the table lacks. */
+    /**
+     * Returns the ALTER TABLE statement that adds the missing columns, including the version column and the soft-delete flag. It is empty
+     * if no column is missing.
+     */
     Optional<String> adding(TableDefinition table, List<ColumnValue> columns) {
         return Stream.concat(
                         columns.stream()
@@ -113,7 +116,7 @@ public abstract class SchemaEvolver {
         }
     }
 
-    /** The columns that the sink itself fills. */
+    /** Returns the definitions of the version column and the soft-delete flag, which the sink fills itself. */
     private List<String> own(Predicate<String> wanted) {
         List<String> own = new ArrayList<>();
         config.guard()
@@ -127,7 +130,7 @@ public abstract class SchemaEvolver {
         return own;
     }
 
-    /** Does nothing if the column is no longer as it was, because another task may have made it wider than this statement would. */
+    /** Runs the ALTER TABLE unless the column has changed since it was read, because another task may have made it even wider. */
     void alterColumn(TableName table, String column, ColumnShape before, String statement) throws SQLException {
         try (Connection connection = connections.open()) {
             exclusively(connection, table, () -> {

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The operations of table mode that differ between databases, for one connection.
+ * The database-specific parts of table mode, bound to one connection.
  *
- * @param deletedRows empty unless the versions of deleted rows are stored
+ * @param deletedRows the guard table; empty unless the versions of deleted rows are stored
  */
 public record TableAccess(
         DatabaseKind kind,
@@ -26,7 +26,6 @@ public record TableAccess(
         RowStore rows,
         Optional<DeletedRowsTable> deletedRows) {
 
-    /** A query that returns a result. */
     interface Query<T> {
         T run() throws SQLException;
     }

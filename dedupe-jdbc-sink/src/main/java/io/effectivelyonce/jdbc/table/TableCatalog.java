@@ -9,32 +9,32 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** What a server tells about its tables. */
+/** Reads the definitions of tables, and the role's privileges on them, from the database's catalog. */
 public interface TableCatalog {
 
-    /** The current definition of the table; empty if it doesn't exist. */
+    /** Returns the current definition of the table, or empty if the table doesn't exist. */
     Optional<TableDefinition> read(TableName table) throws SQLException;
 
-    /** Adds the key to the unique keys of a view if it is one. */
+    /** Returns the definition with these columns as a further unique key, if it describes a view whose underlying table has that key. */
     default TableDefinition withKey(TableDefinition definition, Set<String> key) throws SQLException {
         return definition;
     }
 
-    /** For each table, a text that changes when it is altered. */
+    /** Returns a digest of each table's definition, which changes when the table is altered. */
     Map<TableName, String> digests(Set<TableName> tables) throws SQLException;
 
-    /** False if it is known that the role can't add columns. */
+    /** Returns false if the role certainly can't add columns to the table. */
     boolean mayAlter(TableName table) throws SQLException;
 
-    /** Whether the role has SELECT, INSERT, UPDATE or DELETE. */
+    /** Returns whether the role has the privilege SELECT, INSERT, UPDATE or DELETE on the table. */
     boolean isGranted(String privilege, TableName table) throws SQLException;
 
     /**
-     * What the events of a batch would notice, if these statements stand for their writes to the table. Must be called between transactions;
-     * the caller rolls back.
+     * Returns the features of the table, such as triggers, that could make a batch end differently than one transaction per event. Must be
+     * called between transactions; the caller rolls back.
      */
     List<SharedState> sharedState(TableName table, TableConfig config) throws SQLException;
 
-    /** The statement after which a column tells all texts apart; empty if it does. */
+    /** Returns the ALTER TABLE that makes the column compare texts exactly, including their case, or empty if it does so already. */
     Optional<String> makingExact(TableDefinition table, String column) throws SQLException;
 }

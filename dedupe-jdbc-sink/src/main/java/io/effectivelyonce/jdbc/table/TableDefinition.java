@@ -8,21 +8,21 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A table as the server describes it.
+ * The columns, keys and other properties of a target table, as read from the catalog.
  *
- * @param sql its name in SQL, with its schema
- * @param columns its columns by name
+ * @param sql the table's name in SQL, with its schema
+ * @param columns the columns by name
  * @param required the columns for which a new row needs a value
  * @param keys the columns of each unique key that can identify a row
- * @param orderIrrelevant whether the order in which different rows are written has no effect: no trigger, rule or row security, no
- *     foreign key to itself, no default, check or domain that could read other rows, and no second unique key
+ * @param orderIrrelevant whether the order in which different rows are written has no effect: the table has no trigger, rule or row
+ *     security, no foreign key to itself, no default, check or domain that could read other rows, and no second unique key
  * @param hasForeignKeys whether the table has foreign keys or is referenced by one
  * @param numbered the columns whose default depends on the order in which rows are inserted, such as those with a sequence
- * @param view whether it is a view, whose unique keys aren't in the catalog
- * @param partitioned whether a statement may write the rows of each partition together
- * @param decoded whether change capture may read it, and so sees each write in its order
+ * @param view whether the table is a view, whose unique keys aren't in the catalog
+ * @param partitioned whether the table has partitions, so that one statement may write its rows out of order
+ * @param decoded whether change data capture may read the table, and would see the order of the writes
  * @param upserts whether one statement can safely insert or update a row; if not, the sink first looks for the row
- * @param problem why no row may be written to it; empty if rows may
+ * @param problem the reason why the sink must not write to the table; empty if it may
  */
 public record TableDefinition(
         String sql,
@@ -39,14 +39,16 @@ public record TableDefinition(
         Optional<String> problem) {
 
     /**
-     * A column.
+     * The type and attributes of a column.
      *
-     * @param sqlType its type as the dialect's statements need it; for a cast without length or precision, which would cut values
+     * @param sqlType the type as the database's statements need it: for PostgreSQL a cast that doesn't cut values, for MySQL the column's
+     *     full definition
      * @param type the type for which values are encoded; for a domain its base type
-     * @param identity whether it is an identity column that is always generated
+     * @param identity whether the column is GENERATED ALWAYS AS IDENTITY
      * @param generated whether the server computes the values, so that none can be written
-     * @param textual whether values are equal only if their text is
-     * @param modifier its length or precision, as the catalog encodes it; -1 if it has none
+     * @param deterministic false if the column has one of PostgreSQL's nondeterministic collations, under which different texts can be
+     *     equal
+     * @param modifier the length or precision, as the catalog encodes it; -1 if there is none
      */
     public record ColumnShape(
             String sqlType, ColumnType type, boolean identity, boolean generated, boolean textual, int modifier) {}
@@ -55,7 +57,7 @@ public record TableDefinition(
         return columns.containsKey(column);
     }
 
-    /** The column whose name is the missing name in lower case, if there is one. */
+    /** Returns the existing column whose name is that of the missing column in lower case, if there is one. */
     Optional<String> folded(String missing) {
         return FoldedName.of(missing).filter(this::has);
     }
@@ -68,7 +70,7 @@ public record TableDefinition(
         return has(name) && !column(name).generated();
     }
 
-    /** A copy with one more unique key. */
+    /** Returns a copy of this definition with one more unique key. */
     public TableDefinition with(Set<String> key) {
         List<Set<String>> more = new ArrayList<>(keys);
         more.add(key);
@@ -91,7 +93,7 @@ public record TableDefinition(
         return keys.stream().anyMatch(own -> own.size() == key.size() && own.containsAll(key));
     }
 
-    /** Cheap, because it is computed for each row. Few definitions have the same table name. */
+    /** Hashes only the table's name, because the hash is computed for each row and few definitions share a name. */
     @Override
     public int hashCode() {
         return sql.hashCode();

@@ -21,8 +21,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Caches the definitions of tables. A table is read again when a record has a column that it lacks. Other changes to a table make a
- * statement fail, and the next session reads all definitions again.
+ * Caches the definitions of the target tables, and creates missing tables and columns. A table is read again when a record has a field for
+ * which the cached definition has no column.
  */
 public final class TableDefinitions {
     private final TableAccess access;
@@ -33,7 +33,7 @@ public final class TableDefinitions {
     private final InexactKeys inexactKeys;
     private final Map<TableName, TableDefinition> known = new HashMap<>();
 
-    /** The keys that have been checked, by the names of their columns. */
+    /** For each table, the lists of key columns that have already been checked against its unique indexes. */
     private final Map<TableName, Set<List<String>>> checkedKeys = new HashMap<>();
 
     TableDefinitions(TableAccess access) {
@@ -46,12 +46,12 @@ public final class TableDefinitions {
         this.inexactKeys = new InexactKeys(access);
     }
 
-    /** A table that {@link #prepare} has read. */
+    /** Returns the cached definition of a table that {@link #prepare} has read. */
     public TableDefinition of(TableName table) {
         return known.get(table);
     }
 
-    /** Whether nothing has to be read, created or added for these changes. */
+    /** Returns whether the cached definitions fit these changes, so that no table has to be read, created or altered. */
     boolean isPrepared(List<RowChange> changes) {
         return changes.stream().allMatch(this::isPrepared);
     }
@@ -155,7 +155,7 @@ public final class TableDefinitions {
         }
     }
 
-    /** Whether the table has been altered since it was read. Must be called between transactions. */
+    /** Reads the table again and returns whether its definition has changed. Must be called between transactions. */
     boolean hasChangedSinceRead(TableName table) throws SQLException, DatabaseException {
         TableDefinition before = known.get(table);
         Set<List<String>> keys = checkedKeys.getOrDefault(table, Set.of());
@@ -167,7 +167,8 @@ public final class TableDefinitions {
         }
         boolean same = before != null && before.equals(known.get(table));
         if (same) {
-            // otherwise the next record would cause another read of the table, and so would each of many invalid ones
+            // The keys stay marked as checked. Otherwise each of many invalid records would cause a further read of
+            // the table.
             checkedKeys.put(table, new HashSet<>(keys));
         }
         return before != null && !same;
@@ -196,7 +197,10 @@ public final class TableDefinitions {
         }
     }
 
-    /** A deletion contains only the key, so the other columns have to be added later. */
+    /**
+     * Returns whether a table can be created from this change. A deletion contains only the key, so it is enough only if columns may be
+     * added later.
+     */
     private boolean describesTable(RowChange change) {
         return change.deletion()
                 ? config.evolve()
@@ -205,7 +209,7 @@ public final class TableDefinitions {
                 : change.described();
     }
 
-    /** A column that a table lacks for a record. */
+    /** A field of a record for which the table has no column. */
     private record MissingColumn(ColumnValue column, boolean described) {}
 
     private List<MissingColumn> missing(TableName table, List<RowChange> changes)

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Checks that a table has everything that the configuration requires. */
+/** Checks that a table has the unique key, the version column and the soft-delete flag that the configuration requires. */
 final class TableRequirements {
     private final TableConfig config;
     private final ColumnRules rules;
@@ -24,14 +24,14 @@ final class TableRequirements {
     }
 
     /**
-     * A problem with a table.
+     * A way in which a table doesn't fit the configuration.
      *
-     * @param key the option that causes it
-     * @param sql the statement that adds a missing column
+     * @param key the name of the option under which the problem is reported
+     * @param sql the statement that adds a missing column or privilege
      */
     record Problem(String key, String message, Optional<String> sql) {}
 
-    /** The first problem with the table for rows with this key; an empty key isn't checked. */
+    /** Returns the first problem with the table for rows with these key columns. The key isn't checked if no columns are given. */
     Optional<Problem> problem(TableName table, TableDefinition definition, Set<String> key) {
         return definition
                 .problem()

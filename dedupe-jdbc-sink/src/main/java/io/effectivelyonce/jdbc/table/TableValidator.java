@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Checks that the database fits the configuration, before any record is written. */
+/** Checks during validation that the target tables and the role's privileges fit the configuration. */
 public final class TableValidator {
 
     private final TableConfig config;
@@ -25,7 +25,7 @@ public final class TableValidator {
     private final TableCatalog catalog;
     private final Map<String, String> problems = new LinkedHashMap<>();
 
-    /** By option, the statements that remove its problem from all tables checked so far. */
+    /** For each option, the statements that correct its problem in all tables that have been checked so far. */
     private final Map<String, List<String>> remedies = new HashMap<>();
 
     public TableValidator(TableAccess access) {
@@ -34,13 +34,13 @@ public final class TableValidator {
         this.catalog = access.catalog();
     }
 
-    /** The tables known from the configuration. Those for topics that a pattern or a transform names are missing. */
+    /** Returns the target tables that the configuration names. Those of topics from a pattern or a transform aren't known yet. */
     public static List<TableName> tables(TableConfig config) {
         List<String> topics = config.tables().constant() ? List.of("topic") : config.topics();
         return topics.stream().map(config.tables()::of).distinct().toList();
     }
 
-    /** The problems with a table, by the option that causes each. */
+    /** Checks a table, and returns the problems found so far, each under the name of the option that causes it. */
     public Map<String, String> problems(TableName table) throws SQLException {
 
         Optional<TableDefinition> definition = catalog.read(table);
@@ -94,7 +94,7 @@ public final class TableValidator {
                                 + "create it, or create the schema and grant the role CREATE on it"));
     }
 
-    /** The columns of the key; none if they depend on the record. */
+    /** Returns the key columns, or an empty list if they depend on the record. */
     private List<String> keyColumns() {
         List<String> fields =
                 config.keyMode() == KeyMode.KAFKA && config.keyFields().isEmpty()

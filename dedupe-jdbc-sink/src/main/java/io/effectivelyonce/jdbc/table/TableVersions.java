@@ -14,7 +14,9 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Remembers a digest of each table, so that no batch commits that was combined by an outdated definition. */
+/**
+ * Detects altered tables by a digest of each definition, so that no batch commits whose statements were built from an outdated definition.
+ */
 final class TableVersions {
     private static final Logger LOG = LoggerFactory.getLogger(TableVersions.class);
 
@@ -36,7 +38,7 @@ final class TableVersions {
         return digests.keySet().containsAll(tables(changes));
     }
 
-    /** Reads the versions, and then the definitions that may be older. Must be called between transactions. */
+    /** Reads the digests of the changes' tables, and rereads each definition whose digest is new. Must be called between transactions. */
     void read(List<RowChange> changes) throws SQLException, DatabaseException {
         Map<TableName, String> current =
                 access.readAndRollBack(() -> access.catalog().digests(tables(changes)));
@@ -56,9 +58,9 @@ final class TableVersions {
     }
 
     /**
-     * Checks the tables after the changes were written.
+     * Compares the digests again after the changes were written.
      *
-     * @throws DatabaseException a conflict, if one has been altered
+     * @throws DatabaseException a conflict, if one of the tables has been altered
      */
     void check(List<RowChange> changes) throws SQLException, DatabaseException {
         Map<TableName, String> current = access.catalog().digests(tables(changes));
@@ -72,7 +74,8 @@ final class TableVersions {
         Set<TableName> tables = new HashSet<>();
         TableName last = null;
         for (RowChange change : changes) {
-            // comparing is cheaper than hashing, and most changes have the table of the one before
+            // Comparing names is cheaper than hashing them, and most changes have the same table as the previous
+            // change.
             if (!change.table().equals(last)) {
                 last = change.table();
                 tables.add(last);

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 
 /** Writes rows on one connection, inside the transaction that also claims their events. */
 public final class TableWriter {
-    /** After the deletion of a missing row, this many transactions take the exclusive lock. */
+    /** After a missing row had to be deleted, this many transactions take the guard table's exclusive lock from their start. */
     private static final int EXCLUSIVE_TRANSACTIONS = 20;
 
     /** After more consecutive conflicts than this, the task pauses before it retries. */
@@ -52,7 +52,7 @@ public final class TableWriter {
         this.versions = new TableVersions(access, definitions);
     }
 
-    /** Checks the guard table, if one is needed: see {@link OwnTable#prepare}. Must be called before the first transaction. */
+    /** Checks or creates the guard table, if one is needed; see {@link OwnTable#prepare}. Must be called before the first transaction. */
     public void prepareGuardTable(Connection connection, boolean existed, OwnTable.Traces traces)
             throws DatabaseException {
         if (deletedRows.isPresent()) {
@@ -60,7 +60,7 @@ public final class TableWriter {
         }
     }
 
-    /** Whether the tables have everything that the changes need, according to the cached definitions. */
+    /** Returns whether the tables have all the columns that the changes need, according to the cached definitions. */
     public boolean isPrepared(List<RowChange> changes) {
         return definitions.isPrepared(changes) && versions.areKnown(changes);
     }
@@ -81,7 +81,7 @@ public final class TableWriter {
         }
     }
 
-    /** Why the change may not share its transaction, as far as {@link #prepare} has found. */
+    /** Returns the reason that {@link #prepare} has found, if any, why the change can't be batched with other changes. */
     public Optional<SharedState> sharedState(RowChange change) {
         return versions.sharedState(change.table());
     }
@@ -90,7 +90,7 @@ public final class TableWriter {
         return definitions;
     }
 
-    /** Whether the table of a change has been altered since it was read. Must be called between transactions. */
+    /** Returns whether the change's table has been altered since it was read. Must be called between transactions. */
     public boolean hasChangedSinceRead(RowChange change) throws DatabaseException {
         try {
             return definitions.hasChangedSinceRead(change.table());
@@ -99,12 +99,12 @@ public final class TableWriter {
         }
     }
 
-    /** Whether this session has written any record with this column to the change's table. */
+    /** Returns whether this session has written any record with this column to the change's table. */
     public boolean hasWritten(RowChange change, String column) {
         return store.hasNamed(definitions.of(change.table()), column);
     }
 
-    /** The columns and types that a change writes, for messages. */
+    /** Returns the names and types of the columns that a change writes, for error messages. */
     private List<BoundValue> given(RowChange change) {
         TableDefinition table = definitions.of(change.table());
         return change.columnNames().stream()
@@ -115,10 +115,10 @@ public final class TableWriter {
     }
 
     /**
-     * Writes the changes, with the same result as one by one in their order.
+     * Writes the changes, with the same result as if they were written one by one in their order.
      *
-     * @return the outcome of each
-     * @throws DatabaseException if the server refuses them, or another session changed the same rows
+     * @return the outcome of each change
+     * @throws DatabaseException if the server refuses a write, or another session changed the same rows
      * @throws RecordException if a record is invalid
      */
     public List<Outcome> write(List<RowChange> changes) throws DatabaseException {
@@ -166,7 +166,10 @@ public final class TableWriter {
         return mustLock(config, rows) ? lockAndWrite(rows) : writeWithoutLocks(rows);
     }
 
-    /** Keys with different columns may name the same row, which no plan would notice. The failure makes the writer divide the batch. */
+    /**
+     * Refuses a batch whose records use different key columns for one table. Such keys may name the same row without the planner noticing.
+     * The failure makes the writer split the batch.
+     */
     private static void refuseMixedKeys(List<EncodedChange> rows) {
         Map<String, List<String>> keys = new HashMap<>();
         for (EncodedChange row : rows) {
@@ -198,7 +201,7 @@ public final class TableWriter {
         return outcomes;
     }
 
-    /** Rows of one table whose keys have the same columns. */
+    /** Identifies the changes that have the same table and the same key columns. */
     private record Group(String table, List<String> key) {
         static Group of(EncodedChange row) {
             return new Group(row.definition().sql(), row.keyNames());
@@ -215,9 +218,9 @@ public final class TableWriter {
     }
 
     /**
-     * Plans each change for a transaction of its own, as if the ones before it were written. It writes nothing.
+     * Plans each change for a transaction of its own, as if the previous changes had been written. This method writes nothing.
      *
-     * @return the plans of the changes before the first invalid one
+     * @return the plans for the changes that precede the first invalid change
      */
     public List<PlannedRow> planEach(List<RowChange> changes) throws DatabaseException {
         List<PlannedRow> planned = new ArrayList<>();
@@ -258,7 +261,8 @@ public final class TableWriter {
         steps.clear();
         Outcome outcome = initial.map(state -> plan.add(row, state)).orElse(Outcome.APPLIED);
         if (!mustLock(config, List.of(row))) {
-            // it is written without a look at its row, also if other changes of the batch need one
+            // This change is written without checking its row's state, even if other changes of the batch need that
+            // check.
             steps.clear();
             plan.addWithoutState(row);
             expected = Optional.empty();

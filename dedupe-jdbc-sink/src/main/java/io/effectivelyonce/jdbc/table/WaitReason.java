@@ -1,4 +1,8 @@
 package io.effectivelyonce.jdbc.table;
 
-/** Why a change waits for that of another row, and whether that is for a unique value. */
+/**
+ * The reason why a change has to wait until another row has changed.
+ *
+ * @param uniqueValue whether the change waits for another row to give up a unique value
+ */
 public record WaitReason(String text, boolean uniqueValue) {}

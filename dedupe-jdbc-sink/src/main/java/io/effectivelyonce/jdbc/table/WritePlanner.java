@@ -15,11 +15,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Decides what to write for changes of one table whose keys have the same columns, and determines the outcome of each. It treats each change
- * as if the ones before it were already written.
+ * Decides which write each change needs and which outcome it has, as if the previous changes had already been written. One planner handles
+ * the changes that have the same table and the same key columns.
  */
 public final class WritePlanner {
-    /** A write, and the row that it is for. */
+    /** A planned write, with the change that it comes from and a key that identifies its row. */
     public record Step(EncodedChange row, Object key, RowWrite write) {
         public boolean hasFormOf(Step other) {
             return write.form().equals(other.write.form());
@@ -33,18 +33,23 @@ public final class WritePlanner {
     private final Map<Object, EncodedChange> deleted = new HashMap<>();
     private boolean deletesMissingRow;
 
-    /** @param steps the list to which writes are added, after those of other tables for earlier events */
+    /**
+     * @param steps the list that collects the writes; the planners of several tables share it, so that it keeps the order of the events
+     */
     public WritePlanner(TableConfig config, List<Step> steps) {
         this.config = config;
         this.steps = steps;
     }
 
-    /** The first write of each row that was missing. No lock kept others from inserting and deleting such a row in the meantime. */
+    /**
+     * Returns the first change of each row that didn't exist. Such a row couldn't be locked, so another session may have inserted and
+     * deleted it meanwhile.
+     */
     List<EncodedChange> inserted() {
         return List.copyOf(inserted.values());
     }
 
-    /** The rows that were deleted, each with the version of its last deletion. */
+    /** Returns the last deletion of each row that was deleted. */
     List<EncodedChange> deleted() {
         return List.copyOf(deleted.values());
     }
@@ -53,12 +58,12 @@ public final class WritePlanner {
         return deletesMissingRow;
     }
 
-    /** The state of a row after the changes so far. */
+    /** Returns the state that a row has after the changes that were planned so far. */
     RowState current(RowState initial) {
         return states.getOrDefault(initial.key(), initial);
     }
 
-    /** Adds a change whose row was not locked. */
+    /** Plans a change without knowing the state of its row, which was neither read nor locked. */
     public Outcome addWithoutState(EncodedChange row) {
         if (row.deletion()) {
             step(row, row.key(), Kind.DELETE, List.of(), List.of());
@@ -69,9 +74,9 @@ public final class WritePlanner {
     }
 
     /**
-     * Adds the next change.
+     * Plans the next change, whose row was read and locked.
      *
-     * @param initial the state of its row before the first change
+     * @param initial the state of the row before the first change of the batch
      * @throws RecordException if there is no row to update
      */
     Outcome add(EncodedChange row, RowState initial) {
@@ -103,8 +108,9 @@ public final class WritePlanner {
     }
 
     /**
-     * A deleted row is only inserted again with all its values, unless it had another key before. So an update that lacks some of them is
-     * older than the deletion, even if its version is higher: the source has sent it again.
+     * Returns duplicate or stale if the change comes too late for the row's state. An update that lacks values is also stale if the row is
+     * deleted, whatever its version: a row is only inserted again with all its values, unless its key has changed, so the source has
+     * resent an old update.
      */
     static Optional<Outcome> late(EncodedChange row, RowState state) {
         if (!row.kept().isEmpty()
@@ -150,7 +156,7 @@ public final class WritePlanner {
         return state.gone(row.version());
     }
 
-    /** Marks the row as deleted. Without a version, there is nothing to store for a missing row. */
+    /** Plans a soft delete, which sets the row's flag. A missing row is inserted as deleted only if there is a version to store. */
     private RowState flag(EncodedChange row, RowState state) {
         if (!state.exists() && row.version().isEmpty()) {
             return state;

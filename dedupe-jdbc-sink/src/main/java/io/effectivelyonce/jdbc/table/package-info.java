@@ -1,5 +1,2 @@
-/**
- * Table mode, which writes rows without configured SQL. Each record is converted to the change of a row. The changes are combined into
- * statements that take arrays, in order where that matters.
- */
+/** Prepares the target tables and plans the write of each row for table mode, in which the sink writes without configured SQL. */
 package io.effectivelyonce.jdbc.table;

@@ -136,7 +136,7 @@ class ServerLimitsIT {
             // the abandoned transaction has the claims
             task.awaitOutcomes();
 
-            assertThat(log.text()).contains("no answer within socketTimeout").doesNotContain("connection lost");
+            assertThat(log.text()).contains("no response within socketTimeout").doesNotContain("connection lost");
         }
         assertThat(postgres.count("notes")).isEqualTo(5);
     }

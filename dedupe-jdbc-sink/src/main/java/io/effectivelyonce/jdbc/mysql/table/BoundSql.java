@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntConsumer;
 
-/** A statement that is being put together, with the values of its parameters. */
+/** Builds an SQL statement and collects the values of its parameters. */
 final class BoundSql {
     private final StringBuilder text = new StringBuilder();
     private final List<Object> values = new ArrayList<>();

@@ -7,11 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Gives keys a form that is equal if the server takes them for the same key, as it does {@code Abc} and {@code abc} by default. */
+/** Normalizes keys so that they are equal in Java if MySQL's collation treats them as equal, like {@code Abc} and {@code abc}. */
 final class ComparableKeys {
     private ComparableKeys() {}
 
-    /** The key of each change. All have one table and the same key columns. */
+    /** Returns the normalized key of each change. All changes have one table and the same key columns. */
     static List<List<String>> of(SqlRunner runner, List<EncodedChange> rows) throws SQLException {
         List<List<String>> keys = rows.stream()
                 .<List<String>>map(row -> new ArrayList<>(row.key()))

@@ -14,16 +14,18 @@ import java.util.StringJoiner;
 import java.util.function.IntConsumer;
 
 /**
- * Builds statements for any number of rows with the same columns. The server handles the rows one after the other, in the given order and
- * each with its triggers and constraints, so the result is that of single statements.
+ * Builds MySQL statements for any number of rows with the same columns. The server handles the rows in the given order, each with its
+ * triggers and constraints, so the result is the same as with one statement per row.
  */
 final class KeyedStatements {
-    /** The most rows of a statement that looks for keys, because it compares each row with each key. */
+    /**
+     * The row limit for a statement that finds rows by key. It is low because the server compares each row with each key of the statement.
+     */
     static final int MOST_KEYS = 64;
 
     private static final String LARGEST = "18446744073709551615";
 
-    /** Room for a name and the keywords around a comparison. */
+    /** The bytes that are reserved for a column's name and the keywords of one comparison. */
     private static final int COMPARISON = 220;
 
     private final String table;
@@ -31,7 +33,7 @@ final class KeyedStatements {
     private final List<MySqlType> types;
     private final int keyColumns;
 
-    /** @param keyColumns the number of key columns, which are the first ones */
+    /** @param keyColumns the number of key columns, which come first in {@code columns} */
     KeyedStatements(TableDefinition table, List<String> columns, int keyColumns) {
         this.table = table.sql();
         this.columns = columns.stream().map(BoundSql::quoted).toList();
@@ -41,7 +43,7 @@ final class KeyedStatements {
         this.keyColumns = keyColumns;
     }
 
-    /** The parameters for the encoded values of a row. */
+    /** Converts the encoded values of a row to the objects that are bound as parameters. */
     List<Object> row(List<String> encoded) {
         List<Object> row = new ArrayList<>(encoded.size());
         for (int i = 0; i < encoded.size(); i++) {
@@ -50,7 +52,7 @@ final class KeyedStatements {
         return row;
     }
 
-    /** The most bytes that a row adds to an insert. */
+    /** Returns an upper bound for the bytes that a row adds to an INSERT. */
     static long size(List<?> row) {
         long size = 0;
         for (Object value : row) {
@@ -59,7 +61,7 @@ final class KeyedStatements {
         return size;
     }
 
-    /** The most bytes that a row adds to any other statement. */
+    /** Returns an upper bound for the bytes that a row adds to an UPDATE, DELETE or SELECT, which repeat the row's key. */
     long sizeWithKeys(List<Object> row) {
         return size(row) + (row.size() + 1) * (size(row.subList(0, keyColumns)) + (long) COMPARISON * keyColumns);
     }
@@ -75,8 +77,9 @@ final class KeyedStatements {
     }
 
     /**
-     * Only for tables with one unique key, because any key would match. The count of rows can't tell a new row from a stale one, so a version
-     * that isn't higher makes the statement fail with an overflow, which {@link #foundHigherVersion} recognizes.
+     * Builds an upsert, which is safe only for a table with one unique key, because MySQL matches any unique key. The count of affected
+     * rows can't tell a new row from a stale one. So a version that isn't higher causes a deliberate overflow error, which {@link
+     * #foundHigherVersion} recognizes.
      */
     BoundSql upsert(List<List<Object>> rows, Optional<String> versionColumn) {
         String version = versionColumn.map(BoundSql::quoted).orElse("");
@@ -97,7 +100,7 @@ final class KeyedStatements {
                 && String.valueOf(error.getMessage()).contains(LARGEST);
     }
 
-    /** No key may occur twice. */
+    /** Builds one UPDATE for several rows. No key may occur twice among the rows. */
     BoundSql update(List<List<Object>> rows) {
         BoundSql sql = new BoundSql("UPDATE " + table + " SET ");
         sql.list(
@@ -114,7 +117,7 @@ final class KeyedStatements {
         return inOrder(where(new BoundSql("DELETE FROM " + table), rows), rows);
     }
 
-    /** Selects for each existing row the index of its key, and an expression. */
+    /** Builds a query that returns, for each row that exists, the position of its key in the list and the value of an expression. */
     BoundSql select(List<List<Object>> rows, String expression) {
         return where(index(new BoundSql("SELECT "), rows).add(", " + expression + " FROM " + table), rows);
     }

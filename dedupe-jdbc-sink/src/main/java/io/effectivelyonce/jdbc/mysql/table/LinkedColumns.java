@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A column with all that foreign keys link to it, also through others, as far as the user can see them. */
+/** A column together with all columns that foreign keys link to it, directly or indirectly, as far as the user can see them. */
 final class LinkedColumns {
     private static final String LINKS = """
             SELECT constraint_name, table_schema, table_name, column_name, referenced_table_schema, referenced_table_name, referenced_column_name
@@ -32,7 +32,7 @@ final class LinkedColumns {
 
     private final List<Column> columns = new ArrayList<>();
 
-    /** Each key with its clause in CREATE TABLE. */
+    /** The foreign keys between the columns, each with its clause from CREATE TABLE. */
     private final Map<Key, String> keys = new LinkedHashMap<>();
 
     LinkedColumns(Connection connection, TableDefinition table, String column) throws SQLException {
@@ -96,7 +96,10 @@ final class LinkedColumns {
                 .toList();
     }
 
-    /** Without a check of the rows, because in a copy a child may have arrived before its parent. */
+    /**
+     * Returns the statements that restore the foreign keys. They don't check existing rows, because a replicated child row may have
+     * arrived before its parent.
+     */
     List<String> addingKeys() {
         List<String> statements = new ArrayList<>();
         keys.forEach(

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.data.Schema;
 
-/** Chooses types that lose nothing of a value. JSON becomes text, because MySQL's own type keeps numbers as doubles. */
+/** Chooses, checks and widens column types on MySQL. JSON is stored as text, because MySQL's JSON type rounds numbers to doubles. */
 final class MySqlColumnRules implements ColumnRules {
     private static final String TEXT = "longtext CHARACTER SET utf8mb4";
     private static final String BLOB = "longblob";
@@ -28,7 +28,7 @@ final class MySqlColumnRules implements ColumnRules {
             case DECIMAL -> decimal(Math.min(MOST_PLACES, parameter(field, "scale", MOST_PLACES)));
             case DATE -> "date";
             case TIME -> "time(6)";
-            // timestamp ends in 2038
+            // MySQL's type timestamp isn't used, because its range ends in 2038.
             case TIMESTAMP, ZONED_TIMESTAMP -> "datetime(6)";
             case UUID -> "char(36)";
             case BITS -> parameter(field, "length", Integer.MAX_VALUE) <= Long.SIZE ? "bit(64)" : BLOB;
@@ -70,7 +70,10 @@ final class MySqlColumnRules implements ColumnRules {
         };
     }
 
-    /** Empty also if no type holds both the value and the rows; encoding then refuses the value, or warns of lost digits. */
+    /**
+     * The result is also empty if no type holds both the new value and the existing rows. The encoder then refuses the value, or warns of
+     * lost digits.
+     */
     @Override
     public Optional<String> neededType(SelectedValue value, ColumnShape column) {
         MySqlType type = (MySqlType) column.type();
@@ -92,7 +95,7 @@ final class MySqlColumnRules implements ColumnRules {
                 .findFirst();
     }
 
-    /** The server has no decimal without a number of places. */
+    /** MySQL's decimal needs a fixed scale, so a decimal column that the sink has created must be altered when the field's scale rises. */
     @Override
     public boolean growsWith(Schema field, ColumnShape column) {
         return column.type().name().equals("decimal")
@@ -100,13 +103,15 @@ final class MySqlColumnRules implements ColumnRules {
                 && LogicalType.of(field) == LogicalType.DECIMAL;
     }
 
-    /** The types that hold all values of a type, the narrowest first. */
+    /** Returns the types that can store all values of the given type, beginning with the narrowest. */
     private static Stream<String> wider(MySqlType type, Schema field) {
         return switch (type.name()) {
             case "tinyint", "smallint", "mediumint", "int" -> Stream.concat(Stream.of("bigint"), decimals(0, field));
-            // Debezium sends the upper half of bigint unsigned as negative numbers, which must not be stored
+            // An unsigned bigint isn't widened. Debezium sends its upper half as negative numbers, which must not be
+            // stored.
             case "bigint" -> type.isUnsigned() ? Stream.empty() : decimals(0, field);
-            // more places may leave fewer whole digits; the server refuses that if a row needs them
+            // A larger scale leaves fewer digits before the point. The server refuses the change if an existing row
+            // needs those digits.
             case "decimal" -> decimals(type.scale(), field);
             case "bit" -> Stream.of("bit(64)");
             case "float", "double" -> Stream.of("double");
@@ -122,7 +127,7 @@ final class MySqlColumnRules implements ColumnRules {
         };
     }
 
-    /** The same and the wider types in utf8mb4, which has each collation of utf8mb3 with the same rules. */
+    /** Returns the same and the wider types with the character set utf8mb4, which has an equivalent for each collation of utf8mb3. */
     private static Stream<String> withAllCharacters(MySqlType type, Schema field) {
         if (type.family() != MySqlType.Family.TEXT || type.charset().equals("utf8mb4")) {
             return Stream.empty();
@@ -135,14 +140,16 @@ final class MySqlColumnRules implements ColumnRules {
                 .map(wider -> wider + " CHARACTER SET utf8mb4 COLLATE utf8mb4" + rules);
     }
 
-    /** Begins with the places of the source, because each change of the type copies the table. */
+    /**
+     * Returns decimal types with rising scales. They begin at the source field's scale, because each change of the type copies the table.
+     */
     private static Stream<String> decimals(int fewestPlaces, Schema field) {
         return IntStream.rangeClosed(
                         Math.max(fewestPlaces, Math.min(MOST_PLACES, parameter(field, "scale", 0))), MOST_PLACES)
                 .mapToObj(MySqlColumnRules::decimal);
     }
 
-    /** Lengths that an index can have come first. */
+    /** Returns longer types. Those that are still short enough to be indexed come first. */
     private static Stream<String> longer(String name, MySqlType type, String unlimited) {
         return Stream.concat(
                 Stream.of(255, KEY_BYTES / 4)

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The foreign keys and triggers that can make a copy differ from its source, where they have acted already. */
+/** Finds the foreign keys and triggers that can make a replicated table differ from its source table, where they have already acted. */
 public final class MySqlCopyRules {
     private static final String CASCADES =
             "SELECT concat('foreign key ', CONSTRAINT_NAME) FROM information_schema.REFERENTIAL_CONSTRAINTS"
@@ -20,7 +20,10 @@ public final class MySqlCopyRules {
 
     private MySqlCopyRules() {}
 
-    /** Switches foreign keys off for the session of a declared copy, and returns a warning of the rules that still act. */
+    /**
+     * Switches foreign keys off for the session if the tables are configured as replicas, and returns a warning about the triggers and
+     * cascades that still act.
+     */
     public static Optional<String> apply(Connection connection, TableConfig config) throws SQLException {
         if (config.replica()) {
             Sql.execute(connection, "SET SESSION foreign_key_checks = 0");

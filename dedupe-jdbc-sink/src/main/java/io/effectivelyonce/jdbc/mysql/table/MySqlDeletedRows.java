@@ -21,12 +21,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The versions of deleted rows in MySQL and MariaDB. {@code table_name} is the table's name in SQL, with its database only if that is
- * another one, so that a dump can be restored under any name. {@code row_key} is a JSON array of the key's encoded values, for people.
+ * The guard table in MySQL and MariaDB, which stores the versions of deleted rows. {@code table_name} is the target table's name in SQL.
+ * It includes the database only if that differs from the guard table's, so that a dump can be restored under any name. {@code row_key} is
+ * a JSON array of the key's encoded values, and is only for people to read.
  *
- * <p>A version is found by {@code key_hash}, the SHA-256 of those values in UTF-8, each after its length in bytes and a colon. If {@link
- * ComparableKeys} gives the key another form, the version is stored under both: one finds other spellings, and the other outlasts a change
- * of the collation. The row with the empty hash is the table's lock.
+ * <p>A version is found by {@code key_hash}, the SHA-256 of the key's values in UTF-8, each preceded by its length in bytes and a colon.
+ * If {@link ComparableKeys} changes the key, the version is stored under both hashes: the normalized key finds other spellings, and the
+ * original key outlasts a change of the collation. The row with the empty hash serves as the lock for its target table.
  */
 final class MySqlDeletedRows extends DeletedRowsTable {
     private static final int MOST_ROWS = 500;
@@ -57,7 +58,10 @@ final class MySqlDeletedRows extends DeletedRowsTable {
                 "deleted_at datetime");
     }
 
-    /** Inserting the row locks it exclusively. Its date keeps it from being deleted with old versions. */
+    /**
+     * Locks the target table's lock row, and inserts that row if it is missing, which locks it exclusively. The row's date in the year
+     * 9999 keeps it from being deleted together with old versions.
+     */
     @Override
     public void lock(TableDefinition table, boolean exclusive) throws SQLException {
         if (runner.query(select(table).add("= '' " + (exclusive ? "FOR UPDATE" : "LOCK IN SHARE MODE")), row -> {})
@@ -134,7 +138,7 @@ final class MySqlDeletedRows extends DeletedRowsTable {
         return table.sql().startsWith(ownDatabase) ? table.sql().substring(ownDatabase.length()) : table.sql();
     }
 
-    /** The one or two hashes of each row. */
+    /** Returns for each change the hash of its key, and also the hash of its normalized key if that differs. */
     private List<List<String>> hashes(List<EncodedChange> rows) throws SQLException {
         List<List<String>> comparable = ComparableKeys.of(runner, rows);
         return IntStream.range(0, rows.size())

@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
 final class MySqlEvolver extends SchemaEvolver {
     private static final Pattern NOW = Pattern.compile("(?i)( DEFAULT| ON UPDATE) current_timestamp(\\(\\d?\\))?");
 
-    /** Strict, but the server alters a table with zero dates in its rows or defaults only if they are allowed. */
+    /** These SQL modes are strict but allow zero dates, so that a table with zero dates in its rows or defaults can be altered. */
     private static final String MODES =
             "SET SESSION sql_mode = 'STRICT_ALL_TABLES,NO_AUTO_VALUE_ON_ZERO,NO_ENGINE_SUBSTITUTION'";
 
@@ -44,7 +44,7 @@ final class MySqlEvolver extends SchemaEvolver {
         return new MySqlTableCatalog(connection, new HiddenTriggers());
     }
 
-    /** With this collation, keys that differ in Kafka are different rows. */
+    /** The table gets a binary collation, so that keys which differ in Kafka are different rows. */
     @Override
     protected String tableOptions(Connection connection) throws SQLException {
         return " ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=" + MySqlCatalog.exactCollation(connection);
@@ -55,7 +55,10 @@ final class MySqlEvolver extends SchemaEvolver {
         return "ADD COLUMN " + definition;
     }
 
-    /** MODIFY drops each attribute that it doesn't repeat. The current time as a default needs the precision of its column. */
+    /**
+     * Repeats the column's attributes, because MODIFY drops every attribute that it doesn't name. A CURRENT_TIMESTAMP default gets the new
+     * precision, as the server requires.
+     */
     @Override
     protected String widening(TableDefinition table, String column, String type) {
         ColumnShape shape = table.column(column);

@@ -26,8 +26,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Writes rows in the order of their events, and adjacent ones of the same form with one statement. Nothing is reordered. A table with a
- * trigger gets a statement for each row.
+ * Reads, locks and writes the rows of MySQL tables for table mode. Rows are written in the order of their events, and adjacent rows with
+ * the same columns share a statement unless the table has a trigger.
  */
 final class MySqlRows implements RowStore {
     private static final int MOST_INSERTS = 5_000;
@@ -38,7 +38,7 @@ final class MySqlRows implements RowStore {
     private final Optional<String> versionColumn;
     private final RowStates states;
 
-    /** The columns that statements have named, by table. */
+    /** For each table, the columns that statements of this session have written. */
     private final Map<String, Set<String>> named = new HashMap<>();
 
     private String target = "no table";
@@ -67,7 +67,7 @@ final class MySqlRows implements RowStore {
         }
     }
 
-    /** What two rows of one statement must not have in common; null if there is nothing. */
+    /** Returns a value that no other write in the same statement may have, or null if this write can join any statement. */
     private Object onceInStatement(WritePlanner.Step step) {
         TableDefinition table = step.row().definition();
         if (!catalog.sharesStatements(table)) {
@@ -131,7 +131,10 @@ final class MySqlRows implements RowStore {
                 .addAll(columns);
     }
 
-    /** A missing row can't be locked. If all are still missing, the duplicate is in another unique key. */
+    /**
+     * Returns whether a duplicate key error means that another session has inserted one of the rows, which couldn't be locked while it was
+     * missing. If all rows are still missing, the duplicate is in another unique key.
+     */
     private boolean wasInsertedMeanwhile(SQLException error, RowWrite form, List<List<Object>> rows)
             throws SQLException {
         if (form.kind() != RowWrite.Kind.INSERT
@@ -149,7 +152,10 @@ final class MySqlRows implements RowStore {
         return false;
     }
 
-    /** If no record has had the column, a migration has probably added it, and the record isn't at fault. */
+    /**
+     * Rejects a record that lacks a required column if other records had that column. If no record had it, a migration has probably added
+     * the column, and the record isn't at fault.
+     */
     private void rejectIfOthersHaveColumn(RowWrite form) {
         Set<String> given = MySqlTableCatalog.inAnyCase(form.columns());
         for (String column : form.definition().required()) {
@@ -169,7 +175,7 @@ final class MySqlRows implements RowStore {
         return true;
     }
 
-    /** The definition decides how each value is converted, and whether an upsert is safe. */
+    /** Even a single row depends on the table's definition, which decides how each value is converted and whether an upsert is safe. */
     @Override
     public boolean dependsOnDefinition(int rows) {
         return true;
@@ -189,7 +195,8 @@ final class MySqlRows implements RowStore {
     public Effect preview(String action, RowWrite write) {
         KeyedStatements statements = statementsFor(write);
         List<Object> row = statements.row(write.textValues());
-        // with the indexes of the columns as its values, the statement shows which column each parameter is for
+        // The statement is built with the columns' positions as its values, to find out which column each parameter
+        // belongs to.
         BoundSql sql = statement(
                 write,
                 statements,

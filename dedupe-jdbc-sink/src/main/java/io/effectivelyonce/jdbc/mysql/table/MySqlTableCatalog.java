@@ -28,7 +28,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** Reads the definitions of tables. The names of columns match in any case, as they do in the server. */
+/** Reads the definitions of target tables from MySQL's catalog. As in the server, the case of column names doesn't matter. */
 final class MySqlTableCatalog implements TableCatalog {
 
     private final Connection connection;
@@ -79,7 +79,8 @@ final class MySqlTableCatalog implements TableCatalog {
                         -1)));
         List<String> numbered = names(all, Column::isAutoIncrement);
         List<Set<String>> keys = keys(table);
-        // an upsert would match any unique key, and would use up a number for each existing row
+        // An upsert would match any unique key, and would waste an AUTO_INCREMENT number for each row that already
+        // exists.
         boolean upserts = keys.size() == 1 && keys.get(0).containsAll(numbered);
         return new TableDefinition(
                 entry.name().sql(),
@@ -100,7 +101,7 @@ final class MySqlTableCatalog implements TableCatalog {
         return columns.stream().filter(wanted).map(Column::name).toList();
     }
 
-    /** The column's type with all attributes; empty if it isn't found. */
+    /** Returns the column's type and attributes from the lines of CREATE TABLE, or an empty text if the column isn't found. */
     private static String definitionOf(String column, List<String> createTable) {
         String start = "  " + BoundSql.quoted(column) + " ";
         return createTable.stream()
@@ -126,7 +127,7 @@ final class MySqlTableCatalog implements TableCatalog {
         return digests;
     }
 
-    /** Only altering it would tell. */
+    /** Always returns true, because MySQL shows whether the user may alter a table only when that is tried. */
     @Override
     public boolean mayAlter(TableName table) {
         return true;
@@ -151,7 +152,7 @@ final class MySqlTableCatalog implements TableCatalog {
         return shared;
     }
 
-    /** Whether several rows of the table may be written with one statement, as far as {@link #sharedState} has found. */
+    /** Returns whether several rows of the table may be written with one statement, according to the last call of {@link #sharedState}. */
     boolean sharesStatements(TableDefinition table) {
         return sharing.getOrDefault(table.sql(), false);
     }

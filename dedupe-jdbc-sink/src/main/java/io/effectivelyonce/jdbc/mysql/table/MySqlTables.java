@@ -11,11 +11,11 @@ import io.effectivelyonce.jdbc.table.TableAccess;
 import java.sql.Connection;
 import java.util.Optional;
 
-/** Table mode on MySQL and MariaDB. */
+/** Assembles the parts of table mode for MySQL and MariaDB. */
 public final class MySqlTables {
     private MySqlTables() {}
 
-    /** The factory opens connections for statements that must not be part of the transaction */
+    /** @param others opens the separate connections on which tables are created and altered */
     public static TableAccess on(
             Connection connection,
             ConnectionFactory others,

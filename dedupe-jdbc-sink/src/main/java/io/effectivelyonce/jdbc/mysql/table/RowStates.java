@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Reads the states of rows that have one table and the same key columns. */
+/** Reads whether rows exist and which versions they have, and locks them if asked to. The rows have one table and the same key columns. */
 final class RowStates {
     private final SqlRunner runner;
     private final String version;
@@ -20,7 +20,7 @@ final class RowStates {
         this.version = versionColumn.map(BoundSql::quoted).orElse("NULL");
     }
 
-    /** The states in the order of the changes. Rows are locked in the order of their keys, so that tasks rarely deadlock. */
+    /** Returns the states in the order of the changes. Rows are locked in the order of their keys, so that tasks rarely deadlock. */
     List<RowState> read(List<EncodedChange> rows, boolean lock) throws SQLException {
         EncodedChange first = rows.get(0);
         KeyedStatements statements = new KeyedStatements(
@@ -47,7 +47,7 @@ final class RowStates {
         return keys.stream().map(states::get).toList();
     }
 
-    /** A number with more digits comes later, as in the index. */
+    /** Returns a text that sorts like the key in the index, where a number with more digits comes later. */
     private static String sortable(List<String> key, List<Object> values) {
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < key.size(); i++) {

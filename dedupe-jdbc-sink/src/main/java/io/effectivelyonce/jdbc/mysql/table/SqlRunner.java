@@ -11,7 +11,7 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
-/** Runs statements within the limits of time and size. */
+/** Runs MySQL statements with a timeout, and splits lists of rows so that each statement fits into {@code max_allowed_packet}. */
 final class SqlRunner {
     private final Connection connection;
 
@@ -23,7 +23,7 @@ final class SqlRunner {
         this.connection = connection;
     }
 
-    /** Divides rows, in their order, into those of one statement each. */
+    /** Splits rows into consecutive groups, each of which fits into one statement. */
     <T> List<List<T>> split(List<T> rows, int mostRows, ToLongFunction<T> size) throws SQLException {
         return packets().split(rows, mostRows, size);
     }
@@ -39,12 +39,12 @@ final class SqlRunner {
         return packets;
     }
 
-    /** Returns the number of rows that were found. */
+    /** Runs a statement and returns the number of rows that it matched, whether or not their values changed. */
     int update(BoundSql sql) throws SQLException {
         return running.run(connection, sql.withValues(), Statement::executeUpdate);
     }
 
-    /** Returns the number of rows that were read. */
+    /** Runs a query, passes each row to the reader, and returns the number of rows. */
     int query(BoundSql sql, Sql.RowUser reader) throws SQLException {
         return running.run(connection, sql.withValues(), (statement, text) -> {
             int count = 0;

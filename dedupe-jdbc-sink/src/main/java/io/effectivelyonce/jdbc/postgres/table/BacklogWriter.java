@@ -16,7 +16,8 @@ import java.util.Optional;
 
 /**
  * Writes a large batch of upserts with the same table and columns without reading its rows first. It assumes that all rows are new, or
- * else that all versions are higher. The server shows whether that was true; if not, the transaction is repeated in the usual way.
+ * else that all versions are higher than the stored ones. If the server's response disproves the assumption, the transaction is repeated
+ * with locks.
  */
 final class BacklogWriter {
 
@@ -34,9 +35,9 @@ final class BacklogWriter {
     }
 
     /**
-     * Writes all rows, or does nothing and returns false.
+     * Writes all rows and returns true, or does nothing and returns false if the batch isn't suitable.
      *
-     * @throws DatabaseException a conflict, if the assumption was wrong
+     * @throws DatabaseException a conflict, if a row wasn't new or its version wasn't higher
      */
     boolean write(List<EncodedChange> rows) throws SQLException, DatabaseException {
         if (rows.size() < OptimisticWrites.BACKLOG
@@ -55,7 +56,7 @@ final class BacklogWriter {
         return false;
     }
 
-    /** Whether all are complete rows with the same columns, whose order has no effect. */
+    /** Returns whether all changes are complete rows of one table with the same columns, and may be written in any order. */
     private boolean areAlike(List<EncodedChange> rows) {
         EncodedChange first = rows.get(0);
         TableDefinition table = first.definition();

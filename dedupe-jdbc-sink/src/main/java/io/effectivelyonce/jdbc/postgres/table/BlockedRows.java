@@ -21,8 +21,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the changes that a foreign or unique key would refuse at the moment, with one query for each key. Finding them by failed
- * transactions takes two for each change. The result only saves work: no change is rejected unless the server has refused it.
+ * Finds the changes that a foreign key or a unique key would refuse at the moment, with one query for each constraint. Finding them by
+ * trial would take two failed transactions for each change. The result only saves work: no change is rejected unless the server has
+ * refused it.
  */
 public final class BlockedRows {
     private static final String RULES = """
@@ -65,7 +66,7 @@ public final class BlockedRows {
         this.lookup = new RowLookup(connection, config);
     }
 
-    /** The blocked changes, each with the reason. */
+    /** Returns those of the changes that a constraint blocks, each with the reason. */
     public Map<RowChange, WaitReason> among(List<RowChange> changes) throws SQLException {
         Map<RowChange, WaitReason> blocked = new HashMap<>();
         for (List<RowChange> group : byTable(changes)) {
@@ -79,7 +80,10 @@ public final class BlockedRows {
         return blocked;
     }
 
-    /** Removes the outdated rows of changes that wait for unique values, one for each row, and returns those whose rows it removed. */
+    /**
+     * Deletes the outdated rows of changes that wait for unique values, and returns the changes whose rows were deleted. The list may have
+     * only one change for each row.
+     */
     public List<RowChange> removeOutdated(List<RowChange> changes) throws SQLException, DatabaseException {
         List<RowChange> removed = new ArrayList<>();
         for (List<RowChange> group : byTable(changes)) {
@@ -104,7 +108,7 @@ public final class BlockedRows {
                 || (rule.kind() == Kind.UNIQUE && rule.columns().containsAll(key))) {
             return List.of();
         }
-        // OFFSET 0 keeps the server from reading a whole table that is being filled and has no statistics yet
+        // OFFSET 0 keeps the planner from scanning a whole table that is being filled and has no statistics yet.
         String exists = "EXISTS (SELECT FROM " + rule.other() + " AS o WHERE "
                 + RowLookup.equal(table, rule.columns(), rule.otherColumns(), key.size());
         boolean sameTable = rule.other().equals(table.sql());
@@ -141,7 +145,7 @@ public final class BlockedRows {
                 };
     }
 
-    /** Read each time, because dropping a constraint is one way to end a wait. */
+    /** The constraints are read each time, because an operator may drop a constraint to end the wait. */
     private List<Rule> rules(TableDefinition table) throws SQLException {
         Sql.RowReader<Rule> rule = row -> new Rule(
                 Kind.valueOf(row.getString(1)),

@@ -34,7 +34,7 @@ final class ColumnTypeMapper {
 
     private ColumnTypeMapper() {}
 
-    /** The SQL type. Structs and maps are stored as jsonb. */
+    /** Returns the SQL type for a field. Structs and maps are stored as jsonb. */
     static String of(Schema schema) {
         String named = LOGICAL.get(LogicalType.of(schema));
         if (named != null) {

@@ -14,19 +14,24 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The foreign keys and triggers that can make a copy differ from its source. They have acted there already, and Kafka keeps no order
- * between the changes of different rows.
+ * Finds the foreign keys and triggers that can make a replicated table differ from its source table, and switches them off if configured.
+ * They have already acted in the source database, and Kafka keeps no order between the changes of different rows.
  */
 public final class CopyRules {
     private static final String REPLICA = "SET LOCAL session_replication_role = replica";
 
-    /** Trying it also works for the administrator roles of managed servers, which have no entry in the catalog. */
+    /**
+     * Tries the setting and ignores a refusal. The catalog can't tell whether it is allowed, because it doesn't list the rights of
+     * administrator roles on managed servers.
+     */
     private static final String TRY_REPLICA =
             "DO $$ BEGIN " + REPLICA + "; EXCEPTION WHEN insufficient_privilege THEN NULL; END $$";
 
     /**
-     * Each circle has a foreign key to a table with a higher name, so dropping those opens all circles. A parent with a second unique key
-     * forms one when its primary key changes: the new row waits for the old one, that for its children, and they for the new row.
+     * Finds triggers, cascading foreign keys, and constraints that can make changes wait for each other in a cycle. Every cycle of tables
+     * has a foreign key to a table whose name sorts later, so dropping those keys breaks all cycles. A parent with a second unique key
+     * also forms a cycle when its primary key changes: the new row waits for the old row, the old row for its children, and the children
+     * for the new row.
      */
     private static final String ACTIVE = """
             WITH RECURSIVE named AS (SELECT to_regclass(name) AS id FROM unnest(?::text[]) AS name),
@@ -64,14 +69,17 @@ public final class CopyRules {
     private boolean cascades;
     private String role = "";
 
-    /** Only the settings of the role that logs in take effect. */
+    /** The login role is named in the advice, because ALTER ROLE ... SET takes effect only for the role that logs in. */
     private String login = "";
 
     private CopyRules(TableConfig config) {
         this.config = config;
     }
 
-    /** Reads the rules of the configured tables, or of all that the role may write if topics aren't known. The caller rolls back. */
+    /**
+     * Reads the triggers and foreign keys of the configured tables, or of all tables that the role may write if the topics aren't known.
+     * The caller rolls back.
+     */
     public static CopyRules read(Connection connection, TableConfig config) throws SQLException {
         CopyRules rules = new CopyRules(config);
         if (config.replica() || config.deletes().isPresent()) {
@@ -109,12 +117,12 @@ public final class CopyRules {
         Sql.forEach(connection, ACTIVE, add, Catalog.array(connection, tables), off, off);
     }
 
-    /** What each transaction adds to its settings. */
+    /** Returns the settings with which each transaction switches triggers and foreign keys off; empty if none are needed. */
     public Map<String, String> settings() {
         return switchesOff ? Map.of("session_replication_role", "replica") : Map.of();
     }
 
-    /** A declared copy is refused if a cascade could remove its rows, because nothing would show the loss. */
+    /** Returns an error if a cascade could delete rows of tables that are configured as replicas, because the loss would be silent. */
     public Optional<String> problem() {
         return warning().filter(any -> config.replica() && cascades);
     }
@@ -125,7 +133,8 @@ public final class CopyRules {
         }
         String found = "Cascades, triggers, or keys that can block each other act on the tables";
         if (!config.replica()) {
-            // These tables may be no copy, so the warning has no SQL that would remove what they need.
+            // The tables may not be replicas, so the warning contains no SQL that would remove constraints or triggers
+            // which they need.
             return Optional.of(found + ": " + String.join(", ", names)
                     + ". If the tables are not a copy, change nothing. A copy can lose rows or differ from its source, so for a copy set "
                     + TableModeOptions.REPLICATION_ROLE

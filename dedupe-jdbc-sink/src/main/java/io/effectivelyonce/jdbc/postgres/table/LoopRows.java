@@ -20,8 +20,9 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * The statements that write planned rows in the server's loop, for one message. If a plan depends on the state of its row, the loop locks
- * the row and compares its state first. It ends if a trigger or another session has made that differ, and the rest is planned again.
+ * Builds the statements with which a PL/pgSQL loop on the server writes planned rows, one transaction for each row. If a plan depends on
+ * the state of its row, the loop first locks the row and compares its state. The loop ends if a trigger or another session has changed
+ * that state, and the remaining changes are planned again.
  */
 public final class LoopRows {
     private enum Purpose {
@@ -50,7 +51,7 @@ public final class LoopRows {
         return "(SELECT " + SqlFragments.listed(columns, i -> LoopStatement.variable(i) + " AS c" + i) + ") AS s";
     }
 
-    /** The executions of one change, in their order. */
+    /** Returns the statements, with their arguments, that the loop runs for one change. */
     public List<Execution> of(PlannedRow planned) {
         EncodedChange row = planned.row();
         boolean missing = planned.expected().filter(state -> !state.exists()).isPresent();
@@ -82,7 +83,7 @@ public final class LoopRows {
         return version.isPresent() ? Long.toString(version.getAsLong()) : null;
     }
 
-    /** A trigger or a rule may change the number of rows, so it is only checked without them. */
+    /** The number of affected rows is checked only for a table without triggers and rules, which could change that number. */
     private Execution write(RowWrite write, boolean locked) {
         boolean counts = locked && write.setsAnyColumn() && write.definition().orderIrrelevant();
         return writes.computeIfAbsent(
@@ -92,7 +93,9 @@ public final class LoopRows {
                 .with(write.textValues());
     }
 
-    /** The arguments are the row's key, the name of its table, and then these. */
+    /**
+     * Returns a statement that locks or checks a row. Its arguments are the row's key, the name of its table, and then the given values.
+     */
     private Execution helper(Purpose purpose, EncodedChange row, String... more) {
         List<String> arguments = new ArrayList<>(row.key());
         arguments.add(row.definition().sql());

@@ -16,11 +16,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Removes rows of a copy whose next change waits for a unique value, so that they give up their own. Rows that swap values may belong to
- * different tasks, so no single transaction could write both. The change stays pending and inserts the row again, also after a crash.
+ * Deletes a row of a replicated table while its next change waits for a unique value, so that the row's old unique values become free. Two
+ * rows that swap values may belong to different tasks, so no single transaction could write both. The change stays pending and inserts the
+ * row again, also after a crash.
  */
 final class OutdatedRows {
-    /** Foreign keys act through triggers too. 8 is the bit for DELETE. */
+    /** Finds the rules and triggers that a DELETE would fire (bit 8 of {@code tgtype}), including those of foreign keys. */
     private static final String DELETE_HAS_EFFECTS = """
             SELECT FROM to_regclass(?) AS own JOIN pg_class c ON c.oid = own OR c.oid IN (SELECT relid FROM pg_partition_tree(own))
             WHERE relhasrules OR EXISTS (SELECT FROM pg_trigger WHERE tgrelid = c.oid AND tgtype & 8 <> 0 AND tgenabled::text
@@ -37,10 +38,10 @@ final class OutdatedRows {
     }
 
     /**
-     * Removes only rows that their change restores in full, and only if that affects no other row.
+     * Deletes a row only if its pending change restores all of its columns, and only if the DELETE affects no other row.
      *
-     * @param changes at most one for each row, all with the same key columns
-     * @return the changes whose rows were removed
+     * @param changes at most one change for each row, all with the same key columns
+     * @return the changes whose rows were deleted
      */
     List<RowChange> remove(TableDefinition table, List<RowChange> changes) throws SQLException, DatabaseException {
         List<RowChange> found = new RowLookup(connection, config).withOlderRows(table, changes);
@@ -57,7 +58,8 @@ final class OutdatedRows {
             List<WritePlanner.Step> steps = new ArrayList<>();
             deletions(table, outdated, 0).forEach(new WritePlanner(config, steps)::addWithoutState);
             new RowWriter(connection, new RowSqlBuilder(Optional.of(guard.column()))).write(steps, false);
-            // earlier changes stay stale, and this one is still new
+            // The deletion is stored one version below the pending change, so that earlier changes stay stale and the
+            // pending change is still applied.
             deletedRows.saveVersions(deletions(table, outdated, -1));
         }
         return outdated;
@@ -70,7 +72,7 @@ final class OutdatedRows {
                 .toList();
     }
 
-    /** Read each time, because the copy may have got a column of its own since the definition was read. */
+    /** The columns are read each time, because the table may have gained a column since its definition was cached. */
     private List<String> storedColumns(TableDefinition table) throws SQLException {
         return new PostgresTableDescription(connection, table.sql())
                 .columns().stream()

@@ -22,7 +22,7 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.data.Timestamp;
 
-/** The columns of PostgreSQL. */
+/** Chooses, checks and widens column types on PostgreSQL. */
 final class PostgresColumnRules implements ColumnRules {
     private static final int LONGEST_NAME = 63;
     private static final Set<String> SYSTEM_COLUMNS = Set.of("ctid", "xmin", "xmax", "cmin", "cmax", "tableoid");
@@ -34,7 +34,10 @@ final class PostgresColumnRules implements ColumnRules {
     private static final Pattern NOT_FINITE = Pattern.compile("NaN|NAN|-?Infinity|(POSI|NEGA)TIVE_INFINITY");
     private static final Pattern FRACTION = Pattern.compile("\\.(\\d{0,5}[1-9])");
 
-    /** The types whose values all fit into a type of numbers. Any other column becomes numeric, so that its rows keep their values. */
+    /**
+     * For each numeric type, the column types that can be changed to it without loss. Any other column is widened to {@code numeric}, so
+     * that its rows keep their values.
+     */
     private static final Map<String, Set<String>> WIDER_THAN = Map.of(
             "integer",
             Set.of("int2"),
@@ -43,13 +46,13 @@ final class PostgresColumnRules implements ColumnRules {
             "double precision",
             Set.of("int2", "int4", "float4"));
 
-    /** The texts that these types return as they were written. */
+    /** For each of these types, the pattern of the texts that PostgreSQL returns exactly as they were written. */
     private static final Map<String, Pattern> CANONICAL = Map.of(
             "bool", Pattern.compile("true|false"),
             "date", Pattern.compile("\\d{4}-\\d\\d-\\d\\d"),
             "uuid", Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"));
 
-    /** For the type of a field, the columns that convert its values in ways which aren't checked for each value. */
+    /** For each type of field, the column types that may change its values. The sink only warns of these, and doesn't check each value. */
     private static final Map<String, Set<String>> CONVERTING = Map.of(
             "text", Set.of("timestamp", "timestamptz", "time", "timetz", "interval", "jsonb", "bytea"),
             "timestamptz", Set.of("timestamp", "time", "timetz"),
@@ -57,7 +60,7 @@ final class PostgresColumnRules implements ColumnRules {
             "timetz", Set.of("time"),
             "interval", Set.of("time", "timetz"));
 
-    /** PostgreSQL adds this to the length or precision in the modifier of a text or a number. */
+    /** PostgreSQL adds this number to the length or precision when it stores the type modifier of a text or a number. */
     private static final int HEADER = 4;
 
     @Override
@@ -85,7 +88,8 @@ final class PostgresColumnRules implements ColumnRules {
     }
 
     /**
-     * The value decides and not its type, because a copy may have narrower types on purpose, and a source may send numbers as text.
+     * Looks at the value and not only at its schema, because the target table may have narrower types on purpose, and a source may send
+     * numbers as text.
      */
     @Override
     public Optional<String> neededType(SelectedValue value, ColumnShape column) {
@@ -106,7 +110,7 @@ final class PostgresColumnRules implements ColumnRules {
         return Optional.of(keepsRows ? type : type.replace(element, "numeric"));
     }
 
-    /** A time in MySQL may be negative or longer than a day. */
+    /** A TIME value from a MySQL source may be negative or longer than a day. */
     private static boolean isOutsideOfADay(SelectedValue value) {
         if (!(value.value() instanceof Number count) || LogicalType.of(value.schema()) != LogicalType.TIME) {
             return false;
@@ -117,7 +121,7 @@ final class PostgresColumnRules implements ColumnRules {
 
     @Override
     public boolean converts(Schema field, ColumnShape column) {
-        // Connect's own timestamp doesn't tell whether its source has a zone
+        // Connect's Timestamp type is exempt, because it doesn't tell whether the source column has a time zone.
         return !Timestamp.LOGICAL_NAME.equals(field.name())
                 && CONVERTING
                         .getOrDefault(ColumnTypeMapper.of(field), Set.of())
@@ -185,7 +189,7 @@ final class PostgresColumnRules implements ColumnRules {
                 Double.isFinite(number.doubleValue())
                         && BigDecimal.valueOf(number.doubleValue()).compareTo(number) == 0;
             case "numeric" -> {
-                // the precision is in the upper 16 bits, and the scale in the lowest 11, with a sign
+                // The modifier has the precision in its upper 16 bits, and the signed scale in its lowest 11 bits.
                 int scale = (modifier - HEADER) << 21 >> 21;
                 yield modifier < 0
                         || (number.scale() <= Math.max(scale, 0) && wholeDigits <= ((modifier - HEADER) >> 16) - scale);

@@ -18,13 +18,12 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 
 /**
- * The versions of deleted rows in PostgreSQL: {@code (table_name text, row_key jsonb, version bigint,
- * deleted_at timestamptz default now(), primary key (table_name, row_key))}. Users may rely on this layout: {@code table_name} is the
- * table's name in SQL with its schema, {@code row_key} an array of the key's values in the order of the key.
+ * The guard table in PostgreSQL, which stores the versions of deleted rows. Users may rely on its layout: {@code table_name} is the target
+ * table's name in SQL with its schema, and {@code row_key} is a JSON array of the key's values in the order of the key.
  */
 final class PostgresDeletedRows extends DeletedRowsTable {
 
-    /** Makes the JSON of equal keys equal, for types whose text depends on the session or differs between equal values. */
+    /** Normalizes key values for the JSON array if their text depends on the session or differs between equal values. */
     private static final Map<String, Function<String, String>> COMPARABLE = Map.of(
             "timestamptz", key -> "(" + key + " AT TIME ZONE 'UTC')",
             "citext", key -> "lower(" + key + "::text)",
@@ -54,7 +53,9 @@ final class PostgresDeletedRows extends DeletedRowsTable {
         Sql.execute(connection, "SELECT " + lock("?", exclusive), table.sql());
     }
 
-    /** The call that takes the lock of the table whose name this SQL gives. */
+    /**
+     * Returns the function call that takes the advisory lock for a target table. The argument is an SQL expression for the table's name.
+     */
     static String lock(String table, boolean exclusive) {
         return (exclusive ? "pg_advisory_xact_lock" : "pg_advisory_xact_lock_shared")
                 + "(hashtextextended('effectively once guards ' || " + table + ", 0))";
@@ -85,7 +86,11 @@ final class PostgresDeletedRows extends DeletedRowsTable {
                 SqlFragments.arguments(connection, deleted, PostgresDeletedRows::keyAndVersion, table));
     }
 
-    /** The statement that stores versions. The rows are what follows SELECT in a query for the table's name, the key and the version. */
+    /**
+     * Returns the statement that stores versions of deleted rows.
+     *
+     * @param rows the rest of a query after SELECT, whose columns are the target table's name, the key and the version
+     */
     static String save(TableName guardTable, String rows) {
         return "INSERT INTO " + guardTable.sql() + " AS g (table_name, row_key, version) SELECT " + rows
                 + " ORDER BY 2 ON CONFLICT (table_name, row_key) DO UPDATE SET version = EXCLUDED.version, deleted_at = now()"
@@ -102,7 +107,7 @@ final class PostgresDeletedRows extends DeletedRowsTable {
         return key(row.definition(), row.keyNames());
     }
 
-    /** The key as a JSON array, in SQL. */
+    /** Returns the SQL expression that builds the JSON array of a key's values. */
     static String key(TableDefinition table, List<String> names) {
         return "jsonb_build_array("
                 + SqlFragments.listed(names.size(), i -> {

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The rows of PostgreSQL's tables. */
+/** Reads, locks and writes the rows of PostgreSQL tables for table mode. */
 final class PostgresRows implements RowStore {
     private final RowLocker locker;
 
@@ -48,7 +48,7 @@ final class PostgresRows implements RowStore {
         return backlog.write(rows);
     }
 
-    /** The definition decides how rows are combined. */
+    /** The table's definition decides which rows are combined into one statement, so it doesn't matter for a single row. */
     @Override
     public boolean dependsOnDefinition(int rows) {
         return rows > 1;
@@ -61,7 +61,7 @@ final class PostgresRows implements RowStore {
 
     @Override
     public void planned(RowWrite write) {
-        // the builder remembers the columns of its statements
+        // Building the statement makes the builder remember its columns.
         sql.of(write);
     }
 

@@ -11,11 +11,11 @@ import io.effectivelyonce.jdbc.table.TableCatalog;
 import java.sql.Connection;
 import java.util.Optional;
 
-/** Table mode on PostgreSQL. */
+/** Assembles the parts of table mode for PostgreSQL. */
 public final class PostgresTables {
     private PostgresTables() {}
 
-    /** The factory opens connections for statements that must not be part of the transaction */
+    /** @param others opens the separate connections on which tables are created and altered */
     public static TableAccess on(Connection connection, ConnectionFactory others, JdbcSinkConfig sink) {
         TableConfig config = sink.table().orElseThrow();
         TableCatalog catalog =

@@ -14,23 +14,24 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Two keys are the same if the table says so: by their type, their collation, and the digits that the column keeps. */
+/** Compares key values as the table does: by the column's type and collation, and after rounding to the digits that the column keeps. */
 final class RowKeys {
 
-    /** What the catalog adds to a length or a precision. */
+    /** PostgreSQL adds this number to the length or precision when it stores a type modifier. */
     private static final int HEADER = 4;
 
     private RowKeys() {}
 
     /**
-     * The SQL for a value as the column would store and compare it. A value that the column would refuse stays as it is, and finds no row.
+     * Returns the SQL for a value as the column would store and compare it. A value that the column would refuse stays unchanged, and so
+     * matches no row.
      *
-     * @param value SQL of the column's type, without its length or precision
+     * @param value an SQL expression of the column's type, without its length or precision
      */
     static String stored(TableDefinition table, String column, String value) {
         TableDefinition.ColumnShape shape = table.column(column);
         String stored = shape.modifier() < 0 ? value : fitted(shape.type().name(), shape.modifier(), value);
-        // a field of the table's row type has the column's collation
+        // The NULL field of the table's row type gives the expression the column's collation.
         return shape.textual()
                 ? stored
                 : "coalesce((NULL::" + table.sql() + ")." + POSTGRES.quoted(column) + ", " + stored + ")";
@@ -39,7 +40,7 @@ final class RowKeys {
     private static String fitted(String type, int modifier, String value) {
         int size = modifier - HEADER;
         return switch (type) {
-            // the scale is a signed number of 11 bits
+            // The scale is a signed number in the lowest 11 bits of the modifier.
             case "numeric" -> "round(" + value + ", " + (((size & 2047) ^ 1024) - 1024) + ")";
             case "timestamp", "timestamptz", "time", "timetz", "interval" ->
                 "pg_catalog.\"" + type + "\"(" + value + ", " + modifier + ")";
@@ -48,14 +49,14 @@ final class RowKeys {
         };
     }
 
-    /** The SQL for the value of a column, which is given as the text {@code s.c<index>}. */
+    /** Returns the SQL that converts the text parameter {@code s.c<index>} to the value that the column would store. */
     static String given(TableDefinition table, String column, int index) {
         return stored(table, column, "s.c" + index + "::" + table.column(column).sqlType());
     }
 
     /**
-     * The steps of one table, with equal keys for all that write the same row. Asks the server only if the texts leave a doubt that
-     * matters.
+     * Returns the writes of one table with keys that are equal exactly if they name the same row. The server is asked only if different
+     * texts could name the same row and the writes could then run in the wrong order.
      */
     static List<Step> identified(Connection connection, List<Step> steps) throws SQLException {
         if (steps.size() == 1 || needNoKeys(steps) || steps.stream().allMatch(step -> isCanonical(step.row()))) {
@@ -78,7 +79,10 @@ final class RowKeys {
                 .toList();
     }
 
-    /** Writes of one form begin with a statement that has each text once. If it changes a row twice, the server refuses it. */
+    /**
+     * Returns whether the writes need no comparison of keys. If all have the same form, the first statement contains each key text once,
+     * and the server refuses it if two texts name the same row.
+     */
     private static boolean needNoKeys(List<Step> steps) {
         RowWrite first = steps.get(0).write();
         RowWrite.Form form = first.form();

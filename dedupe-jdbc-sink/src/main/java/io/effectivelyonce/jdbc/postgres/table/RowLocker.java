@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Locks the rows that a transaction is going to change, in the order of their keys, and reads their state. A missing row can't be locked. */
+/** Reads the existence and versions of rows. If it locks them, it does so in the order of their keys to avoid deadlocks. */
 final class RowLocker {
     private final Connection connection;
     private final Optional<String> versionColumn;
@@ -26,7 +26,7 @@ final class RowLocker {
         this.lockClause = config.deletes().isPresent() ? " FOR UPDATE OF t" : " FOR NO KEY UPDATE OF t";
     }
 
-    /** Locks rows of one table and returns their states in the order of the changes. All keys have the same columns. */
+    /** Returns the states of rows in the order of the changes, which have one table and the same key columns. */
     List<RowState> read(List<EncodedChange> rows, boolean lock) throws SQLException {
         return Sql.query(
                 connection,

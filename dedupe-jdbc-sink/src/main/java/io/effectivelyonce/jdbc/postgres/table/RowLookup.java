@@ -14,7 +14,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Compares changes with the rows that exist, without writing or locking any. All changes of a call have one table and the same key columns. */
+/** Compares changes with the existing rows, without writing or locking. All changes of one call have the same table and key columns. */
 final class RowLookup {
     private final Connection connection;
     private final TableConfig config;
@@ -24,7 +24,7 @@ final class RowLookup {
         this.config = config;
     }
 
-    /** The changes that their version lets through. */
+    /** Returns the changes whose version is higher than that of their row and of its last deletion. */
     List<RowChange> newerThanTheirRows(TableDefinition table, List<RowChange> changes) throws SQLException {
         if (config.guard().isEmpty() || changes.isEmpty()) {
             return changes;
@@ -40,7 +40,7 @@ final class RowLookup {
         return matching(table, changes, key, "s.c" + key.size() + "::bigint > greatest(-1, " + version + ")");
     }
 
-    /** The changes whose rows exist with a lower version or none. */
+    /** Returns the changes whose rows exist with a lower version or without a version. */
     List<RowChange> withOlderRows(TableDefinition table, List<RowChange> changes) throws SQLException {
         List<String> key = changes.get(0).keyNames();
         String version = POSTGRES.quoted(config.guard().orElseThrow().column());
@@ -52,7 +52,7 @@ final class RowLookup {
                         + " AS o WHERE " + equal(table, key, key, 0) + ")");
     }
 
-    /** The condition that columns of the row {@code o} have the values of a change, which begin at {@code s.c<first>}. */
+    /** Returns the SQL condition that columns of the row {@code o} equal the parameters that begin at {@code s.c<first>}. */
     static String equal(TableDefinition table, List<String> columns, List<String> others, int first) {
         return SqlFragments.joined(
                 columns.size(),
@@ -61,9 +61,10 @@ final class RowLookup {
     }
 
     /**
-     * The changes that have a value for each of these columns and meet a condition.
+     * Returns the changes that have a value for each of these columns and meet an SQL condition.
      *
-     * @param condition reads the values and then the version as {@code s.c0}, {@code s.c1} and so on, and the table as {@code own.name}
+     * @param condition can use the values and then the version as {@code s.c0}, {@code s.c1} and so on, and the table's name as {@code
+     *     own.name}
      */
     List<RowChange> matching(TableDefinition table, List<RowChange> changes, List<String> columns, String condition)
             throws SQLException {

@@ -17,25 +17,25 @@ import java.util.function.IntFunction;
  * for every batch size. The server converts each value to the type of its column with the type's input function.
  */
 final class RowSqlBuilder {
-    /** The limit of the cache, because records without a schema may have any combination of fields. */
+    /** The cache is limited, because records without a schema may have any combination of fields. */
     private static final int MAX_CACHED = 1_000;
 
     private final Optional<String> guard;
     private final IntFunction<String> source;
     private final Map<Form, String> cached = new HashMap<>();
 
-    /** @param guard the version column; only a higher version changes a row */
+    /** @param guard the name of the version column, if there is one; only a higher version then changes a row */
     RowSqlBuilder(Optional<String> guard) {
         this(guard, columns -> SqlFragments.rows(columns, "s"));
     }
 
-    /** @param source the SQL for rows {@code s} with this many columns of text, from {@code c0} on */
+    /** @param source gives the SQL for the input rows {@code s}, with the given number of text columns {@code c0}, {@code c1} and so on */
     RowSqlBuilder(Optional<String> guard, IntFunction<String> source) {
         this.guard = guard;
         this.source = source;
     }
 
-    /** The statement for this write and all others of the same form. */
+    /** Returns the statement for this write, which also serves all writes with the same kind, table and columns. */
     String of(RowWrite write) {
         if (cached.size() > MAX_CACHED) {
             cached.clear();
@@ -43,7 +43,7 @@ final class RowSqlBuilder {
         return cached.computeIfAbsent(write.form(), first -> statement(write));
     }
 
-    /** Whether any statement for this table has named the column. */
+    /** Returns whether any statement that was built for this table contains the column. */
     boolean hasNamed(String table, String column) {
         return cached.keySet().stream()
                 .anyMatch(form ->

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Writes rows: many in one statement if that has the same result, and otherwise one by one in the order of events. */
+/** Writes many rows with one statement where that has the same result, and otherwise writes them one by one in the order of the events. */
 final class RowWriter {
     /** Fewer rows than this aren't worth a separate round trip. */
     private static final int FEW = 8;
@@ -29,12 +29,12 @@ final class RowWriter {
     private final Connection connection;
     private final RowSqlBuilder sql;
 
-    /** The COPY of the last form that was inserted into each table, by the table's name in SQL. */
+    /** For each table, the COPY statement for the columns that were last inserted into it. */
     private final Map<String, Copy> copies = new HashMap<>();
 
     private record Copy(Form form, Optional<TextCopy> statement) {}
 
-    /** The table that is being written, for error messages. */
+    /** The name of the table that is being written, for error messages. */
     private String target = "no table";
 
     RowWriter(Connection connection, RowSqlBuilder sql) {
@@ -43,10 +43,10 @@ final class RowWriter {
     }
 
     /**
-     * Writes the steps, which may be for several tables.
+     * Performs the planned writes, which may be for several tables.
      *
-     * @param locked whether the rows were locked before, so that each write must affect one row
-     * @throws DatabaseException if a write did not
+     * @param locked whether the rows were locked before, so that each write must affect exactly one row
+     * @throws DatabaseException a conflict, if a write of a locked row affected no row
      */
     void write(List<WritePlanner.Step> steps, boolean locked) throws SQLException, DatabaseException {
         boolean keepOrder =
@@ -95,7 +95,8 @@ final class RowWriter {
                 DistinctKeyBatches.of(locked ? steps : RowKeys.identified(connection, steps), RowWriter::key);
         int batch = 0;
         if (counts) {
-            // the first write of a key creates the row, and only a new row takes a number from a sequence
+            // Only the first write of each key has to keep its order, because only a new row takes a number from a
+            // sequence.
             writeInOrder(batches.get(0), locked);
             batch = 1;
         }
@@ -111,7 +112,7 @@ final class RowWriter {
                 locked);
     }
 
-    /** Combines adjacent writes of the same form into one statement, in which the server assigns numbers in order. */
+    /** Combines only adjacent writes with the same kind and columns, so that the server sees the rows in the order of the events. */
     private void writeInOrder(List<WritePlanner.Step> steps, boolean locked) throws SQLException, DatabaseException {
         for (List<WritePlanner.Step> run :
                 DistinctKeyBatches.inOrder(steps, WritePlanner.Step::hasFormOf, RowWriter::key)) {
@@ -133,7 +134,7 @@ final class RowWriter {
         }
     }
 
-    /** Inserts the rows of upserts of one form, and fails if one exists. */
+    /** Runs upserts that have the same columns as plain inserts, which fail if one of the rows exists. */
     void insertNew(List<WritePlanner.Step> steps) throws SQLException, DatabaseException {
         target = "table " + steps.get(0).write().definition().sql();
         List<RowWrite> inserts =
@@ -141,7 +142,7 @@ final class RowWriter {
         writeAsOne(inserts.get(0).definition().decoded() ? inserts : sorted(inserts), false);
     }
 
-    /** Drops what was prepared for tables, because they may have been altered. */
+    /** Discards the prepared COPY statements, because the tables may have been altered. */
     void forgetTables() {
         copies.clear();
     }
@@ -158,13 +159,14 @@ final class RowWriter {
         RowWrite first = writes.get(0);
         TableDefinition table = first.definition();
         if (table.decoded() && (first.kind() == Kind.UPDATE || first.kind() == Kind.DELETE)) {
-            // the plan of a join would decide the order
+            // Change data capture sees the order of the writes, and in a multi-row UPDATE or DELETE the join plan
+            // would decide that order.
             writeBatch(writes, locked);
             return;
         }
-        // COPY collects the rows of each partition before it writes them
+        // COPY buffers the rows of each partition, so change data capture would see them in another order.
         boolean mayCopy = first.kind() == Kind.INSERT && !(table.decoded() && table.partitioned());
-        // also for COPY, because the builder remembers which columns were written
+        // The statement is built even if COPY is used, because the builder remembers which columns were written.
         String text = sql.of(first);
         Optional<TextCopy> copy = mayCopy && writes.size() >= TextCopy.FEW ? copy(first.form()) : Optional.empty();
         if (copy.isPresent()) {
@@ -175,7 +177,7 @@ final class RowWriter {
         checkAffected(locked, first, writes.size(), affected);
     }
 
-    /** The same order in every task, so that two of them can't deadlock on shared rows. */
+    /** Sorts the writes by key in the same way in every task, so that two tasks can't deadlock on shared rows. */
     private static List<RowWrite> sorted(List<RowWrite> writes) {
         return KeySort.sorted(
                 writes,

@@ -35,13 +35,14 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Reads the definition of a table from the server's catalog. */
+/** Reads the definitions of target tables from PostgreSQL's catalog. */
 final class TableDefinitionReader implements TableCatalog {
     private static final String TABLE = "SELECT quote_ident(nspname) || '.' || quote_ident(relname), "
             + RowOrder.IRRELEVANT + " AND " + RowOrder.ONE_KEY + " AND NOT " + RowOrder.OTHER_COLLATION
             + ", EXISTS (SELECT FROM pg_constraint WHERE contype = 'f' AND family && ARRAY[conrelid, confrelid]), relkind = 'v', relkind = 'p', "
             + RowOrder.DECODED
-            // ON CONFLICT doesn't see the rows of inheriting tables, to which a trigger may send them
+            // Upserts aren't safe on a table with inheriting tables: ON CONFLICT doesn't see the rows that a trigger
+            // sends there.
             + ", relkind <> 'r' OR NOT EXISTS (SELECT FROM pg_inherits WHERE inhparent = c.oid)"
             + RowOrder.FROM_TABLE + " JOIN pg_namespace n ON n.oid = relnamespace WHERE c.oid = to_regclass(?)";
 
@@ -150,8 +151,8 @@ final class TableDefinitionReader implements TableCatalog {
     }
 
     /**
-     * Adds the key to the unique keys of a view if it is one. Only the planner can tell, because it looks for the index of the underlying
-     * table.
+     * The catalog lists no unique keys for a view. So the planner is asked to explain an upsert, for which it looks for the index of the
+     * underlying table.
      */
     @Override
     public TableDefinition withKey(TableDefinition definition, Set<String> key) throws SQLException {

@@ -6,12 +6,12 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
 
-/** The server changes the type of a column only while no view uses it. */
+/** Builds the script that changes the type of a column which views use. PostgreSQL requires those views to be dropped for the change. */
 final class ViewsOfColumn {
 
     /**
-     * If the sink writes to a view, the column to change is the one of the same name below it. There is no result if a view has something
-     * that the statements wouldn't restore: a rule, or a default or privilege of a column.
+     * If the sink writes to a view, the script alters the column of the same name in the underlying table. The query returns no script if
+     * a view has a rule, a column default or a column privilege, which the script wouldn't restore.
      */
     private static final String SCRIPT = """
             WITH RECURSIVE uses AS (
@@ -52,10 +52,13 @@ final class ViewsOfColumn {
 
     private ViewsOfColumn() {}
 
-    /** A transaction that drops the views, changes the type and creates them again; empty if there are none. The caller rolls back. */
+    /**
+     * Returns a transaction that drops the views, changes the column's type and recreates the views, or empty if no view uses the column.
+     * The caller rolls back.
+     */
     static Optional<String> changing(Connection connection, TableDefinition table, String column, String type)
             throws SQLException {
-        // so that all names get their schema
+        // With this search path, the server prints all names with their schemas.
         Sql.run(connection, "SET LOCAL search_path = pg_catalog");
         return Sql.text(connection, SCRIPT, table.sql(), column, type);
     }
