@@ -17,9 +17,9 @@ import java.util.stream.Stream;
 /**
  * Describes an error of PostgreSQL for messages, and gives its cause.
  *
- * @param unanswered whether the driver's socket timeout has passed, which the driver reports as a lost connection
+ * @param timedOut whether the driver's socket timeout has passed, which the driver reports as a lost connection
  */
-record PostgresError(ServerFailure failure, boolean unanswered) implements DatabaseError {
+record PostgresError(ServerFailure failure, boolean timedOut) implements DatabaseError {
     private static final Map<String, String> NAMES = Map.ofEntries(
             Map.entry("08001", "no connection"),
             Map.entry("08004", "connection refused"),
@@ -87,7 +87,7 @@ record PostgresError(ServerFailure failure, boolean unanswered) implements Datab
 
     @Override
     public String title() {
-        if (unanswered) {
+        if (timedOut) {
             return "SQLSTATE 08006 (no response within socketTimeout)";
         }
         return code().isEmpty()
@@ -156,7 +156,7 @@ record PostgresError(ServerFailure failure, boolean unanswered) implements Datab
 
     @Override
     public Optional<String> hint(ConnectionOptionNames options) {
-        return unanswered
+        return timedOut
                 ? Optional.of(
                         "the transaction is too slow, or the server is out of reach; smaller ones follow. If one record needs longer, raise "
                                 + options.driverPrefix() + "socketTimeout")

@@ -18,9 +18,9 @@ public final class RowChange {
     private final List<ColumnValue> key;
     private final List<ColumnValue> others;
     private final OptionalLong version;
-    private final boolean described;
-    private final boolean moved;
-    private final boolean followed;
+    private final boolean hasSchema;
+    private final boolean keyChanged;
+    private final boolean fromSourceTable;
     private final boolean whole;
     private boolean tookValues;
 
@@ -39,18 +39,18 @@ public final class RowChange {
             List<ColumnValue> key,
             List<ColumnValue> others,
             OptionalLong version,
-            boolean described,
-            boolean moved,
-            boolean followed,
+            boolean hasSchema,
+            boolean keyChanged,
+            boolean fromSourceTable,
             boolean whole) {
         this.table = table;
         this.deletion = deletion;
         this.key = key;
         this.others = others;
         this.version = version;
-        this.described = described;
-        this.moved = moved;
-        this.followed = followed;
+        this.hasSchema = hasSchema;
+        this.keyChanged = keyChanged;
+        this.fromSourceTable = fromSourceTable;
         this.whole = whole;
     }
 
@@ -89,16 +89,16 @@ public final class RowChange {
         return version;
     }
 
-    public boolean described() {
-        return described;
+    public boolean hasSchema() {
+        return hasSchema;
     }
 
-    public boolean moved() {
-        return moved;
+    public boolean keyChanged() {
+        return keyChanged;
     }
 
-    public boolean followed() {
-        return followed;
+    public boolean fromSourceTable() {
+        return fromSourceTable;
     }
 
     /**
@@ -121,7 +121,7 @@ public final class RowChange {
     /** Returns a change that deletes the same row with the given version. */
     public RowChange asDeletion(long atVersion) {
         return new RowChange(
-                table, true, key, List.of(), OptionalLong.of(atVersion), described, false, followed, whole);
+                table, true, key, List.of(), OptionalLong.of(atVersion), hasSchema, false, fromSourceTable, whole);
     }
 
     /** Returns an identifier that is equal for all changes with the same table and the same key values. */

@@ -72,8 +72,8 @@ public final class RowChangeConverter {
             throw new RecordException(
                     "the record has no field to write; correct it, or " + TableModeOptions.FIELDS_WHITELIST);
         }
-        boolean followed = isFollowed(record);
-        if (followed) {
+        boolean fromSourceTable = isFromSourceTable(record);
+        if (fromSourceTable) {
             sourceWarnings.check(record);
         }
         return Optional.of(new RowChange(
@@ -84,7 +84,7 @@ public final class RowChangeConverter {
                 version,
                 record.value() instanceof Struct,
                 record.headers().lastWithName(OLD_KEY) != null,
-                followed,
+                fromSourceTable,
                 isOfDebezium(record)));
     }
 
@@ -94,7 +94,7 @@ public final class RowChangeConverter {
                 && String.valueOf(row.schema().name()).endsWith(".Value");
     }
 
-    private boolean isFollowed(SinkRecord record) {
+    private boolean isFromSourceTable(SinkRecord record) {
         return record.value() instanceof Struct && (config.offsetsAreVersions() || isOfDebezium(record));
     }
 

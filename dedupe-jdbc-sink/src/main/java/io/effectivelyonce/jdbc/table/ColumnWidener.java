@@ -49,7 +49,7 @@ final class ColumnWidener {
     }
 
     private Optional<Widening> needed(TableDefinition table, RowChange change) {
-        return change.followed() || (config.evolve() && change.described())
+        return change.fromSourceTable() || (config.evolve() && change.hasSchema())
                 ? needed(table, change, change.key()).or(() -> needed(table, change, change.others()))
                 : Optional.empty();
     }
@@ -59,7 +59,8 @@ final class ColumnWidener {
             ColumnShape shape = table.column(column.name());
             if (shape != null
                     && column.value().schema() != null
-                    && (change.followed() || rules.growsWith(column.value().schema(), shape))) {
+                    && (change.fromSourceTable()
+                            || rules.growsWith(column.value().schema(), shape))) {
                 Optional<String> type = rules.neededType(column.value(), shape);
                 if (type.isPresent()) {
                     return Optional.of(new Widening(column.name(), type.get()));
@@ -112,7 +113,7 @@ final class ColumnWidener {
             throws SQLException, DatabaseException {
         String obstacle = TableModeOptions.AUTO_EVOLVE + " is false";
         String byHand = access.readAndRollBack(
-                () -> evolver.wideningByHand(access.connection(), table, widening.column(), widening.type()));
+                () -> evolver.manualWideningSql(access.connection(), table, widening.column(), widening.type()));
         String remedy = "widen it with: ";
         if (config.evolve()) {
             try {
@@ -139,6 +140,6 @@ final class ColumnWidener {
     }
 
     private String statement(TableDefinition table, Widening widening) {
-        return evolver.widening(table, widening.column(), widening.type());
+        return evolver.widenColumnSql(table, widening.column(), widening.type());
     }
 }

@@ -29,7 +29,7 @@ public record EncodedChange(
         List<String> names,
         List<String> textValues,
         List<String> kept,
-        boolean moved) {
+        boolean keyChanged) {
 
     /**
      * Encodes the key and the other values of a change.
@@ -73,7 +73,7 @@ public record EncodedChange(
                 names,
                 textValues,
                 kept,
-                change.moved());
+                change.keyChanged());
     }
 
     /** Encodes only the key of a change, which is enough to find or delete its row. */

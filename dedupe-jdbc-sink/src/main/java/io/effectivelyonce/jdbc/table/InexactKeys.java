@@ -39,7 +39,7 @@ final class InexactKeys {
         }
         List<String> remedies = new ArrayList<>();
         for (ColumnValue column : change.key()) {
-            access.catalog().makingExact(table, column.name()).ifPresent(remedies::add);
+            access.catalog().exactComparisonSql(table, column.name()).ifPresent(remedies::add);
         }
         return remedies.isEmpty()
                 ? Optional.empty()
@@ -52,6 +52,7 @@ final class InexactKeys {
 
     private boolean mayBeCopy(RowChange change) {
         TableConfig config = access.config();
-        return config.keyed() && (change.followed() || config.deletes().isPresent() || config.offsetsAreVersions());
+        return config.keyed()
+                && (change.fromSourceTable() || config.deletes().isPresent() || config.offsetsAreVersions());
     }
 }

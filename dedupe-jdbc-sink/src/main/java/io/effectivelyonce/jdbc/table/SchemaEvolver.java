@@ -55,12 +55,12 @@ public abstract class SchemaEvolver {
     protected abstract String addColumn(String definition);
 
     /** Returns the ALTER TABLE statement that changes the type of a column and keeps its other attributes. */
-    protected abstract String widening(TableDefinition table, String column, String type);
+    protected abstract String widenColumnSql(TableDefinition table, String column, String type);
 
     /** Returns the SQL with which an operator widens a column, which also recreates views or foreign keys that block the change. */
-    protected String wideningByHand(Connection connection, TableDefinition table, String column, String type)
+    protected String manualWideningSql(Connection connection, TableDefinition table, String column, String type)
             throws SQLException {
-        return widening(table, column, type);
+        return widenColumnSql(table, column, type);
     }
 
     /** Runs a statement with the time zone set to UTC, because a change of type may convert timestamps. */
@@ -93,7 +93,7 @@ public abstract class SchemaEvolver {
      * Returns the ALTER TABLE statement that adds the missing columns, including the version column and the soft-delete flag. It is empty
      * if no column is missing.
      */
-    Optional<String> adding(TableDefinition table, List<ColumnValue> columns) {
+    Optional<String> addColumnsSql(TableDefinition table, List<ColumnValue> columns) {
         return Stream.concat(
                         columns.stream()
                                 .filter(column -> !table.has(column.name()))
@@ -108,7 +108,8 @@ public abstract class SchemaEvolver {
     void add(TableName table, List<ColumnValue> columns) throws SQLException {
         try (Connection connection = connections.open()) {
             exclusively(connection, table, () -> {
-                Optional<String> statement = catalog(connection).read(table).flatMap(now -> adding(now, columns));
+                Optional<String> statement =
+                        catalog(connection).read(table).flatMap(now -> addColumnsSql(now, columns));
                 if (statement.isPresent()) {
                     executeAndLog(connection, table, statement.get());
                 }

@@ -51,7 +51,7 @@ public record TableAccess(
             return Optional.empty();
         }
         EncodedChange key = EncodedChange.keyOf(change, table, config.encoder());
-        return WritePlanner.late(key, states(List.of(key), false).get(0));
+        return WritePlanner.outcomeIfLate(key, states(List.of(key), false).get(0));
     }
 
     /** Returns the reason why writes to the table can't share a transaction or a statement, if any. Must be called between transactions. */

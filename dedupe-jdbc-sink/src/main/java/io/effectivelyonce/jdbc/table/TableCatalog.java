@@ -36,5 +36,5 @@ public interface TableCatalog {
     List<SharedState> sharedState(TableName table, TableConfig config) throws SQLException;
 
     /** Returns the ALTER TABLE that makes the column compare texts exactly, including their case, or empty if it does so already. */
-    Optional<String> makingExact(TableDefinition table, String column) throws SQLException;
+    Optional<String> exactComparisonSql(TableDefinition table, String column) throws SQLException;
 }

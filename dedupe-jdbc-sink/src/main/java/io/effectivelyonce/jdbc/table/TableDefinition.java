@@ -51,7 +51,12 @@ public record TableDefinition(
      * @param modifier the length or precision, as the catalog encodes it; -1 if there is none
      */
     public record ColumnShape(
-            String sqlType, ColumnType type, boolean identity, boolean generated, boolean textual, int modifier) {}
+            String sqlType,
+            ColumnType type,
+            boolean identity,
+            boolean generated,
+            boolean deterministic,
+            int modifier) {}
 
     public boolean has(String column) {
         return columns.containsKey(column);

@@ -206,11 +206,11 @@ public final class TableDefinitions {
                 ? config.evolve()
                         && change.key().stream()
                                 .allMatch(column -> column.value().schema() != null)
-                : change.described();
+                : change.hasSchema();
     }
 
     /** A field of a record for which the table has no column. */
-    private record MissingColumn(ColumnValue column, boolean described) {}
+    private record MissingColumn(ColumnValue column, boolean hasSchema) {}
 
     private List<MissingColumn> missing(TableName table, List<RowChange> changes)
             throws SQLException, DatabaseException {
@@ -221,7 +221,7 @@ public final class TableDefinitions {
             for (ColumnValue column : change.others()) {
                 if (!definition.has(column.name()) && seen.add(column.name())) {
                     NewColumnValidator.validate(access.columns(), change, List.of(column));
-                    missing.add(new MissingColumn(column, change.described()));
+                    missing.add(new MissingColumn(column, change.hasSchema()));
                 }
             }
         }
@@ -230,7 +230,7 @@ public final class TableDefinitions {
 
     private void evolve(TableName table, List<MissingColumn> missing) throws SQLException, DatabaseException {
         Optional<MissingColumn> undescribed =
-                missing.stream().filter(one -> !one.described()).findFirst();
+                missing.stream().filter(one -> !one.hasSchema()).findFirst();
         if (undescribed.isPresent()) {
             throw new RecordException("table " + table + " has no column "
                     + ColumnValue.quoted(undescribed.get().column().name())
@@ -265,7 +265,7 @@ public final class TableDefinitions {
     }
 
     private void add(TableName table, List<ColumnValue> columns) throws SQLException, DatabaseException {
-        Optional<String> statement = evolver.adding(definition(table), columns);
+        Optional<String> statement = evolver.addColumnsSql(definition(table), columns);
         if (statement.isPresent()) {
             try {
                 evolver.add(table, columns);

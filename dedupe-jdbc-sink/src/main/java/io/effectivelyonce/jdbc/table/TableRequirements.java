@@ -52,7 +52,7 @@ final class TableRequirements {
                                 + " for the key; " + FoldedName.remedy(definition.folded(column))
                                 + "add it, or name others with " + TableModeOptions.PK_FIELDS);
             }
-            if (config.remembersDeleted() && !definition.column(column).textual()) {
+            if (config.remembersDeleted() && !definition.column(column).deterministic()) {
                 return problem(
                         TableModeOptions.DELETE_MODE,
                         "column " + ColumnValue.quoted(column) + " of table " + table
@@ -101,7 +101,7 @@ final class TableRequirements {
                     key,
                     "table " + table + " has no column " + ColumnValue.quoted(name) + ", which " + key + " names; "
                             + requirement,
-                    evolver.adding(definition, List.of())));
+                    evolver.addColumnsSql(definition, List.of())));
         }
         ColumnShape column = definition.column(name);
         return fits.test(column.type()) && !column.generated()

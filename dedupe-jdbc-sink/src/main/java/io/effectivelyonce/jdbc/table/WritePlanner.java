@@ -81,7 +81,7 @@ public final class WritePlanner {
      */
     Outcome add(EncodedChange row, RowState initial) {
         RowState state = current(initial);
-        Optional<Outcome> late = late(row, state);
+        Optional<Outcome> late = outcomeIfLate(row, state);
         if (late.isPresent()) {
             return late.get();
         }
@@ -112,9 +112,9 @@ public final class WritePlanner {
      * deleted, whatever its version: a row is only inserted again with all its values, unless its key has changed, so the source has
      * resent an old update.
      */
-    static Optional<Outcome> late(EncodedChange row, RowState state) {
+    static Optional<Outcome> outcomeIfLate(EncodedChange row, RowState state) {
         if (!row.kept().isEmpty()
-                && !row.moved()
+                && !row.keyChanged()
                 && !state.exists()
                 && state.deleted().isPresent()) {
             return Optional.of(Outcome.STALE);

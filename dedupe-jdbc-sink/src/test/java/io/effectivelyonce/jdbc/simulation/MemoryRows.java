@@ -57,7 +57,7 @@ final class MemoryRows implements RowStore {
                         name -> definition(),
                         "digests",
                         this::digests,
-                        "makingExact",
+                        "exactComparisonSql",
                         any -> Optional.empty(),
                         "sharedState",
                         any -> table.sharedState().stream().toList()));

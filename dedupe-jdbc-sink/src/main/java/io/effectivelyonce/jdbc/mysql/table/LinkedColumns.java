@@ -90,7 +90,7 @@ final class LinkedColumns {
         return columns;
     }
 
-    List<String> droppingKeys() {
+    List<String> dropForeignKeysSql() {
         return keys.keySet().stream()
                 .map(key -> "ALTER TABLE " + key.table().sql() + " DROP FOREIGN KEY " + BoundSql.quoted(key.name()))
                 .toList();
@@ -100,7 +100,7 @@ final class LinkedColumns {
      * Returns the statements that restore the foreign keys. They don't check existing rows, because a replicated child row may have
      * arrived before its parent.
      */
-    List<String> addingKeys() {
+    List<String> addForeignKeysSql() {
         List<String> statements = new ArrayList<>();
         keys.forEach(
                 (key, clause) -> statements.add("ALTER TABLE " + key.table().sql() + " ADD " + clause));

@@ -60,7 +60,7 @@ final class MySqlEvolver extends SchemaEvolver {
      * precision, as the server requires.
      */
     @Override
-    protected String widening(TableDefinition table, String column, String type) {
+    protected String widenColumnSql(TableDefinition table, String column, String type) {
         ColumnShape shape = table.column(column);
         String attributes = shape.sqlType().replaceFirst(Pattern.quote(((MySqlType) shape.type()).declared()), "");
         if (type.contains(" COLLATE ")) {
@@ -72,16 +72,16 @@ final class MySqlEvolver extends SchemaEvolver {
 
     /** The columns at both ends of a foreign key must have one type, so the keys are dropped for the change. */
     @Override
-    protected String wideningByHand(Connection connection, TableDefinition table, String column, String type)
+    protected String manualWideningSql(Connection connection, TableDefinition table, String column, String type)
             throws SQLException {
         LinkedColumns linked = new LinkedColumns(connection, table, column);
         List<String> statements = new ArrayList<>();
         if (linked.columns().stream().anyMatch(each -> hasZeroDate(each.table()))) {
             statements.add(MODES);
         }
-        statements.addAll(linked.droppingKeys());
-        linked.columns().forEach(each -> statements.add(widening(each.table(), each.name(), type)));
-        statements.addAll(linked.addingKeys());
+        statements.addAll(linked.dropForeignKeysSql());
+        linked.columns().forEach(each -> statements.add(widenColumnSql(each.table(), each.name(), type)));
+        statements.addAll(linked.addForeignKeysSql());
         return String.join("; ", statements);
     }
 

@@ -158,7 +158,7 @@ final class MySqlTableCatalog implements TableCatalog {
     }
 
     @Override
-    public Optional<String> makingExact(TableDefinition table, String column) throws SQLException {
+    public Optional<String> exactComparisonSql(TableDefinition table, String column) throws SQLException {
         ColumnShape shape = table.column(column);
         if (Collations.isExact((MySqlType) shape.type())) {
             return Optional.empty();

@@ -42,7 +42,7 @@ final class PostgresEvolver extends SchemaEvolver {
     }
 
     @Override
-    protected String widening(TableDefinition table, String column, String type) {
+    protected String widenColumnSql(TableDefinition table, String column, String type) {
         return "ALTER TABLE " + table.sql() + " ALTER COLUMN " + POSTGRES.quoted(column) + " TYPE " + type;
     }
 
@@ -52,8 +52,9 @@ final class PostgresEvolver extends SchemaEvolver {
     }
 
     @Override
-    protected String wideningByHand(Connection connection, TableDefinition table, String column, String type)
+    protected String manualWideningSql(Connection connection, TableDefinition table, String column, String type)
             throws SQLException {
-        return ViewsOfColumn.changing(connection, table, column, type).orElse(widening(table, column, type));
+        return ViewsOfColumn.changeTypeScript(connection, table, column, type)
+                .orElse(widenColumnSql(table, column, type));
     }
 }

@@ -32,7 +32,7 @@ final class RowKeys {
         TableDefinition.ColumnShape shape = table.column(column);
         String stored = shape.modifier() < 0 ? value : fitted(shape.type().name(), shape.modifier(), value);
         // The NULL field of the table's row type gives the expression the column's collation.
-        return shape.textual()
+        return shape.deterministic()
                 ? stored
                 : "coalesce((NULL::" + table.sql() + ")." + POSTGRES.quoted(column) + ", " + stored + ")";
     }
@@ -58,7 +58,7 @@ final class RowKeys {
      * Returns the writes of one table with keys that are equal exactly if they name the same row. The server is asked only if different
      * texts could name the same row and the writes could then run in the wrong order.
      */
-    static List<Step> identified(Connection connection, List<Step> steps) throws SQLException {
+    static List<Step> withRowIdentities(Connection connection, List<Step> steps) throws SQLException {
         if (steps.size() == 1 || needNoKeys(steps) || steps.stream().allMatch(step -> isCanonical(step.row()))) {
             return steps;
         }
@@ -95,7 +95,7 @@ final class RowKeys {
         for (int i = 0; i < row.key().size(); i++) {
             TableDefinition.ColumnShape column =
                     row.definition().column(row.keyNames().get(i));
-            if (!column.textual()
+            if (!column.deterministic()
                     || !KeyForm.of(column.type().name()).isCanonical(row.key().get(i))) {
                 return false;
             }

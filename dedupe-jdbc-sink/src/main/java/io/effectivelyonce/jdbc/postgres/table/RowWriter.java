@@ -92,7 +92,7 @@ final class RowWriter {
             return;
         }
         List<List<WritePlanner.Step>> batches =
-                DistinctKeyBatches.of(locked ? steps : RowKeys.identified(connection, steps), RowWriter::key);
+                DistinctKeyBatches.of(locked ? steps : RowKeys.withRowIdentities(connection, steps), RowWriter::key);
         int batch = 0;
         if (counts) {
             // Only the first write of each key has to keep its order, because only a new row takes a number from a

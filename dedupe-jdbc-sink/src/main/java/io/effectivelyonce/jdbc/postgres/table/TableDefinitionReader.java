@@ -99,9 +99,9 @@ final class TableDefinitionReader implements TableCatalog {
     }
 
     @Override
-    public Optional<String> makingExact(TableDefinition table, String column) {
+    public Optional<String> exactComparisonSql(TableDefinition table, String column) {
         ColumnShape shape = table.column(column);
-        return shape.textual() && !shape.type().name().equals("citext")
+        return shape.deterministic() && !shape.type().name().equals("citext")
                 ? Optional.empty()
                 : Optional.of("ALTER TABLE " + table.sql() + " ALTER COLUMN " + POSTGRES.quoted(column)
                         + " TYPE text COLLATE \"default\"");

@@ -56,7 +56,7 @@ final class ViewsOfColumn {
      * Returns a transaction that drops the views, changes the column's type and recreates the views, or empty if no view uses the column.
      * The caller rolls back.
      */
-    static Optional<String> changing(Connection connection, TableDefinition table, String column, String type)
+    static Optional<String> changeTypeScript(Connection connection, TableDefinition table, String column, String type)
             throws SQLException {
         // With this search path, the server prints all names with their schemas.
         Sql.run(connection, "SET LOCAL search_path = pg_catalog");
