@@ -60,7 +60,7 @@ record MySqlUrl(boolean forMariaDb, List<String> hosts, String database, Map<Str
         return host.group();
     }
 
-    /** Also accepts {@code &amp;amp;} between options, which appears in URLs that were copied from XML. */
+    /** Also accepts an escaped ampersand between options, which appears in URLs that were copied from XML. */
     private static Map<String, String> options(String query) {
         Map<String, String> options = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         for (String pair : query.split("&(?:amp;)?", -1)) {

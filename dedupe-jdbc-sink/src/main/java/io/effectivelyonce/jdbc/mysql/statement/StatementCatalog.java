@@ -5,8 +5,6 @@ import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.mysql.value.MySqlType;
 import io.effectivelyonce.jdbc.sql.Expression;
 import io.effectivelyonce.jdbc.sql.Token;
-import io.effectivelyonce.mysql.MySqlCatalog;
-import io.effectivelyonce.mysql.MySqlSessions;
 import io.effectivelyonce.mysql.MySqlTableDescription;
 import java.sql.Connection;
 import java.sql.SQLException;

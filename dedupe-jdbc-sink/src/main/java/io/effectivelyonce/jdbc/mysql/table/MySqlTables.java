@@ -15,7 +15,7 @@ import java.util.Optional;
 public final class MySqlTables {
     private MySqlTables() {}
 
-    /** @param others opens the separate connections on which tables are created and altered */
+    /** Returns the parts for one connection. The factory opens the separate connections on which tables are created and altered. */
     public static TableAccess on(
             Connection connection,
             ConnectionFactory others,
