@@ -14,7 +14,7 @@ import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.config.TableModeOptions;
 import io.effectivelyonce.jdbc.dialect.Dialect;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable;
-import io.effectivelyonce.jdbc.table.TableAccess;
+import io.effectivelyonce.jdbc.table.TableModeContext;
 import io.effectivelyonce.jdbc.table.TableValidator;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -78,7 +78,7 @@ final class DatabaseValidator {
     }
 
     private void checkRows(Connection connection, TableConfig rows) throws SQLException {
-        TableAccess access = dialect.tables(connection, () -> {
+        TableModeContext access = dialect.tables(connection, () -> {
             throw new IllegalStateException("validation alters no table");
         });
         if (access.deletedRows().isPresent()) {

@@ -9,10 +9,10 @@ import io.effectivelyonce.source.config.SourceConfig;
 import io.effectivelyonce.source.table.Advice;
 import io.effectivelyonce.source.table.LeftAlone;
 import io.effectivelyonce.source.table.Outbox;
+import io.effectivelyonce.source.table.OutboxRowStatus;
 import io.effectivelyonce.source.table.OutboxTable;
 import io.effectivelyonce.source.table.Row;
 import io.effectivelyonce.source.table.RowSearch;
-import io.effectivelyonce.source.table.RowState;
 import io.effectivelyonce.source.table.StateTables.Note;
 import java.nio.ByteBuffer;
 import java.sql.SQLException;
@@ -43,7 +43,7 @@ public final class OutboxInspector implements AutoCloseable {
      * @param id the text of its event id; bytes as a UUID or as hexadecimal digits
      * @param record the change event that the connector's transforms get
      */
-    public record Entry(String id, RowState state, SourceRecord record) {}
+    public record Entry(String id, OutboxRowStatus state, SourceRecord record) {}
 
     private final SourceConfig config;
     private final OutboxConnection database;

@@ -12,8 +12,8 @@ import io.effectivelyonce.localstack.proxy.TcpProxy;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.source.config.SourceConfig;
 import io.effectivelyonce.source.table.Outbox;
+import io.effectivelyonce.source.table.OutboxRowStatus;
 import io.effectivelyonce.source.table.Row;
-import io.effectivelyonce.source.table.RowState;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -354,7 +354,9 @@ abstract class AbstractSourceIT extends SourceFixture {
             inspector.withIds(List.of(id.toUpperCase(Locale.ROOT), "no uuid"), chosen::add);
         }
         assertThat(all).map(OutboxInspector.Entry::id).containsExactlyInAnyOrderElementsOf(ids);
-        assertThat(all).filteredOn(row -> row.state() == RowState.WAITING).hasSize(450);
+        assertThat(all)
+                .filteredOn(row -> row.state() == OutboxRowStatus.WAITING)
+                .hasSize(450);
         assertThat(chosen).map(row -> row.id() + " " + row.state()).containsExactly(id + " MARKED");
     }
 

@@ -16,7 +16,7 @@ import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.source.OutboxInspector;
 import io.effectivelyonce.source.config.RouterOptions;
-import io.effectivelyonce.source.table.RowState;
+import io.effectivelyonce.source.table.OutboxRowStatus;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -71,7 +71,7 @@ public final class OutboxTrace {
 
     private void trace(OutboxInspector outbox) throws SQLException {
         // the table first: a row that is marked by now has its record by now
-        Map<String, RowState> inTable = inTable(outbox);
+        Map<String, OutboxRowStatus> inTable = inTable(outbox);
         OutboxTopics outboxTopics = new OutboxTopics(
                 connector, outbox.router().map(RouterOptions::options).orElse(Map.of()), cluster);
         Set<String> topics = outboxTopics.names();
@@ -80,7 +80,7 @@ public final class OutboxTrace {
             Optional<String> id = outboxTopics.idOf(record);
             Optional<String> fault = OutboxTopics.faultOf(record);
             boolean pending = id.map(inTable::get)
-                    .filter(state -> state == RowState.WAITING)
+                    .filter(state -> state == OutboxRowStatus.WAITING)
                     .isPresent();
             add(
                     id,
@@ -93,7 +93,7 @@ public final class OutboxTrace {
         found = !rows.isEmpty();
     }
 
-    private void addWithoutRecord(String id, RowState state, Set<String> topics) {
+    private void addWithoutRecord(String id, OutboxRowStatus state, Set<String> topics) {
         String noRecord = ", and no record of it is in " + String.join(" or ", topics);
         String why = switch (state) {
             case WAITING -> "see: effectively-once status " + connector;
@@ -107,13 +107,13 @@ public final class OutboxTrace {
         };
         add(
                 Optional.of(id),
-                state == RowState.EXCLUDED ? RowOutcome.NOT_PENDING : RowOutcome.valueOf(state.name()),
+                state == OutboxRowStatus.EXCLUDED ? RowOutcome.NOT_PENDING : RowOutcome.valueOf(state.name()),
                 Optional.empty(),
                 why);
     }
 
-    private Map<String, RowState> inTable(OutboxInspector outbox) throws SQLException {
-        Map<String, RowState> states = new LinkedHashMap<>();
+    private Map<String, OutboxRowStatus> inTable(OutboxInspector outbox) throws SQLException {
+        Map<String, OutboxRowStatus> states = new LinkedHashMap<>();
         outbox.withIds(search.ids(), entry -> states.put(EventSearch.canonical(entry.id()), entry.state()));
         String key =
                 outbox.router().map(router -> router.column(RouterOptions.KEY)).orElse("");

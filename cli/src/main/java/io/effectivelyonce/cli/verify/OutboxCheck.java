@@ -22,7 +22,7 @@ import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.source.OutboxInspector;
 import io.effectivelyonce.source.OutboxStatus;
 import io.effectivelyonce.source.config.SourceConfig;
-import io.effectivelyonce.source.table.RowState;
+import io.effectivelyonce.source.table.OutboxRowStatus;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.HashMap;
@@ -211,7 +211,7 @@ final class OutboxCheck {
         try (OutboxInspector outbox = OutboxInspector.open(config)) {
             for (int from = 0; from < ids.size(); from += SqlTable.PAGE) {
                 outbox.withIds(ids.subList(from, Math.min(ids.size(), from + SqlTable.PAGE)), row -> {
-                    if (row.state() == RowState.MARKED) {
+                    if (row.state() == OutboxRowStatus.MARKED) {
                         marked.add(EventSearch.canonical(row.id()));
                     }
                 });

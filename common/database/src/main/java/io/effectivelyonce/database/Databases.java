@@ -16,7 +16,7 @@ final class Databases {
 
     static Optional<Database> named(String url) {
         return ALL.stream()
-                .filter(database -> database.urlPrefixes().stream().anyMatch(AwsWrapper.unwrapped(url)::startsWith))
+                .filter(database -> database.urlPrefixes().stream().anyMatch(AwsJdbcWrapper.unwrapped(url)::startsWith))
                 .findFirst();
     }
 }

@@ -34,7 +34,7 @@ public final class DriverPlugins {
      * @param all the names of all driver properties, from the URL and from the connector's options
      */
     public static boolean mayRead(String property, String url, Set<String> all) {
-        boolean hasPlugin = AwsWrapper.isNamedBy(url)
+        boolean hasPlugin = AwsJdbcWrapper.isNamedBy(url)
                 || Stream.concat(CLASS_PROPERTIES.stream(), OTHER_PROPERTIES.stream())
                         .anyMatch(plugin -> all.stream().anyMatch(plugin::equalsIgnoreCase));
         return hasPlugin && !TLS.matcher(property).matches();

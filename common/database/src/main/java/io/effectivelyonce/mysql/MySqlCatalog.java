@@ -62,7 +62,7 @@ public final class MySqlCatalog {
             if (connection.isClosed()) {
                 throw e;
             }
-            return MySqlError.of(e).number() == MySqlCodes.NOT_SUPPORTED;
+            return MySqlError.of(e).number() == MySqlErrorCodes.NOT_SUPPORTED;
         }
         Sql.run(connection, "XA END " + name);
         Sql.run(connection, "XA ROLLBACK " + name);

@@ -1,6 +1,6 @@
 package io.effectivelyonce.mysql;
 
-import io.effectivelyonce.database.AwsWrapper;
+import io.effectivelyonce.database.AwsJdbcWrapper;
 import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DriverPlugins;
@@ -44,7 +44,7 @@ final class MySqlConnectionFactory implements ConnectionFactory {
             }
         }
         for (Map.Entry<String, String> option : options.entrySet()) {
-            Optional<String> refusal = DriverOptions.refusal(
+            Optional<String> refusal = MySqlDriverOptions.refusal(
                     driver,
                     option.getKey(),
                     option.getValue(),
@@ -53,8 +53,8 @@ final class MySqlConnectionFactory implements ConnectionFactory {
                 throw MySqlError.ofSettings(option.getKey() + " is refused: " + refusal.get());
             }
         }
-        Optional<String> missing = AwsWrapper.isMissingFor(config.url())
-                ? Optional.of(AwsWrapper.MISSING)
+        Optional<String> missing = AwsJdbcWrapper.isMissingFor(config.url())
+                ? Optional.of(AwsJdbcWrapper.MISSING)
                 : DriverPlugins.missing(options);
         if (missing.isPresent()) {
             throw MySqlError.ofSettings(missing.get());
@@ -84,7 +84,8 @@ final class MySqlConnectionFactory implements ConnectionFactory {
      */
     private Connection open(String host) throws SQLException {
         TlsMode tls = TlsMode.of(options, url.forMariaDb());
-        MySqlDriver.Target target = new MySqlDriver.Target(host, url.database(), AwsWrapper.isNamedBy(config.url()));
+        MySqlDriver.Target target =
+                new MySqlDriver.Target(host, url.database(), AwsJdbcWrapper.isNamedBy(config.url()));
         Properties properties = properties();
         try (Connection first = driver.connect(target, tls, properties())) {
             warnOfOldDriver(first);
@@ -94,7 +95,7 @@ final class MySqlConnectionFactory implements ConnectionFactory {
         Connection connection = driver.connect(target, tls, properties);
         try {
             if (!config.readsOnly() && MySqlSessions.isReadOnly(connection)) {
-                throw new SQLException(host + " accepts no writes", "HY000", MySqlCodes.READ_ONLY);
+                throw new SQLException(host + " accepts no writes", "HY000", MySqlErrorCodes.READ_ONLY);
             }
             MySqlSessions.begin(connection);
             return connection;
@@ -126,8 +127,8 @@ final class MySqlConnectionFactory implements ConnectionFactory {
         properties.setProperty(
                 "connectionAttributes",
                 "program_name:" + config.applicationName().replaceAll("[,:]", " "));
-        options.forEach((name, value) -> DriverOptions.nameIn(driver, name)
-                .or(() -> Optional.of(name).filter(other -> DriverOptions.isForeign(driver, other)))
+        options.forEach((name, value) -> MySqlDriverOptions.nameIn(driver, name)
+                .or(() -> Optional.of(name).filter(other -> MySqlDriverOptions.isForeign(driver, other)))
                 .ifPresent(known -> properties.setProperty(known, value)));
         config.timeoutSeconds().ifPresent(seconds -> {
             properties.setProperty("connectTimeout", Integer.toString(seconds * 1000));

@@ -49,7 +49,8 @@ public final class MySqlDatabase implements Database {
 
     @Override
     public Optional<String> refusal(String url, String property, String value, Set<String> all) {
-        return DriverOptions.refusal(MySqlDriver.of(url), property, value, DriverPlugins.mayRead(property, url, all));
+        return MySqlDriverOptions.refusal(
+                MySqlDriver.of(url), property, value, DriverPlugins.mayRead(property, url, all));
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.effectivelyonce.mysql;
 
-import io.effectivelyonce.database.AwsWrapper;
+import io.effectivelyonce.database.AwsJdbcWrapper;
 import io.effectivelyonce.database.DriverPlugins;
 import io.effectivelyonce.database.WatchedSocketFactory;
 import java.sql.Connection;
@@ -24,7 +24,7 @@ enum MySqlDriver {
             properties.setProperty("useBulkStmtsForInserts", "false");
             properties.setProperty("sslMode", (tls == TlsMode.PREFERRED ? TlsMode.REQUIRED : tls).inMariaDb);
             try {
-                return open(ServerName.usable(target.host(), tls), target, properties);
+                return open(TlsServerName.usable(target.host(), tls), target, properties);
             } catch (SQLException e) {
                 // MariaDB's driver has no mode for optional TLS, so the connection is tried again without TLS.
                 if (tls == TlsMode.PREFERRED && String.valueOf(e.getMessage()).contains(NO_TLS)) {
@@ -81,13 +81,14 @@ enum MySqlDriver {
         Driver driver = load();
         try {
             return target.wrapped()
-                    ? AwsWrapper.connect(scheme + host + "/" + target.database(), properties)
+                    ? AwsJdbcWrapper.connect(scheme + host + "/" + target.database(), properties)
                     : driver.connect(scheme + host, properties);
         } catch (IllegalArgumentException | LinkageError | ServiceConfigurationError e) {
             throw MySqlError.ofSettings(
                     e + "; check the driver's options, and that the folder lib has all jars of its plugins");
         } catch (RuntimeException e) {
-            throw new SQLException("the driver or a plugin of it has thrown " + e, "08001", MySqlCodes.NO_CONNECTION);
+            throw new SQLException(
+                    "the driver or a plugin of it has thrown " + e, "08001", MySqlErrorCodes.NO_CONNECTION);
         }
     }
 

@@ -42,10 +42,10 @@ record MySqlError(
 
     static MySqlError of(SQLException thrown) {
         SQLException cause = unwrapped(thrown);
-        int number = MySqlCodes.numberOf(cause);
+        int number = MySqlErrorCodes.numberOf(cause);
         // No names are extracted from an error that SIGNAL raised, because a trigger may put any value into its
         // message.
-        String text = number == MySqlCodes.SIGNAL
+        String text = number == MySqlErrorCodes.SIGNAL
                         || String.valueOf(cause.getSQLState()).startsWith("45")
                 ? ""
                 : text(cause);
@@ -60,7 +60,7 @@ record MySqlError(
 
     /** Returns the exception for settings that are so wrong that no connection is attempted. */
     static SQLException ofSettings(String problem) {
-        return new SQLException(problem, "HY000", MySqlCodes.OF_DRIVER);
+        return new SQLException(problem, "HY000", MySqlErrorCodes.OF_DRIVER);
     }
 
     private static SQLException unwrapped(SQLException thrown) {
@@ -92,8 +92,8 @@ record MySqlError(
     @Override
     public String title() {
         return "error " + number + " ("
-                + MySqlCodes.row(number)
-                        .map(MySqlCodes.Row::description)
+                + MySqlErrorCodes.row(number)
+                        .map(MySqlErrorCodes.Row::description)
                         .orElseGet(() -> "SQLSTATE " + state + ": " + SqlStateClass.nameOf(state)
                                 + "; the server's program perror explains the number")
                 + ")";
@@ -101,12 +101,12 @@ record MySqlError(
 
     @Override
     public FailureCause cause() {
-        return MySqlCodes.causeOf(number, state);
+        return MySqlErrorCodes.causeOf(number, state);
     }
 
     @Override
     public Optional<FailureCause> causeOfClaim() {
-        return MySqlCodes.causeOfClaim(number);
+        return MySqlErrorCodes.causeOfClaim(number);
     }
 
     @Override
@@ -126,7 +126,7 @@ record MySqlError(
 
     @Override
     public Optional<LoginProblem> loginProblem() {
-        return MySqlCodes.loginProblem(number, state);
+        return MySqlErrorCodes.loginProblem(number, state);
     }
 
     @Override
@@ -134,8 +134,8 @@ record MySqlError(
         if (cause() == FailureCause.UNKNOWN) {
             return Optional.of("look the number up, and see the server's log");
         }
-        return MySqlCodes.row(number)
-                .map(MySqlCodes.Row::hint)
+        return MySqlErrorCodes.row(number)
+                .map(MySqlErrorCodes.Row::hint)
                 .filter(hint -> !hint.isEmpty())
                 .map(hint -> hint.replace("{network}", SqlStateHints.network(options))
                         .replace("{url}", options.url())

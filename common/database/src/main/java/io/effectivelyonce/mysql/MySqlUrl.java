@@ -1,6 +1,6 @@
 package io.effectivelyonce.mysql;
 
-import io.effectivelyonce.database.AwsWrapper;
+import io.effectivelyonce.database.AwsJdbcWrapper;
 import java.net.URL;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -29,11 +29,11 @@ record MySqlUrl(boolean forMariaDb, List<String> hosts, String database, Map<Str
     private static final int HIGHEST_PORT = 65_535;
 
     static MySqlUrl parse(String url) {
-        Matcher parts = URL.matcher(AwsWrapper.unwrapped(url));
+        Matcher parts = URL.matcher(AwsJdbcWrapper.unwrapped(url));
         // The AWS wrapper receives the database's name inside a URL, where a decoded question mark would begin options
         // that nobody has checked.
         if (!parts.matches()
-                || (AwsWrapper.isNamedBy(url) && decoded(parts.group(3)).contains("?"))) {
+                || (AwsJdbcWrapper.isNamedBy(url) && decoded(parts.group(3)).contains("?"))) {
             throw unreadable();
         }
         return new MySqlUrl(
@@ -49,7 +49,7 @@ record MySqlUrl(boolean forMariaDb, List<String> hosts, String database, Map<Str
     }
 
     static boolean isForMariaDb(String url) {
-        return AwsWrapper.unwrapped(url).startsWith("jdbc:mariadb:");
+        return AwsJdbcWrapper.unwrapped(url).startsWith("jdbc:mariadb:");
     }
 
     private static String host(String text) {

@@ -22,7 +22,7 @@ public final class NamedLock {
     /** Waits until no other task holds the lock, and then runs the work. The work has to commit by itself. */
     public void run(Connection connection, Sql.Work work) throws SQLException {
         if (!runWithin(WAIT_SECONDS, connection, work)) {
-            throw new SQLException("another task is working on " + table, "HY000", MySqlCodes.LOCK_TIMEOUT);
+            throw new SQLException("another task is working on " + table, "HY000", MySqlErrorCodes.LOCK_TIMEOUT);
         }
     }
 

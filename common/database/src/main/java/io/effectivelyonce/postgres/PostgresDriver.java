@@ -1,9 +1,9 @@
 package io.effectivelyonce.postgres;
 
-import io.effectivelyonce.database.AwsWrapper;
+import io.effectivelyonce.database.AwsJdbcWrapper;
 import io.effectivelyonce.database.ConnectionConfig;
-import io.effectivelyonce.database.DisclosingOptions;
 import io.effectivelyonce.database.DriverPlugins;
+import io.effectivelyonce.database.SecretLeakingDriverOptions;
 import io.effectivelyonce.database.WatchedSocketFactory;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -82,13 +82,13 @@ public final class PostgresDriver {
             PGProperty.SERVICE.set(onlyService, "");
             return onlyService;
         }
-        return Driver.parseURL(AwsWrapper.unwrapped(url), defaults);
+        return Driver.parseURL(AwsJdbcWrapper.unwrapped(url), defaults);
     }
 
     /** Checks the options again, because options that come from Debezium or from a config provider have not been validated. */
     private static void refuseDisclosure(Properties all) throws SQLException {
         for (String name : all.stringPropertyNames()) {
-            Optional<String> refusal = DisclosingOptions.refusal(name, all.getProperty(name));
+            Optional<String> refusal = SecretLeakingDriverOptions.refusal(name, all.getProperty(name));
             if (refusal.isPresent()) {
                 throw new SQLException(name + " is refused: " + refusal.get(), CONFIGURATION_ERROR);
             }
@@ -102,8 +102,8 @@ public final class PostgresDriver {
         if (all != null) {
             refuseDisclosure(all);
         }
-        Optional<String> missing = AwsWrapper.isMissingFor(config.url())
-                ? Optional.of(AwsWrapper.MISSING)
+        Optional<String> missing = AwsJdbcWrapper.isMissingFor(config.url())
+                ? Optional.of(AwsJdbcWrapper.MISSING)
                 : Optional.ofNullable(all).flatMap(DriverPlugins::missing);
         if (missing.isPresent()) {
             throw new SQLException(missing.get(), CONFIGURATION_ERROR);
@@ -111,7 +111,7 @@ public final class PostgresDriver {
         if (all != null && PGProperty.SOCKET_FACTORY.getOrDefault(all) == null) {
             PGProperty.SOCKET_FACTORY.set(properties, WatchedSocketFactory.class.getName());
         }
-        return AwsWrapper.isNamedBy(config.url())
+        return AwsJdbcWrapper.isNamedBy(config.url())
                 ? connectWrapped(config, properties)
                 : new Driver().connect(config.url(), properties);
     }
@@ -129,7 +129,7 @@ public final class PostgresDriver {
                 timeout.set(properties, 1000 * timeout.getInt(properties));
             }
         }
-        return AwsWrapper.connect(AwsWrapper.unwrapped(config.url()).replaceFirst("\\?.*", ""), properties);
+        return AwsJdbcWrapper.connect(AwsJdbcWrapper.unwrapped(config.url()).replaceFirst("\\?.*", ""), properties);
     }
 
     /**
@@ -138,7 +138,7 @@ public final class PostgresDriver {
      * @param forPlugin whether a configured plugin may read a property that the driver doesn't know
      */
     static Optional<String> refusal(String property, String value, boolean forPlugin) {
-        Optional<String> disclosing = DisclosingOptions.refusal(property, value);
+        Optional<String> disclosing = SecretLeakingDriverOptions.refusal(property, value);
         if (disclosing.isPresent()) {
             return disclosing;
         }

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  *
  * @param timedOut whether the driver's socket timeout has passed, which the driver reports as a lost connection
  */
-record PostgresError(ServerFailure failure, boolean timedOut) implements DatabaseError {
+record PostgresError(PostgresErrorFields failure, boolean timedOut) implements DatabaseError {
     private static final Map<String, String> NAMES = Map.ofEntries(
             Map.entry("08001", "no connection"),
             Map.entry("08004", "connection refused"),
@@ -73,11 +73,11 @@ record PostgresError(ServerFailure failure, boolean timedOut) implements Databas
             Map.entry("P0001", "raised by the database"));
 
     static PostgresError of(SQLException thrown) {
-        ServerFailure failure = ServerFailure.of(thrown);
+        PostgresErrorFields failure = PostgresErrorFields.of(thrown);
         return new PostgresError(
                 failure,
                 failure.state().equals("08006")
-                        && ServerFailure.deepest(thrown).getCause() instanceof SocketTimeoutException);
+                        && PostgresErrorFields.deepest(thrown).getCause() instanceof SocketTimeoutException);
     }
 
     @Override
@@ -97,18 +97,18 @@ record PostgresError(ServerFailure failure, boolean timedOut) implements Databas
 
     @Override
     public FailureCause cause() {
-        return PostgresCodes.causeOf(failure);
+        return PostgresErrorCodes.causeOf(failure);
     }
 
     @Override
     public Optional<FailureCause> causeOfClaim() {
-        return PostgresCodes.causeOfClaim(failure);
+        return PostgresErrorCodes.causeOfClaim(failure);
     }
 
     @Override
     public List<String> details(List<BoundValue> values) {
         List<String> details = new ArrayList<>();
-        RefusedValue.among(values, failure).ifPresent(details::add);
+        RefusedValueFinder.among(values, failure).ifPresent(details::add);
         failure.type().ifPresent(name -> details.add("type " + name));
         failure.constraint().ifPresent(name -> details.add("constraint " + name));
         failure.table().ifPresent(name -> details.add("table " + name));
@@ -125,8 +125,8 @@ record PostgresError(ServerFailure failure, boolean timedOut) implements Databas
 
     @Override
     public String textOf(SQLException thrown) {
-        SQLException cause = ServerFailure.deepest(thrown);
-        return ServerFailure.message(cause)
+        SQLException cause = PostgresErrorFields.deepest(thrown);
+        return PostgresErrorFields.message(cause)
                 .map(error ->
                         error.getMessage() + (error.getPosition() > 0 ? ", at position " + error.getPosition() : ""))
                 .orElse(String.valueOf(cause.getMessage()));
@@ -151,7 +151,7 @@ record PostgresError(ServerFailure failure, boolean timedOut) implements Databas
 
     @Override
     public Optional<LoginProblem> loginProblem() {
-        return PostgresCodes.loginProblem(code());
+        return PostgresErrorCodes.loginProblem(code());
     }
 
     @Override

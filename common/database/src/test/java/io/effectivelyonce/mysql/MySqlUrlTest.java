@@ -83,8 +83,8 @@ class MySqlUrlTest {
 
     @Test
     void aNameThatTlsCannotHaveIsRefusedOnlyIfTheCertificateMustHaveIt() throws SQLException {
-        assertThat(ServerName.usable("mysql_db:3306", TlsMode.DISABLED)).isEqualTo("mysql_db:3306");
-        assertThatThrownBy(() -> ServerName.usable("mysql_db:3306", TlsMode.VERIFY_IDENTITY))
+        assertThat(TlsServerName.usable("mysql_db:3306", TlsMode.DISABLED)).isEqualTo("mysql_db:3306");
+        assertThatThrownBy(() -> TlsServerName.usable("mysql_db:3306", TlsMode.VERIFY_IDENTITY))
                 .hasMessageContainingAll("underscore", "VERIFY_CA");
     }
 }

@@ -51,9 +51,9 @@ class FailureTableTest {
         "42601, qSELEC 1,               MISCONFIGURED",
     })
     void eachErrorHasItsCause(String state, String field, FailureCause cause) {
-        ServerFailure failure = ServerFailure.of(
+        PostgresErrorFields failure = PostgresErrorFields.of(
                 new PSQLException(new ServerErrorMessage("SERROR\0C" + state + "\0" + field + "\0\0")));
-        assertThat(PostgresCodes.causeOf(failure)).isEqualTo(cause);
+        assertThat(PostgresErrorCodes.causeOf(failure)).isEqualTo(cause);
     }
 
     @Test
@@ -63,7 +63,7 @@ class FailureTableTest {
 
     private static String rows() {
         return "| SQLSTATE | if | usually | cause |\n| --- | --- | --- | --- |\n"
-                + PostgresCodes.ROWS.stream()
+                + PostgresErrorCodes.ROWS.stream()
                         .map(row -> CodesPage.line(
                                 row.states().isEmpty()
                                         ? "any"

@@ -10,7 +10,7 @@ import io.effectivelyonce.jdbc.claims.ClaimsTable;
 import io.effectivelyonce.jdbc.claims.TransactionStart;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.jdbc.statement.Statements;
-import io.effectivelyonce.jdbc.table.TableAccess;
+import io.effectivelyonce.jdbc.table.TableModeContext;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
@@ -51,7 +51,7 @@ public interface Dialect {
     Statements describe(Connection connection) throws DatabaseException;
 
     /** The operations of table mode, which must be configured. Tables are created and altered on other connections. */
-    TableAccess tables(Connection connection, ConnectionFactory others);
+    TableModeContext tables(Connection connection, ConnectionFactory others);
 
     /** Begins transactions that only claim events, and which the connection commits. */
     TransactionStart claimsOnly(Connection connection) throws SQLException;

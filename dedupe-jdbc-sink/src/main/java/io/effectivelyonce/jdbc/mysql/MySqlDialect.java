@@ -20,10 +20,10 @@ import io.effectivelyonce.jdbc.mysql.statement.HiddenTriggers;
 import io.effectivelyonce.jdbc.mysql.statement.MySqlStatements;
 import io.effectivelyonce.jdbc.mysql.statement.RunningStatements;
 import io.effectivelyonce.jdbc.mysql.statement.StatementCheck;
-import io.effectivelyonce.jdbc.mysql.table.MySqlTables;
+import io.effectivelyonce.jdbc.mysql.table.MySqlTableMode;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.jdbc.statement.Statements;
-import io.effectivelyonce.jdbc.table.TableAccess;
+import io.effectivelyonce.jdbc.table.TableModeContext;
 import io.effectivelyonce.jdbc.table.TableWriter;
 import io.effectivelyonce.mysql.MySqlSessions;
 import java.sql.Connection;
@@ -74,8 +74,8 @@ public final class MySqlDialect implements Dialect {
     }
 
     @Override
-    public TableAccess tables(Connection connection, ConnectionFactory others) {
-        return MySqlTables.on(connection, others, config.table().orElseThrow(), running, hiddenTriggers);
+    public TableModeContext tables(Connection connection, ConnectionFactory others) {
+        return MySqlTableMode.on(connection, others, config.table().orElseThrow(), running, hiddenTriggers);
     }
 
     @Override

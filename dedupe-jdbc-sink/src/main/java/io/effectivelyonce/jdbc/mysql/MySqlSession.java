@@ -12,7 +12,7 @@ import io.effectivelyonce.jdbc.dialect.JdbcSession;
 import io.effectivelyonce.jdbc.mysql.claims.MySqlOffsetsTable;
 import io.effectivelyonce.jdbc.mysql.claims.MySqlTransactionStart;
 import io.effectivelyonce.jdbc.mysql.claims.Transactions;
-import io.effectivelyonce.jdbc.mysql.table.MySqlCopyRules;
+import io.effectivelyonce.jdbc.mysql.table.MySqlTriggersAndCascades;
 import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import io.effectivelyonce.jdbc.statement.Statements;
@@ -53,7 +53,7 @@ final class MySqlSession extends JdbcSession {
         this.statements = statements;
         this.tables = tables;
         this.warning = config.table().isPresent()
-                ? MySqlCopyRules.apply(connection, config.table().get())
+                ? MySqlTriggersAndCascades.apply(connection, config.table().get())
                 : Optional.empty();
 
         this.others = others;

@@ -14,7 +14,7 @@ import io.effectivelyonce.jdbc.postgres.encoding.ValueEncoder;
 import io.effectivelyonce.jdbc.postgres.statement.LoopStatement;
 import io.effectivelyonce.jdbc.postgres.statement.LoopStatement.Execution;
 import io.effectivelyonce.jdbc.postgres.statement.PreparedStatements;
-import io.effectivelyonce.jdbc.postgres.table.LoopRows;
+import io.effectivelyonce.jdbc.postgres.table.ServerLoopRowStatements;
 import io.effectivelyonce.sink.RecordException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -130,7 +130,7 @@ final class PostgresCommitLoop implements CommitLoop {
     @Override
     public int commitEach(List<Event> events, List<OffsetUpdates.Bound> offsets) throws DatabaseException {
         Map<LoopStatement, Integer> labels = new LinkedHashMap<>();
-        Optional<LoopRows> rows = config.table().map(LoopRows::new);
+        Optional<ServerLoopRowStatements> rows = config.table().map(ServerLoopRowStatements::new);
         StringBuilder input = new StringBuilder();
         int total = 0;
         try {
@@ -166,7 +166,7 @@ final class PostgresCommitLoop implements CommitLoop {
         }
     }
 
-    private List<Execution> executions(Event event, Optional<LoopRows> rows) {
+    private List<Execution> executions(Event event, Optional<ServerLoopRowStatements> rows) {
         List<Execution> executions = new ArrayList<>(claims.of(event));
         executions.addAll(statements.inLoop(event.runs()));
         event.row().ifPresent(row -> executions.addAll(rows.orElseThrow().of(row)));

@@ -16,9 +16,9 @@ import io.effectivelyonce.jdbc.postgres.claims.PostgresClaimsTable;
 import io.effectivelyonce.jdbc.postgres.claims.PostgresOffsetsTable;
 import io.effectivelyonce.jdbc.postgres.claims.SharedConsumerCheck;
 import io.effectivelyonce.jdbc.postgres.statement.PreparedStatements;
-import io.effectivelyonce.jdbc.postgres.table.PostgresTables;
+import io.effectivelyonce.jdbc.postgres.table.PostgresTableMode;
 import io.effectivelyonce.jdbc.statement.Statements;
-import io.effectivelyonce.jdbc.table.TableAccess;
+import io.effectivelyonce.jdbc.table.TableModeContext;
 import io.effectivelyonce.postgres.PoolerDetector;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -60,8 +60,8 @@ public final class PostgresDialect implements Dialect {
     }
 
     @Override
-    public TableAccess tables(Connection connection, ConnectionFactory others) {
-        return PostgresTables.on(connection, others, config);
+    public TableModeContext tables(Connection connection, ConnectionFactory others) {
+        return PostgresTableMode.on(connection, others, config);
     }
 
     @Override

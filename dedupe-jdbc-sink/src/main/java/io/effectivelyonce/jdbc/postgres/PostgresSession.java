@@ -16,9 +16,9 @@ import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.jdbc.postgres.claims.BeginStatement;
 import io.effectivelyonce.jdbc.postgres.claims.SharedConsumerCheck;
 import io.effectivelyonce.jdbc.postgres.statement.PreparedStatements;
-import io.effectivelyonce.jdbc.postgres.table.BlockedRows;
-import io.effectivelyonce.jdbc.postgres.table.CopyRules;
-import io.effectivelyonce.jdbc.postgres.table.PostgresTables;
+import io.effectivelyonce.jdbc.postgres.table.BlockedChangeFinder;
+import io.effectivelyonce.jdbc.postgres.table.PostgresTableMode;
+import io.effectivelyonce.jdbc.postgres.table.PostgresTriggersAndCascades;
 import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import io.effectivelyonce.jdbc.statement.Statements;
@@ -57,7 +57,7 @@ final class PostgresSession extends JdbcSession {
     private final Optional<TableWriter> tables;
     private final Optional<TableConfig> tableConfig;
     private final BeginStatement beginStatement;
-    private final Optional<CopyRules> copyRules;
+    private final Optional<PostgresTriggersAndCascades> copyRules;
     private final Optional<CommitLoop> loop;
 
     /** Unlike the connection, it can still cancel after the socket has been closed. */
@@ -77,7 +77,7 @@ final class PostgresSession extends JdbcSession {
         this.statements = PreparedStatements.describe(connection, config);
         this.commitIfCurrent = statements.commitIfCurrent();
         this.tableConfig = config.table();
-        this.tables = config.table().map(rows -> new TableWriter(PostgresTables.on(connection, others, config)));
+        this.tables = config.table().map(rows -> new TableWriter(PostgresTableMode.on(connection, others, config)));
         if (tables.isPresent()) {
             tables.get().prepareGuardTable(connection, connectedBefore, OffsetsTable.traces(connection, offsets));
         }
@@ -95,10 +95,10 @@ final class PostgresSession extends JdbcSession {
         connection.setAutoCommit(false);
     }
 
-    private static CopyRules copyRules(Connection connection, TableConfig config)
+    private static PostgresTriggersAndCascades copyRules(Connection connection, TableConfig config)
             throws SQLException, DatabaseException {
         connection.setAutoCommit(false);
-        CopyRules rules = CopyRules.read(connection, config);
+        PostgresTriggersAndCascades rules = PostgresTriggersAndCascades.read(connection, config);
         connection.rollback();
         connection.setAutoCommit(true);
         if (rules.problem().isPresent()) {
@@ -109,7 +109,7 @@ final class PostgresSession extends JdbcSession {
 
     @Override
     public Optional<String> warning() {
-        return copyRules.flatMap(CopyRules::warning);
+        return copyRules.flatMap(PostgresTriggersAndCascades::warning);
     }
 
     @Override
@@ -127,8 +127,8 @@ final class PostgresSession extends JdbcSession {
                 .orElse(List.of());
     }
 
-    private BlockedRows blockedRows() {
-        return new BlockedRows(connection, tables.orElseThrow().definitions(), tableConfig.orElseThrow());
+    private BlockedChangeFinder blockedRows() {
+        return new BlockedChangeFinder(connection, tables.orElseThrow().definitions(), tableConfig.orElseThrow());
     }
 
     @Override

@@ -10,7 +10,7 @@ import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.config.StatementOptions;
 import io.effectivelyonce.jdbc.config.TableModeOptions;
 import io.effectivelyonce.jdbc.postgres.statement.StatementExecutor;
-import io.effectivelyonce.jdbc.postgres.table.CopyRules;
+import io.effectivelyonce.jdbc.postgres.table.PostgresTriggersAndCascades;
 import io.effectivelyonce.jdbc.sql.IntegerArithmetic;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -50,7 +50,8 @@ final class PostgresValidator {
 
     private void checkCopyRules(Connection connection) throws SQLException {
         database.run(connection, TableModeOptions.REPLICATION_ROLE, "looking at foreign keys and triggers", () -> {
-            CopyRules rules = CopyRules.read(connection, config.table().orElseThrow());
+            PostgresTriggersAndCascades rules =
+                    PostgresTriggersAndCascades.read(connection, config.table().orElseThrow());
             rules.warning().ifPresent(LOG::warn);
             return rules.problem();
         });

@@ -26,10 +26,10 @@ import org.slf4j.LoggerFactory;
 final class ColumnWidener {
     private static final Logger LOG = LoggerFactory.getLogger(ColumnWidener.class);
 
-    private final TableAccess access;
+    private final TableModeContext access;
     private final SchemaEvolver evolver;
     private final TableConfig config;
-    private final ColumnRules rules;
+    private final ColumnTypeRules rules;
     private final Set<String> warned = new HashSet<>();
 
     /** The changes whose values don't fit but which are too old to be written, as in a replay after a column was narrowed. */
@@ -37,7 +37,7 @@ final class ColumnWidener {
 
     private record Widening(String column, String type) {}
 
-    ColumnWidener(TableAccess access) {
+    ColumnWidener(TableModeContext access) {
         this.access = access;
         this.evolver = access.evolver();
         this.config = access.config();

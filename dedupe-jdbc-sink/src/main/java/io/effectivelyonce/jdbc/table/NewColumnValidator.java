@@ -22,7 +22,7 @@ final class NewColumnValidator {
      * @throws DatabaseException if the record is a whole Debezium envelope instead of a row
      * @throws RecordException if the database allows no column with a field's name
      */
-    static void validate(ColumnRules rules, RowChange change, List<ColumnValue> columns) throws DatabaseException {
+    static void validate(ColumnTypeRules rules, RowChange change, List<ColumnValue> columns) throws DatabaseException {
         rejectEnvelope(change);
         columns.forEach(column -> checkName(rules, column.name()));
     }
@@ -40,7 +40,7 @@ final class NewColumnValidator {
         }
     }
 
-    private static void checkName(ColumnRules rules, String column) {
+    private static void checkName(ColumnTypeRules rules, String column) {
         Optional<String> problem = rules.nameProblem(column);
         if (problem.isPresent()) {
             throw new RecordException(problem.get() + ". Rename the field with the transform ReplaceField, or name"

@@ -20,11 +20,11 @@ import org.apache.kafka.connect.errors.ConnectException;
 
 /** Shows the statement that a task would run for a change, without writing, locking or altering anything. */
 public final class RowPreview {
-    private final TableAccess access;
+    private final TableModeContext access;
     private final TableConfig config;
 
     /** The preview can't create or alter a table, because the connection factory that it supplies for such statements always throws. */
-    public RowPreview(TableName table, Function<ConnectionFactory, TableAccess> access) {
+    public RowPreview(TableName table, Function<ConnectionFactory, TableModeContext> access) {
         this.access = access.apply(() -> {
             throw new ConnectException("the task would first create or alter table " + table);
         });
@@ -45,7 +45,10 @@ public final class RowPreview {
         access.connection().setAutoCommit(true);
         return withNote(
                 effect,
-                Stream.of(Optional.of(effect.note()), Optional.of(way), new InexactKeys(access).warning(table, change))
+                Stream.of(
+                                Optional.of(effect.note()),
+                                Optional.of(way),
+                                new CaseInsensitiveKeyWarning(access).warning(table, change))
                         .flatMap(Optional::stream)
                         .collect(Collectors.joining(" ")));
     }

@@ -32,11 +32,11 @@ public abstract class SchemaEvolver {
 
     private final ConnectionFactory connections;
     private final TableConfig config;
-    private final ColumnRules rules;
+    private final ColumnTypeRules rules;
     private final IdentifierSyntax names;
 
     protected SchemaEvolver(
-            ConnectionFactory connections, TableConfig config, ColumnRules rules, IdentifierSyntax names) {
+            ConnectionFactory connections, TableConfig config, ColumnTypeRules rules, IdentifierSyntax names) {
         this.connections = connections;
         this.config = config;
         this.rules = rules;

@@ -64,7 +64,7 @@ public record TableDefinition(
 
     /** Returns the existing column whose name is that of the missing column in lower case, if there is one. */
     Optional<String> folded(String missing) {
-        return FoldedName.of(missing).filter(this::has);
+        return LowerCaseNameHints.of(missing).filter(this::has);
     }
 
     public ColumnShape column(String name) {

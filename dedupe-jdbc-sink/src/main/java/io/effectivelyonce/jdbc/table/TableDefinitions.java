@@ -25,25 +25,25 @@ import java.util.stream.Collectors;
  * which the cached definition has no column.
  */
 public final class TableDefinitions {
-    private final TableAccess access;
+    private final TableModeContext access;
     private final TableRequirements requirements;
     private final TableConfig config;
     private final SchemaEvolver evolver;
     private final ColumnWidener widener;
-    private final InexactKeys inexactKeys;
+    private final CaseInsensitiveKeyWarning inexactKeys;
     private final Map<TableName, TableDefinition> known = new HashMap<>();
 
     /** For each table, the lists of key columns that have already been checked against its unique indexes. */
     private final Map<TableName, Set<List<String>>> checkedKeys = new HashMap<>();
 
-    TableDefinitions(TableAccess access) {
+    TableDefinitions(TableModeContext access) {
         this.access = access;
         this.config = access.config();
         this.evolver = access.evolver();
 
         this.requirements = new TableRequirements(access);
         this.widener = new ColumnWidener(access);
-        this.inexactKeys = new InexactKeys(access);
+        this.inexactKeys = new CaseInsensitiveKeyWarning(access);
     }
 
     /** Returns the cached definition of a table that {@link #prepare} has read. */
@@ -120,7 +120,7 @@ public final class TableDefinitions {
     private TableDefinition definition(TableName table) throws SQLException, DatabaseException {
         TableDefinition definition = known.get(table);
         if (definition == null) {
-            String remedy = FoldedName.remedy(folded(table));
+            String remedy = LowerCaseNameHints.remedy(folded(table));
             throw DatabaseException.configuration(
                     config.create()
                             ? "table " + table
@@ -135,7 +135,7 @@ public final class TableDefinitions {
     }
 
     private Optional<String> folded(TableName table) throws SQLException {
-        return access.readAndRollBack(() -> FoldedName.existingTable(access, table));
+        return access.readAndRollBack(() -> LowerCaseNameHints.existingTable(access, table));
     }
 
     private void read(TableName table) throws SQLException, DatabaseException {
@@ -182,7 +182,7 @@ public final class TableDefinitions {
                     access.columns(), example.get(), example.get().key());
             NewColumnValidator.validate(
                     access.columns(), example.get(), example.get().others());
-            FoldedName.warnOfSecond("table " + table, folded(table));
+            LowerCaseNameHints.warnOfSecond("table " + table, folded(table));
             try {
                 evolver.create(table, example.get());
             } catch (SQLException e) {
@@ -235,7 +235,7 @@ public final class TableDefinitions {
             throw new RecordException("table " + table + " has no column "
                     + ColumnValue.quoted(undescribed.get().column().name())
                     + " for a field of the record; "
-                    + FoldedName.remedy(
+                    + LowerCaseNameHints.remedy(
                             definition(table).folded(undescribed.get().column().name()))
                     + "correct the record, add the column, or name the fields to write with "
                     + TableModeOptions.FIELDS_WHITELIST);
@@ -244,13 +244,13 @@ public final class TableDefinitions {
             throw DatabaseException.configuration("table " + table + " has no column "
                     + ColumnValue.quoted(missing.get(0).column().name())
                     + " for a field of the records' schema; "
-                    + FoldedName.remedy(
+                    + LowerCaseNameHints.remedy(
                             definition(table).folded(missing.get(0).column().name()))
                     + "add the column, set " + TableModeOptions.AUTO_EVOLVE
                     + "=true, or name the fields to write with " + TableModeOptions.FIELDS_WHITELIST);
         }
         for (MissingColumn added : missing) {
-            FoldedName.warnOfSecond(
+            LowerCaseNameHints.warnOfSecond(
                     "column " + added.column().name() + " of table " + table,
                     definition(table).folded(added.column().name()));
         }

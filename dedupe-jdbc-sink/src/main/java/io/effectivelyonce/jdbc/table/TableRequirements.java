@@ -14,10 +14,10 @@ import java.util.function.Predicate;
 /** Checks that a table has the unique key, the version column and the soft-delete flag that the configuration requires. */
 final class TableRequirements {
     private final TableConfig config;
-    private final ColumnRules rules;
+    private final ColumnTypeRules rules;
     private final SchemaEvolver evolver;
 
-    TableRequirements(TableAccess access) {
+    TableRequirements(TableModeContext access) {
         this.config = access.config();
         this.rules = access.columns();
         this.evolver = access.evolver();
@@ -49,7 +49,7 @@ final class TableRequirements {
                 return problem(
                         TableModeOptions.PK_FIELDS,
                         "table " + table + " has no column " + ColumnValue.quoted(column)
-                                + " for the key; " + FoldedName.remedy(definition.folded(column))
+                                + " for the key; " + LowerCaseNameHints.remedy(definition.folded(column))
                                 + "add it, or name others with " + TableModeOptions.PK_FIELDS);
             }
             if (config.remembersDeleted() && !definition.column(column).deterministic()) {

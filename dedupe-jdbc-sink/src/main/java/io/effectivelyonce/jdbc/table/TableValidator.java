@@ -21,14 +21,14 @@ import java.util.Set;
 public final class TableValidator {
 
     private final TableConfig config;
-    private final TableAccess access;
+    private final TableModeContext access;
     private final TableCatalog catalog;
     private final Map<String, String> problems = new LinkedHashMap<>();
 
     /** For each option, the statements that correct its problem in all tables that have been checked so far. */
     private final Map<String, List<String>> remedies = new HashMap<>();
 
-    public TableValidator(TableAccess access) {
+    public TableValidator(TableModeContext access) {
         this.config = access.config();
         this.access = access;
         this.catalog = access.catalog();
@@ -79,7 +79,7 @@ public final class TableValidator {
             problems.put(
                     TableModeOptions.TABLE_NAME_FORMAT,
                     "table " + table + " does not exist; "
-                            + FoldedName.remedy(FoldedName.existingTable(access, table))
+                            + LowerCaseNameHints.remedy(LowerCaseNameHints.existingTable(access, table))
                             + "create it, correct " + TableModeOptions.TABLE_NAME_FORMAT
                             + ", or set " + TableModeOptions.AUTO_CREATE + "=true");
             return;
@@ -110,7 +110,7 @@ public final class TableValidator {
                 problems.put(
                         TableModeOptions.FIELDS_WHITELIST,
                         "table " + table + " has no column " + ColumnValue.quoted(column) + "; "
-                                + FoldedName.remedy(definition.folded(column)) + "add it, or set "
+                                + LowerCaseNameHints.remedy(definition.folded(column)) + "add it, or set "
                                 + TableModeOptions.AUTO_EVOLVE + "=true");
             }
         }

@@ -31,25 +31,25 @@ public final class TableWriter {
     /** After more consecutive conflicts than this, the task pauses before it retries. */
     private static final int CONFLICTS_BEFORE_PAUSE = 3;
 
-    private final TableAccess access;
+    private final TableModeContext access;
     private final TableConfig config;
     private final TableDefinitions definitions;
     private final RowStore store;
     private final Optional<DeletedRowsTable> deletedRows;
 
-    private final TableVersions versions;
+    private final SchemaChangeDetector versions;
 
     private final Map<String, Integer> exclusiveFor = new HashMap<>();
     private int conflicts;
 
-    public TableWriter(TableAccess access) {
+    public TableWriter(TableModeContext access) {
         this.access = access;
         this.config = access.config();
         this.definitions = new TableDefinitions(access);
         this.store = access.rows();
         this.deletedRows = access.deletedRows();
 
-        this.versions = new TableVersions(access, definitions);
+        this.versions = new SchemaChangeDetector(access, definitions);
     }
 
     /** Checks or creates the guard table, if one is needed; see {@link OwnTable#prepare}. Must be called before the first transaction. */

@@ -7,16 +7,16 @@ import io.effectivelyonce.jdbc.simulation.MemoryDatabase.Client;
 import io.effectivelyonce.jdbc.simulation.MemoryTable.Deleted;
 import io.effectivelyonce.jdbc.simulation.MemoryTable.Row;
 import io.effectivelyonce.jdbc.statement.OptimisticWrites;
-import io.effectivelyonce.jdbc.table.ColumnRules;
+import io.effectivelyonce.jdbc.table.ColumnTypeRules;
 import io.effectivelyonce.jdbc.table.DeletedRowsTable;
 import io.effectivelyonce.jdbc.table.EncodedChange;
 import io.effectivelyonce.jdbc.table.RowState;
 import io.effectivelyonce.jdbc.table.RowStore;
 import io.effectivelyonce.jdbc.table.RowWrite;
-import io.effectivelyonce.jdbc.table.TableAccess;
 import io.effectivelyonce.jdbc.table.TableCatalog;
 import io.effectivelyonce.jdbc.table.TableDefinition;
 import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
+import io.effectivelyonce.jdbc.table.TableModeContext;
 import io.effectivelyonce.jdbc.table.WritePlanner;
 import io.effectivelyonce.sink.inspect.Effect;
 import java.lang.reflect.InvocationHandler;
@@ -64,14 +64,14 @@ final class MemoryRows implements RowStore {
         this.deletedRows = config.guard().map(DeletedRows::new);
     }
 
-    TableAccess access() {
-        return new TableAccess(
+    TableModeContext access() {
+        return new TableModeContext(
                 DatabaseKind.POSTGRES,
                 only(Connection.class, Map.of("rollback", none -> client.rollback())),
                 config,
                 catalog,
                 only(
-                        ColumnRules.class,
+                        ColumnTypeRules.class,
                         Map.of(
                                 "holdsVersions",
                                 type -> true,

@@ -31,7 +31,7 @@ public final class RequestConverter implements RecordConverter<DeliveryRequest> 
 
     private final RequestConfig config;
     private final ValueWriter values;
-    private final RequestBody body;
+    private final RequestBodyRenderer body;
     private final RequestIdentity identity;
     private final RequestHeaders headers;
     private boolean hasLoggedTombstone;
@@ -40,7 +40,7 @@ public final class RequestConverter implements RecordConverter<DeliveryRequest> 
         this.config = config.request();
         this.identity = new RequestIdentity(config);
         this.values = new ValueWriter(this.config.values(), this.config.templates(), identity::requiredEventId);
-        this.body = new RequestBody(this.config, config.idempotency().bodyField(), values);
+        this.body = new RequestBodyRenderer(this.config, config.idempotency().bodyField(), values);
         this.headers = new RequestHeaders(this.config, config.idempotency(), config.credentials(), values);
     }
 

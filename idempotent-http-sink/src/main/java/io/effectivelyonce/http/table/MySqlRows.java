@@ -60,21 +60,21 @@ final class MySqlRows extends LockedRows {
         this.connection = connection;
         this.table = table.sql();
         this.consumer = consumer;
-        for (Statements.Keys keys : Statements.keys(consumer, eventIds)) {
+        for (DeliveryTableSql.Keys keys : DeliveryTableSql.keys(consumer, eventIds)) {
             // a scan, which the server prefers in a small table, would wait for the rows of other tasks
             String sql = "SELECT " + COLUMNS + " FROM " + this.table + " FORCE INDEX (PRIMARY) WHERE "
                     + keys.condition() + " FOR UPDATE";
             Sql.query(
                             connection,
                             sql,
-                            row -> Map.entry(Statements.text(row, 1), read(row)),
+                            row -> Map.entry(DeliveryTableSql.text(row, 1), read(row)),
                             keys.arguments().toArray())
                     .forEach(each -> stored.put(each.getKey(), each.getValue()));
         }
         this.now = Sql.query(
                         connection,
                         "SELECT now(6)",
-                        row -> Statements.time(row, 1).orElseThrow())
+                        row -> DeliveryTableSql.time(row, 1).orElseThrow())
                 .get(0);
     }
 
@@ -83,9 +83,9 @@ final class MySqlRows extends LockedRows {
                 RequestStatus.of(row.getString(2)),
                 row.getInt(3),
                 UUID.fromString(row.getString(4)),
-                Statements.time(row, 5).orElseThrow(),
-                Statements.time(row, 6),
-                Statements.time(row, 7).orElseThrow());
+                DeliveryTableSql.time(row, 5).orElseThrow(),
+                DeliveryTableSql.time(row, 6),
+                DeliveryTableSql.time(row, 7).orElseThrow());
     }
 
     @Override
@@ -116,7 +116,7 @@ final class MySqlRows extends LockedRows {
     Optional<String> sentEvent() throws SQLException {
         String sql = "SELECT event_id FROM " + table
                 + " WHERE consumer = ? AND status = 'sent' ORDER BY event_id DESC LIMIT 1";
-        return Sql.query(connection, sql, row -> Statements.text(row, 1), consumer).stream()
+        return Sql.query(connection, sql, row -> DeliveryTableSql.text(row, 1), consumer).stream()
                 .findFirst();
     }
 

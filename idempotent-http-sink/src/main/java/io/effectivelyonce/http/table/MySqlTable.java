@@ -77,13 +77,13 @@ final class MySqlTable extends DeliveryTable {
         List<String> ids = Sql.query(
                 connection,
                 "SELECT event_id" + expired + "consumer = ? LIMIT 10000",
-                row -> Statements.text(row, 1),
+                row -> DeliveryTableSql.text(row, 1),
                 config.consumer());
         if (ids.isEmpty()) {
             return false;
         }
         Sql.execute(connection, MOVE_CUTOFF.formatted(name.sql()), cutoffConsumer, retention.toSeconds());
-        for (Statements.Keys keys : Statements.keys(config.consumer(), ids.stream())) {
+        for (DeliveryTableSql.Keys keys : DeliveryTableSql.keys(config.consumer(), ids.stream())) {
             Sql.execute(
                     connection,
                     "DELETE" + expired + keys.condition(),

@@ -80,8 +80,11 @@ public final class StoredRequests implements DedupeTable, RequestsInDoubt, AutoC
     @Override
     public Map<String, Evidence> find(Collection<String> ids) {
         Map<String, Evidence> found = new HashMap<>();
-        for (Statements.Keys keys : Statements.keys(config.consumer(), ids.stream())) {
-            query(FIND + keys.condition(), keys.arguments(), row -> Map.entry(Statements.text(row, 1), evidence(row)))
+        for (DeliveryTableSql.Keys keys : DeliveryTableSql.keys(config.consumer(), ids.stream())) {
+            query(
+                            FIND + keys.condition(),
+                            keys.arguments(),
+                            row -> Map.entry(DeliveryTableSql.text(row, 1), evidence(row)))
                     .forEach(each -> found.put(each.getKey(), each.getValue()));
         }
         return found;
@@ -89,7 +92,7 @@ public final class StoredRequests implements DedupeTable, RequestsInDoubt, AutoC
 
     private Evidence evidence(ResultSet row) throws SQLException {
         String status = row.getString(2);
-        return new Evidence(finding(status), status + " in " + config.name(), Statements.time(row, 3));
+        return new Evidence(finding(status), status + " in " + config.name(), DeliveryTableSql.time(row, 3));
     }
 
     private static Finding finding(String status) {
@@ -136,10 +139,10 @@ public final class StoredRequests implements DedupeTable, RequestsInDoubt, AutoC
                 LIST,
                 List.of(config.consumer()),
                 row -> new Request(
-                        Statements.text(row, 1),
+                        DeliveryTableSql.text(row, 1),
                         row.getInt(2),
-                        Statements.time(row, 3).orElseThrow(),
-                        Statements.text(row, 4)));
+                        DeliveryTableSql.time(row, 3).orElseThrow(),
+                        DeliveryTableSql.text(row, 4)));
     }
 
     @Override

@@ -60,9 +60,9 @@ final class TableRetention {
 
     private AgeCheck read(Connection connection, String consumer) throws SQLException {
         Sql.RowReader<AgeCheck> check = row -> {
-            Optional<Instant> cutoff = Statements.time(row, 2);
+            Optional<Instant> cutoff = DeliveryTableSql.time(row, 2);
             return new AgeCheck(
-                    limits, cutoff.orElse(Statements.time(row, 1).orElseThrow()), cutoff.orElse(Instant.MIN));
+                    limits, cutoff.orElse(DeliveryTableSql.time(row, 1).orElseThrow()), cutoff.orElse(Instant.MIN));
         };
         return Sql.query(connection, REACH.formatted(name), check, consumer + CUTOFF, consumer)
                 .get(0);

@@ -25,7 +25,7 @@ import org.apache.kafka.connect.errors.ConnectException;
 record MySqlColumn(
         String name,
         String declared,
-        MySqlType type,
+        MySqlTypeFamily type,
         boolean nullable,
         boolean inKey,
         boolean isSerial,
@@ -46,12 +46,12 @@ record MySqlColumn(
 
     @Override
     public boolean isInstant() {
-        return type == MySqlType.TIMESTAMP;
+        return type == MySqlTypeFamily.TIMESTAMP;
     }
 
     @Override
     public boolean isBoolean() {
-        return type == MySqlType.BIT || declared.startsWith("tinyint");
+        return type == MySqlTypeFamily.BIT || declared.startsWith("tinyint");
     }
 
     @Override
@@ -129,7 +129,7 @@ record MySqlColumn(
 
     @Override
     public String keyText(ResultSet row, int index) throws SQLException {
-        return type == MySqlType.BYTES ? HexFormat.of().formatHex(row.getBytes(index)) : row.getString(index);
+        return type == MySqlTypeFamily.BYTES ? HexFormat.of().formatHex(row.getBytes(index)) : row.getString(index);
     }
 
     /** Numbers are not bound as text, which the server may compare as doubles: a neighbouring row would be marked too. */
@@ -144,7 +144,7 @@ record MySqlColumn(
 
     @Override
     public Object read(ResultSet row, int index) throws SQLException {
-        if (type == MySqlType.BYTES) {
+        if (type == MySqlTypeFamily.BYTES) {
             byte[] bytes = row.getBytes(index);
             return bytes == null ? null : ByteBuffer.wrap(bytes);
         }
@@ -153,7 +153,7 @@ record MySqlColumn(
             return text == null ? null : parse(text);
         } catch (DateTimeParseException e) {
             // a date with zeros, for which Debezium has these values
-            return nullable ? null : parse(type == MySqlType.DATE ? "1970-01-01" : "1970-01-01 00:00:00");
+            return nullable ? null : parse(type == MySqlTypeFamily.DATE ? "1970-01-01" : "1970-01-01 00:00:00");
         }
     }
 

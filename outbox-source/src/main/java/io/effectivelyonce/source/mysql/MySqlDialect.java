@@ -146,7 +146,7 @@ public final class MySqlDialect implements Dialect {
         return new MySqlColumn(
                 name,
                 declared,
-                MySqlType.of(declared),
+                MySqlTypeFamily.of(declared),
                 row.getString("Null").equals("YES"),
                 indexes.primaryKey().contains(name),
                 row.getString("Extra").contains("auto_increment") || preset.contains("uuid_short()"),

@@ -70,7 +70,7 @@ class PackageDependenciesTest {
     void onlyTheTablesOfCodesAndTheirParsersReadTheCodeOfADatabaseError() {
         noClasses()
                 .that()
-                .haveNameNotMatching(".*\\.(PostgresCodes|ServerFailure|MySqlCodes|MySqlError)")
+                .haveNameNotMatching(".*\\.(PostgresErrorCodes|PostgresErrorFields|MySqlErrorCodes|MySqlError)")
                 .should()
                 .accessTargetWhere(target(nameMatching("getSQLState|getErrorCode"))
                         .and(targetOwner(assignableTo(SQLException.class))))

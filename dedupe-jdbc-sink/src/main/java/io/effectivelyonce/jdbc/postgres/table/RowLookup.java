@@ -35,7 +35,7 @@ final class RowLookup {
                 + equal(table, key, key, 0) + ")";
         if (config.remembersDeleted()) {
             version += ", (SELECT version FROM " + guard.table().sql() + " WHERE table_name = own.name AND row_key = "
-                    + PostgresDeletedRows.key(table, key) + ")";
+                    + PostgresDeletedRowsTable.key(table, key) + ")";
         }
         return matching(table, changes, key, "s.c" + key.size() + "::bigint > greatest(-1, " + version + ")");
     }
@@ -57,7 +57,8 @@ final class RowLookup {
         return SqlFragments.joined(
                 columns.size(),
                 " AND ",
-                i -> "o." + POSTGRES.quoted(others.get(i)) + " = " + RowKeys.given(table, columns.get(i), first + i));
+                i -> "o." + POSTGRES.quoted(others.get(i)) + " = "
+                        + KeyComparison.given(table, columns.get(i), first + i));
     }
 
     /**

@@ -104,7 +104,7 @@ final class RowSqlBuilder {
                         form.keyColumns(),
                         " AND ",
                         i -> "t." + POSTGRES.quoted(form.columns().get(i)) + " = "
-                                + RowKeys.given(
+                                + KeyComparison.given(
                                         form.definition(), form.columns().get(i), i))
                 + guard.map(column -> " AND "
                                 + higher(column, cast(form, form.columns().indexOf(column))))

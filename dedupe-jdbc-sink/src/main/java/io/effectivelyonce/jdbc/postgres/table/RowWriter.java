@@ -91,8 +91,8 @@ final class RowWriter {
             writeInOrder(steps, locked);
             return;
         }
-        List<List<WritePlanner.Step>> batches =
-                DistinctKeyBatches.of(locked ? steps : RowKeys.withRowIdentities(connection, steps), RowWriter::key);
+        List<List<WritePlanner.Step>> batches = DistinctKeyBatches.of(
+                locked ? steps : KeyComparison.withRowIdentities(connection, steps), RowWriter::key);
         int batch = 0;
         if (counts) {
             // Only the first write of each key has to keep its order, because only a new row takes a number from a

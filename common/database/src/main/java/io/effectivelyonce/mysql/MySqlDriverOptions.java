@@ -1,0 +1,150 @@
+package io.effectivelyonce.mysql;
+
+import io.effectivelyonce.database.DriverPlugins;
+import io.effectivelyonce.database.SecretLeakingDriverOptions;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Decides for each option of the MariaDB and MySQL drivers whether it is passed on, ignored or refused. An option that isn't listed here
+ * is refused, unless a plugin may read it. The drivers ignore unknown options, so a misspelt TLS option would silently weaken the
+ * connection.
+ */
+final class MySqlDriverOptions {
+    private static final String RECONNECTS =
+            "the driver would continue a transaction on another connection; remove it, because the connector reconnects by itself";
+    private static final String FILES = "the server could read the worker's files; remove it";
+
+    /** The options that must be false, each with the reason. */
+    private static final Map<String, String> UNSAFE = Map.of(
+            "transactionReplay", RECONNECTS,
+            "autoReconnect", RECONNECTS,
+            "autoReconnectForPools", RECONNECTS,
+            "useAffectedRows", "an update to equal values would look like one that found no row; remove it",
+            "pool", "a closed connection would keep its locks and settings; remove it",
+            "autoDeserialize", "the driver would create objects from stored bytes; remove it",
+            "allowLocalInfile", FILES,
+            "allowLoadLocalInfile", FILES,
+            "allowUrlInLocalInfile", FILES);
+
+    /** These options are ignored, because the connector itself sets time zones, encodings, batching, transactions and failover. */
+    private static final List<String> IGNORED = List.of("""
+            serverTimezone connectionTimeZone forceConnectionTimeZoneToSession timezone useTimezone preserveInstants
+            useLegacyDatetimeCode useJDBCCompliantTimezoneShift zeroDateTimeBehavior sendFractionalSeconds yearIsDateType
+            useUnicode characterEncoding characterSetResults connectionCollation charset tinyInt1isBit transformedBitIsBoolean
+            rewriteBatchedStatements useBulkStmts useBulkStmtsForInserts allowMultiQueries maxAllowedPacket jdbcCompliantTruncation
+            useServerPrepStmts cachePrepStmts prepStmtCacheSize prepStmtCacheSqlLimit useCursorFetch defaultFetchSize
+            useLocalSessionState useLocalTransactionState elideSetAutoCommits autocommit transactionIsolation
+            cacheResultSetMetadata cacheServerConfiguration maintainTimeStats useInformationSchema useMysqlMetadata
+            nullCatalogMeansCurrent nullDatabaseMeansCurrent nullNamePatternMatchesAll useOldAliasMetadataBehavior
+            failOverReadOnly maxReconnects retriesAllDown initialTimeout permitMysqlScheme""".split("\\s+"));
+
+    /**
+     * An option that is passed to the driver, with its name in each of the two drivers. The name is empty if a driver lacks the option.
+     */
+    private record Passed(String inMariaDb, String inOracle) {
+        Passed(String inBoth) {
+            this(inBoth, inBoth);
+        }
+
+        String nameIn(MySqlDriver driver) {
+            return driver == MySqlDriver.MARIADB ? inMariaDb : inOracle;
+        }
+    }
+
+    private static final List<Passed> PASSED = List.of(
+            new Passed("connectTimeout"),
+            new Passed("socketTimeout"),
+            new Passed("tcpKeepAlive"),
+            new Passed("socketFactory"),
+            new Passed("useCompression"),
+            new Passed("sessionVariables"),
+            new Passed("connectionAttributes"),
+            new Passed("createDatabaseIfNotExist"),
+            new Passed("allowPublicKeyRetrieval"),
+            new Passed("fallbackToSystemTrustStore"),
+            new Passed("fallbackToSystemKeyStore"),
+            new Passed("serverRsaPublicKeyFile", "serverRSAPublicKeyFile"),
+            new Passed("trustStore", "trustCertificateKeyStoreUrl"),
+            new Passed("trustStoreType", "trustCertificateKeyStoreType"),
+            new Passed("trustStorePassword", "trustCertificateKeyStorePassword"),
+            new Passed("keyStore", "clientCertificateKeyStoreUrl"),
+            new Passed("keyStoreType", "clientCertificateKeyStoreType"),
+            new Passed("keyStorePassword", "clientCertificateKeyStorePassword"),
+            new Passed("enabledSslProtocolSuites", "tlsVersions"),
+            new Passed("enabledSslProtocolSuites", "enabledTLSProtocols"),
+            new Passed("enabledSslCipherSuites", "tlsCiphersuites"),
+            new Passed("serverSslCert", ""),
+            new Passed("keyPassword", ""),
+            new Passed("restrictedAuth", ""),
+            new Passed("credentialType", ""),
+            new Passed("disablePipeline", ""),
+            new Passed("", "defaultAuthenticationPlugin"),
+            new Passed("", "disabledAuthenticationPlugins"),
+            new Passed("", "authenticationPlugins"));
+
+    private MySqlDriverOptions() {}
+
+    /**
+     * Returns the reason why the option is refused, or empty if it is accepted.
+     *
+     * @param forPlugin whether a configured plugin may read an option that the driver doesn't know
+     */
+    static Optional<String> refusal(MySqlDriver driver, String name, String value, boolean forPlugin) {
+        Optional<String> disclosing = SecretLeakingDriverOptions.refusal(name, value);
+        if (disclosing.isPresent()) {
+            return disclosing;
+        }
+        if (find(name, TlsMode.MODE_OPTIONS).isPresent()) {
+            return unless(TlsMode.named(value).isPresent(), "it must be one of " + List.of(TlsMode.values()));
+        }
+        if (find(name, TlsMode.SWITCHES).isPresent()) {
+            return unless(value.matches("(?i)true|false"), "it must be true or false");
+        }
+        Optional<String> unsafe = find(name, UNSAFE.keySet());
+        if (unsafe.isPresent()) {
+            return unless(value.equalsIgnoreCase("false"), UNSAFE.get(unsafe.get()));
+        }
+        Optional<String> passed = nameIn(driver, name);
+        if (passed.isEmpty()) {
+            return unless(
+                    find(name, IGNORED).isPresent() || (forPlugin && isForeign(driver, name)),
+                    "the connector knows no such option for MySQL or MariaDB; " + DriverPlugins.REMEDY);
+        }
+        return passed.get().endsWith("Timeout")
+                ? unless(value.matches("\\d{1,9}"), "it must be a number of milliseconds")
+                : unless(
+                        !passed.get().isEmpty(),
+                        driver == MySqlDriver.MARIADB
+                                ? "only Oracle's driver has it; add that driver to the plugin and start the URL with jdbc:mysql:"
+                                : "only MariaDB's driver has it; start the URL with jdbc:mariadb:");
+    }
+
+    /** Returns whether neither the connector nor the driver knows the option, so that only a plugin can read it. */
+    static boolean isForeign(MySqlDriver driver, String name) {
+        return nameIn(driver, name).isEmpty()
+                && Stream.of(IGNORED, UNSAFE.keySet(), TlsMode.MODE_OPTIONS, TlsMode.SWITCHES)
+                        .allMatch(names -> find(name, names).isEmpty())
+                && find(name, driver.optionNames()).isEmpty();
+    }
+
+    /** Returns the name under which this driver knows the option, or empty if the option isn't passed to drivers. */
+    static Optional<String> nameIn(MySqlDriver driver, String name) {
+        return PASSED.stream()
+                .filter(option -> option.inMariaDb().equalsIgnoreCase(name)
+                        || option.inOracle().equalsIgnoreCase(name))
+                .findFirst()
+                .map(option -> option.nameIn(driver));
+    }
+
+    private static Optional<String> find(String name, Collection<String> names) {
+        return names.stream().filter(name::equalsIgnoreCase).findFirst();
+    }
+
+    private static Optional<String> unless(boolean accepted, String why) {
+        return accepted ? Optional.empty() : Optional.of(why);
+    }
+}

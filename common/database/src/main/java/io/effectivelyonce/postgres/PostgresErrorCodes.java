@@ -1,0 +1,160 @@
+package io.effectivelyonce.postgres;
+
+import io.effectivelyonce.database.DatabaseError.LoginProblem;
+import io.effectivelyonce.database.FailureCause;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Maps PostgreSQL's errors to causes. The manual shows this mapping as a table. */
+final class PostgresErrorCodes {
+    /** The SQLSTATE classes that PostgreSQL itself uses (72 only before release 17). Any other class comes from a user's function. */
+    private static final Set<String> SERVER_CLASSES = Set.of(
+            "00", "01", "02", "03", "08", "09", "0A", "0B", "0F", "0L", "0P", "0Z", "10", "20", "21", "22", "23", "24",
+            "25", "26", "27", "28", "2B", "2D", "2F", "34", "38", "39", "3B", "3D", "3F", "40", "42", "44", "53", "54",
+            "55", "57", "58", "72", "F0", "HV", "P0", "XX");
+
+    /**
+     * A condition that an error must meet in addition to its SQLSTATE.
+     *
+     * @param text the condition's description in the manual
+     */
+    record Clue(String text, Predicate<PostgresErrorFields> fits) {
+        static final Clue ANYTHING = new Clue("", failure -> true);
+        static final Clue NO_STATE = new Clue(
+                "no SQLSTATE: the connection broke", failure -> failure.state().length() != 5);
+        static final Clue TRANSACTION_IDS = new Clue(
+                "the server has run out of transaction ids",
+                failure -> Set.of("GetNewTransactionId", "GetNewMultiXactId").contains(failure.routine()));
+        static final Clue LOGIN_REFUSED =
+                new Clue("the driver or a pooler refuses the login", PostgresErrorFields::loginRefused);
+        static final Clue CONSTRAINT = new Clue(
+                "with the name of a constraint", failure -> failure.constraint().isPresent());
+        static final Clue RAISED =
+                new Clue("raised by a function", failure -> failure.routine().equals(PostgresErrorFields.FUNCTION));
+        static final Clue ROW_SECURITY = new Clue(
+                "by row level security, or raised by a function",
+                failure -> Set.of("ExecWithCheckOptions", PostgresErrorFields.FUNCTION)
+                        .contains(failure.routine()));
+        static final Clue SETTING = new Clue(
+                "a setting is unknown",
+                failure -> Set.of("find_option", "GetConfigOptionByName").contains(failure.routine()));
+        static final Clue INSIDE_FUNCTION = new Clue(
+                "inside a function that didn't raise it",
+                failure -> failure.calledFunction()
+                        && !failure.inFunction()
+                        && !failure.routine().equals(PostgresErrorFields.FUNCTION));
+        static final Clue OF_A_VALUE =
+                new Clue("caused by a value, such as a text search query", failure -> !failure.inFunction());
+        static final Clue CLOSED = new Clue(
+                "the database accepts no connections",
+                failure -> failure.routine().equals("CheckMyDatabase"));
+        static final Clue OF_A_PARAMETER = new Clue(
+                "while a parameter is read", failure -> failure.parameter().isPresent());
+        static final Clue OF_THE_DRIVER =
+                new Clue("from the driver", failure -> failure.routine().isEmpty());
+        static final Clue OWN_CLASS = new Clue(
+                "a class that PostgreSQL itself doesn't use",
+                failure -> !SERVER_CLASSES.contains(failure.state().substring(0, 2)));
+    }
+
+    /**
+     * Gives the cause of the errors that have one of these SQLSTATEs and meet a further condition.
+     *
+     * @param states SQLSTATEs or their classes; an empty list matches every SQLSTATE
+     */
+    record Row(List<String> states, Clue clue, FailureCause cause, String description) {
+        boolean fits(PostgresErrorFields failure) {
+            return (states.isEmpty() || states.stream().anyMatch(failure.state()::startsWith))
+                    && clue.fits().test(failure);
+        }
+    }
+
+    /** The first entry that matches an error decides its cause. */
+    static final List<Row> ROWS = List.of(
+            row("", Clue.NO_STATE, FailureCause.UNAVAILABLE, "connection lost"),
+            row("08004 08P01", Clue.LOGIN_REFUSED, FailureCause.LOGIN_REFUSED, "a wrong password or startup parameter"),
+            row("28", Clue.ANYTHING, FailureCause.LOGIN_REFUSED, "a wrong user or password"),
+            row("54000", Clue.TRANSACTION_IDS, FailureCause.UNAVAILABLE, "the server needs a vacuum"),
+            row("55000", Clue.CLOSED, FailureCause.UNAVAILABLE, "maintenance"),
+            row("2200H", Clue.ANYTHING, FailureCause.UNAVAILABLE, "a sequence is used up"),
+            row("23503 23001", Clue.CONSTRAINT, FailureCause.MISSING_REFERENCE, "foreign key violation"),
+            row("23505 23P01", Clue.CONSTRAINT, FailureCause.DUPLICATE_KEY, "another row has the value"),
+            row("23502", Clue.ANYTHING, FailureCause.MISSING_VALUE, "not-null violation"),
+            row("23514", Clue.CONSTRAINT, FailureCause.INVALID_DATA, "check violation"),
+            row("23514", Clue.RAISED, FailureCause.INVALID_DATA, "check violation"),
+            row("23514", Clue.ANYTHING, FailureCause.RECORD_OR_TABLE, "there is no partition for the row"),
+            row("42501", Clue.ROW_SECURITY, FailureCause.RECORD_OR_TABLE, "the row is not allowed"),
+            row("21000", Clue.ANYTHING, FailureCause.TOO_MANY_ROWS, "more than one row, or the same row twice"),
+            row("XX000", Clue.ANYTHING, FailureCause.UNKNOWN, "an error inside the server, an extension or a proxy"),
+            row("99999", Clue.OF_THE_DRIVER, FailureCause.UNKNOWN, "a login plugin has failed"),
+            row("20 22 23 27 44 54000 54001 P0", Clue.ANYTHING, FailureCause.INVALID_DATA, "the data breaks a rule"),
+            row("42704", Clue.SETTING, FailureCause.UNKNOWN_SETTING, "a trigger, default or policy reads it"),
+            row(
+                    "42704",
+                    Clue.INSIDE_FUNCTION,
+                    FailureCause.RECORD_OR_TABLE,
+                    "a trigger uses something that doesn't exist"),
+            row("42601 42704", Clue.OF_A_VALUE, FailureCause.INVALID_DATA, "the value isn't valid for its type"),
+            row("", Clue.OWN_CLASS, FailureCause.INVALID_DATA, "a function of your own refuses the data"),
+            row("40P01", Clue.ANYTHING, FailureCause.DEADLOCK, "deadlock"),
+            row("40001", Clue.ANYTHING, FailureCause.LASTING_CONFLICT, "another session changed the same rows"),
+            row("55P03", Clue.ANYTHING, FailureCause.LOCK_TIMEOUT, "a lock took too long"),
+            row("57014", Clue.ANYTHING, FailureCause.STATEMENT_TIMEOUT, "a statement took too long"),
+            row(
+                    "08 40 53 57 58 HV 25001 25006 25P01 25P02 25P03 25P04 55006",
+                    Clue.ANYTHING,
+                    FailureCause.UNAVAILABLE,
+                    "connection, resources, shutdown, disk, read-only"),
+            row("42501", Clue.ANYTHING, FailureCause.NO_PRIVILEGE, "a missing privilege"),
+            row("42P10", Clue.ANYTHING, FailureCause.NO_CONFLICT_KEY, "no unique index matches ON CONFLICT"),
+            row(
+                    "3F 42",
+                    Clue.OF_A_PARAMETER,
+                    FailureCause.RECORD_OR_TABLE,
+                    "the value names something that doesn't exist"),
+            row(
+                    "26 2D 3D 3F 42 55 F0 XX",
+                    Clue.ANYTHING,
+                    FailureCause.MISCONFIGURED,
+                    "a wrong statement or a missing table"),
+            row(
+                    "",
+                    Clue.ANYTHING,
+                    FailureCause.RECORD_OR_TABLE,
+                    "a value or a statement that a function doesn't support"));
+
+    private PostgresErrorCodes() {}
+
+    private static Row row(String states, Clue clue, FailureCause cause, String description) {
+        return new Row(states.isEmpty() ? List.of() : Arrays.asList(states.split(" ")), clue, cause, description);
+    }
+
+    static FailureCause causeOf(PostgresErrorFields failure) {
+        return ROWS.stream()
+                .filter(row -> row.fits(failure))
+                .findFirst()
+                .orElseThrow()
+                .cause();
+    }
+
+    static Optional<LoginProblem> loginProblem(String state) {
+        return switch (state) {
+            case "08004" -> Optional.of(LoginProblem.MISSING_CREDENTIALS);
+            case "08P01" -> Optional.of(LoginProblem.SETTING);
+            default -> state.startsWith("28") ? Optional.of(LoginProblem.WRONG_CREDENTIALS) : Optional.empty();
+        };
+    }
+
+    /** A record supplies only the event id of a claim, so it is at fault only if the database's encoding can't store that id. */
+    static Optional<FailureCause> causeOfClaim(PostgresErrorFields failure) {
+        if (failure.state().equals("23514") && causeOf(failure) == FailureCause.RECORD_OR_TABLE) {
+            // The claims table's partition for a day was dropped after this session had found it. A new session looks
+            // for the partitions again.
+            return Optional.of(FailureCause.UNAVAILABLE);
+        }
+        return Set.of("22021", "22P05").contains(failure.state()) ? Optional.of(causeOf(failure)) : Optional.empty();
+    }
+}

@@ -1,0 +1,70 @@
+package io.effectivelyonce.mysql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.effectivelyonce.database.CodesPage;
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.DatabaseKind;
+import io.effectivelyonce.database.FailureCause;
+import io.effectivelyonce.database.SqlStateClassifier;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the table and the page that shows it. {@code -Ddocs.write} rewrites the page. */
+class MySqlErrorCodesTest {
+    @Test
+    void noNumberHasTwoRows() {
+        assertThat(MySqlErrorCodes.ROWS.stream().flatMap(row -> row.numbers().stream()))
+                .doesNotHaveDuplicates();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "22S03, INVALID_DATA,    MISCONFIGURED, invalid data",
+        "42000, RECORD_OR_TABLE, MISCONFIGURED, invalid syntax",
+        "40000, UNAVAILABLE,     UNAVAILABLE,   rolled back",
+        "HY000, UNKNOWN,         UNAVAILABLE,   general error"
+    })
+    void aNumberWithoutARowIsJudgedAndNamedByItsClass(
+            String state, FailureCause cause, FailureCause withoutRecord, String name) {
+        SQLException thrown = new SQLException("Private", state, 9999);
+        DatabaseException failure = SqlStateClassifier.ofStatement(DatabaseKind.MYSQL, "writing", thrown);
+        assertThat(failure.reason()).isEqualTo(cause);
+        assertThat(failure.getMessage()).contains("9999", state, name, "perror").doesNotContain("Private");
+        assertThat(SqlStateClassifier.beforeAnyRecord(DatabaseKind.MYSQL, "connecting", thrown)
+                        .reason())
+                .isEqualTo(withoutRecord);
+    }
+
+    @Test
+    void thePageShowsTheClasses() throws IOException {
+        CodesPage.assertHasTable(
+                "| class |",
+                "| class | cause |\n| --- | --- |\n"
+                        + MySqlErrorCodes.BY_CLASS.stream()
+                                .map(row ->
+                                        CodesPage.line(String.join(", ", row.classes()), CodesPage.text(row.cause())))
+                                .collect(Collectors.joining())
+                        + CodesPage.line("any other, such as HY", CodesPage.text(FailureCause.UNKNOWN)));
+    }
+
+    @Test
+    void thePageShowsTheRows() throws IOException {
+        CodesPage.assertHasTable(
+                "| number |",
+                "| number | meaning | cause |\n| --- | --- | --- |\n"
+                        + MySqlErrorCodes.ROWS.stream()
+                                .map(row -> CodesPage.line(
+                                        row.numbers().stream()
+                                                .sorted()
+                                                .map(String::valueOf)
+                                                .collect(Collectors.joining(", ")),
+                                        row.description(),
+                                        CodesPage.text(row.cause())))
+                                .collect(Collectors.joining()));
+    }
+}

@@ -1,0 +1,165 @@
+package io.effectivelyonce.jdbc.mysql.table;
+
+import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.jdbc.encoding.JsonEncoder;
+import io.effectivelyonce.jdbc.mysql.value.MySqlValues;
+import io.effectivelyonce.jdbc.table.DeletedRowsTable;
+import io.effectivelyonce.jdbc.table.EncodedChange;
+import io.effectivelyonce.jdbc.table.TableDefinition;
+import io.effectivelyonce.mysql.MySqlDatabase;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The guard table in MySQL and MariaDB, which stores the versions of deleted rows. {@code table_name} is the target table's name in SQL.
+ * It includes the database only if that differs from the guard table's, so that a dump can be restored under any name. {@code row_key} is
+ * a JSON array of the key's encoded values, and is only for people to read.
+ *
+ * <p>A version is found by {@code key_hash}, the SHA-256 of the key's values in UTF-8, each preceded by its length in bytes and a colon.
+ * If {@link KeyNormalizer} changes the key, the version is stored under both hashes: the normalized key finds other spellings, and the
+ * original key outlasts a change of the collation. The row with the empty hash serves as the lock for its target table.
+ */
+final class MySqlDeletedRowsTable extends DeletedRowsTable {
+    private static final int MOST_ROWS = 500;
+
+    private final SqlRunner runner;
+    private String ownDatabase;
+
+    MySqlDeletedRowsTable(SqlRunner runner, TableConfig.Guard guard) {
+        super(new MySqlDatabase(), guard);
+        this.runner = runner;
+    }
+
+    @Override
+    protected List<String> definitions() {
+        return List.of("CREATE TABLE IF NOT EXISTS " + name.sql()
+                + " (table_name varbinary(400) NOT NULL, key_hash varbinary(32) NOT NULL, row_key text NOT NULL,"
+                + " version bigint NOT NULL, deleted_at datetime(6) NOT NULL DEFAULT CURRENT_TIMESTAMP(6),"
+                + " PRIMARY KEY (table_name, key_hash)) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4");
+    }
+
+    @Override
+    protected List<String> columns() {
+        return List.of(
+                "table_name varbinary(400)",
+                "key_hash varbinary(32)",
+                "row_key text",
+                "version bigint",
+                "deleted_at datetime");
+    }
+
+    /**
+     * Locks the target table's lock row, and inserts that row if it is missing, which locks it exclusively. The row's date in the year
+     * 9999 keeps it from being deleted together with old versions.
+     */
+    @Override
+    public void lock(TableDefinition table, boolean exclusive) throws SQLException {
+        if (runner.query(select(table).add("= '' " + (exclusive ? "FOR UPDATE" : "LOCK IN SHARE MODE")), row -> {})
+                == 0) {
+            runner.update(insert().bind(nameOf(table))
+                    .add(", '', '[]', 0, '9999-12-31') ON DUPLICATE KEY UPDATE version = 0"));
+        }
+    }
+
+    @Override
+    protected List<OptionalLong> versions(List<EncodedChange> rows) throws SQLException {
+        List<List<String>> hashes = hashes(rows);
+        Map<String, Long> stored = new HashMap<>();
+        for (List<String> part :
+                runner.split(hashes.stream().flatMap(List::stream).distinct().toList(), MOST_ROWS, MySqlValues::size)) {
+            runner.query(
+                    select(rows.get(0).definition()).add("IN (x'" + String.join("',x'", part) + "')"),
+                    row -> stored.put(HexFormat.of().formatHex(row.getBytes(1)), row.getLong(2)));
+        }
+        return hashes.stream()
+                .map(ofRow -> ofRow.stream()
+                        .filter(stored::containsKey)
+                        .mapToLong(stored::get)
+                        .max())
+                .toList();
+    }
+
+    @Override
+    public void saveVersions(List<EncodedChange> deleted) throws SQLException {
+        String table = nameOf(deleted.get(0).definition());
+        List<List<String>> hashes = hashes(deleted);
+        Map<String, List<Object>> rows = new TreeMap<>();
+        for (int i = 0; i < deleted.size(); i++) {
+            EncodedChange row = deleted.get(i);
+            for (String hash : hashes.get(i)) {
+                rows.put(
+                        hash,
+                        List.of(
+                                table,
+                                HexFormat.of().parseHex(hash),
+                                JsonEncoder.of(null, row.key()),
+                                row.version().orElseThrow()));
+            }
+        }
+        for (List<List<Object>> part : runner.split(List.copyOf(rows.values()), MOST_ROWS, RowStatementBuilder::size)) {
+            BoundSql sql = insert();
+            sql.list(part.size(), "),(", i -> {
+                part.get(i).forEach(value -> sql.bind(value).add(","));
+                sql.add("now(6)");
+            });
+            runner.update(sql.add(
+                    ") ON DUPLICATE KEY UPDATE version = greatest(version, VALUES(version)), deleted_at = now(6)"));
+        }
+    }
+
+    private BoundSql select(TableDefinition table) throws SQLException {
+        return new BoundSql("SELECT key_hash, version FROM " + name.sql() + " WHERE table_name = ")
+                .bind(nameOf(table))
+                .add(" AND key_hash ");
+    }
+
+    private BoundSql insert() {
+        return new BoundSql(
+                "INSERT INTO " + name.sql() + " (table_name, key_hash, row_key, version, deleted_at) VALUES (");
+    }
+
+    private String nameOf(TableDefinition table) throws SQLException {
+        if (ownDatabase == null) {
+            BoundSql sql = new BoundSql("SELECT IF(@@lower_case_table_names = 0, d, lower(d)) FROM (SELECT coalesce(")
+                    .bind(name.schema().orElse(null))
+                    .add(", database()) AS d) AS own");
+            runner.query(sql, row -> ownDatabase = BoundSql.quoted(row.getString(1)) + ".");
+        }
+        return table.sql().startsWith(ownDatabase) ? table.sql().substring(ownDatabase.length()) : table.sql();
+    }
+
+    /** Returns for each change the hash of its key, and also the hash of its normalized key if that differs. */
+    private List<List<String>> hashes(List<EncodedChange> rows) throws SQLException {
+        List<List<String>> comparable = KeyNormalizer.of(runner, rows);
+        return IntStream.range(0, rows.size())
+                .mapToObj(i -> Stream.of(rows.get(i).key(), comparable.get(i))
+                        .distinct()
+                        .map(MySqlDeletedRowsTable::hash)
+                        .toList())
+                .toList();
+    }
+
+    private static String hash(List<String> key) {
+        try {
+            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            for (String value : key) {
+                byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
+                digest.update((bytes.length + ":").getBytes(StandardCharsets.UTF_8));
+                digest.update(bytes);
+            }
+            return HexFormat.of().formatHex(digest.digest());
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java runtime has SHA-256", e);
+        }
+    }
+}

@@ -1,0 +1,217 @@
+package io.effectivelyonce.jdbc.mysql.table;
+
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.DatabaseKind;
+import io.effectivelyonce.database.FailureCause;
+import io.effectivelyonce.database.SqlStateClassifier;
+import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.jdbc.row.ColumnValue;
+import io.effectivelyonce.jdbc.statement.DistinctKeyBatches;
+import io.effectivelyonce.jdbc.table.EncodedChange;
+import io.effectivelyonce.jdbc.table.RowState;
+import io.effectivelyonce.jdbc.table.RowStore;
+import io.effectivelyonce.jdbc.table.RowWrite;
+import io.effectivelyonce.jdbc.table.TableDefinition;
+import io.effectivelyonce.jdbc.table.WritePlanner;
+import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.inspect.Effect;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * Reads, locks and writes the rows of MySQL tables for table mode. Rows are written in the order of their events, and adjacent rows with
+ * the same columns share a statement unless the table has a trigger.
+ */
+final class MySqlRowStore implements RowStore {
+    private static final int MOST_INSERTS = 5_000;
+
+    private final SqlRunner runner;
+    private final MySqlTableCatalog catalog;
+    private final TableConfig config;
+    private final Optional<String> versionColumn;
+    private final MySqlRowStateReader states;
+
+    /** For each table, the columns that statements of this session have written. */
+    private final Map<String, Set<String>> named = new HashMap<>();
+
+    private String target = "no table";
+
+    MySqlRowStore(SqlRunner runner, MySqlTableCatalog catalog, TableConfig config) {
+        this.runner = runner;
+        this.catalog = catalog;
+        this.config = config;
+        this.versionColumn = config.guard().map(TableConfig.Guard::column);
+        this.states = new MySqlRowStateReader(runner, versionColumn);
+    }
+
+    @Override
+    public List<RowState> read(List<EncodedChange> rows, boolean lock) throws SQLException {
+        target = "table " + rows.get(0).definition().sql();
+        return states.read(rows, lock);
+    }
+
+    @Override
+    public void write(List<WritePlanner.Step> steps, boolean locked) throws SQLException, DatabaseException {
+        for (List<WritePlanner.Step> run : DistinctKeyBatches.inOrder(
+                steps.stream().filter(step -> step.write().hasEffect()).toList(),
+                WritePlanner.Step::hasFormOf,
+                this::onceInStatement)) {
+            writeAlike(run.stream().map(WritePlanner.Step::write).toList());
+        }
+    }
+
+    /** Returns a value that no other write in the same statement may have, or null if this write can join any statement. */
+    private Object onceInStatement(WritePlanner.Step step) {
+        TableDefinition table = step.row().definition();
+        if (!catalog.sharesStatements(table)) {
+            return table.sql();
+        }
+        return step.write().kind() == RowWrite.Kind.UPDATE ? step.key() : null;
+    }
+
+    private void writeAlike(List<RowWrite> writes) throws SQLException, DatabaseException {
+        RowWrite form = writes.get(0);
+        target = "table " + form.definition().sql();
+        noteColumns(form);
+        RowStatementBuilder statements = statementsFor(form);
+        List<List<Object>> rows =
+                writes.stream().map(write -> statements.row(write.textValues())).toList();
+        List<List<List<Object>>> parts = switch (form.kind()) {
+            case INSERT, UPSERT -> runner.split(rows, MOST_INSERTS, RowStatementBuilder::size);
+            case UPDATE, DELETE -> runner.split(rows, RowStatementBuilder.MOST_KEYS, statements::sizeWithKeys);
+        };
+        for (List<List<Object>> part : parts) {
+            try {
+                if (runner.update(statement(form, statements, part)) != part.size()
+                        && form.kind() == RowWrite.Kind.UPDATE) {
+                    throw conflict();
+                }
+            } catch (SQLException e) {
+                if (RowStatementBuilder.foundHigherVersion(e) || wasInsertedMeanwhile(e, form, part)) {
+                    throw conflict();
+                }
+                if (SqlStateClassifier.causeOf(DatabaseKind.MYSQL, e) == FailureCause.NO_DEFAULT) {
+                    rejectIfOthersHaveColumn(form);
+                }
+                throw e;
+            }
+        }
+    }
+
+    private static RowStatementBuilder statementsFor(RowWrite form) {
+        return new RowStatementBuilder(form.definition(), form.columns(), form.keyColumns());
+    }
+
+    private BoundSql statement(RowWrite form, RowStatementBuilder statements, List<List<Object>> rows) {
+        return switch (form.kind()) {
+            case INSERT -> statements.insert(rows);
+            case UPSERT -> statements.upsert(rows, versionColumn);
+            case UPDATE -> statements.update(rows);
+            case DELETE -> statements.delete(rows);
+        };
+    }
+
+    private void noteColumns(RowWrite form) {
+        Set<String> columns = MySqlTableCatalog.inAnyCase(List.of());
+        for (String column : form.columns()) {
+            if (!columns.add(column)) {
+                throw new RecordException(
+                        "column " + ColumnValue.quoted(column)
+                                + " would get two values, because the server ignores the case of its name; spell it alike in the key, the value and the options, or rename a field");
+            }
+        }
+        named.computeIfAbsent(form.definition().sql(), table -> MySqlTableCatalog.inAnyCase(List.of()))
+                .addAll(columns);
+    }
+
+    /**
+     * Returns whether a duplicate key error means that another session has inserted one of the rows, which couldn't be locked while it was
+     * missing. If all rows are still missing, the duplicate is in another unique key.
+     */
+    private boolean wasInsertedMeanwhile(SQLException error, RowWrite form, List<List<Object>> rows)
+            throws SQLException {
+        if (form.kind() != RowWrite.Kind.INSERT
+                || config.mode() == TableConfig.InsertMode.INSERT
+                || SqlStateClassifier.causeOf(DatabaseKind.MYSQL, error) != FailureCause.DUPLICATE_KEY) {
+            return false;
+        }
+        RowStatementBuilder statements = statementsFor(form);
+        for (List<List<Object>> part : runner.split(
+                rows,
+                RowStatementBuilder.MOST_KEYS,
+                row -> statements.sizeWithKeys(row.subList(0, form.keyColumns())))) {
+            if (runner.query(statements.select(part, "NULL"), row -> {}) > 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Rejects a record that lacks a required column if other records had that column. If no record had it, a migration has probably added
+     * the column, and the record isn't at fault.
+     */
+    private void rejectIfOthersHaveColumn(RowWrite form) {
+        Set<String> given = MySqlTableCatalog.inAnyCase(form.columns());
+        for (String column : form.definition().required()) {
+            if (!given.contains(column) && hasNamed(form.definition(), column)) {
+                throw new RecordException("a new row of " + target + " needs a value for column " + column
+                        + " (error 1364); send the whole row, or give the column a default");
+            }
+        }
+    }
+
+    private DatabaseException conflict() {
+        return DatabaseException.conflict(target + " was changed by another session at the same time");
+    }
+
+    @Override
+    public boolean encodingChecksLimits() {
+        return true;
+    }
+
+    /** Even a single row depends on the table's definition, which decides how each value is converted and whether an upsert is safe. */
+    @Override
+    public boolean dependsOnDefinition(int rows) {
+        return true;
+    }
+
+    @Override
+    public boolean hasNamed(TableDefinition table, String column) {
+        return named.getOrDefault(table.sql(), Set.of()).contains(column);
+    }
+
+    @Override
+    public String target() {
+        return target;
+    }
+
+    @Override
+    public Effect preview(String action, RowWrite write) {
+        RowStatementBuilder statements = statementsFor(write);
+        List<Object> row = statements.row(write.textValues());
+        // The statement is built with the columns' positions as its values, to find out which column each parameter
+        // belongs to.
+        BoundSql sql = statement(
+                write,
+                statements,
+                List.of(List.copyOf(IntStream.range(0, row.size()).boxed().toList())));
+        Map<String, String> values = new LinkedHashMap<>();
+        for (Object index : sql.values()) {
+            int column = (Integer) index;
+            values.put(
+                    (values.size() + 1) + " " + write.columns().get(column),
+                    row.get(column) instanceof byte[] bytes
+                            ? "0x" + HexFormat.of().formatHex(bytes)
+                            : write.textValues().get(column));
+        }
+        return new Effect(action, sql.text(), values, "", "Adjacent rows with the same columns share a statement.");
+    }
+}

@@ -1,0 +1,41 @@
+package io.effectivelyonce.jdbc.mysql.table;
+
+import io.effectivelyonce.database.ConnectionFactory;
+import io.effectivelyonce.database.DatabaseKind;
+import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.jdbc.mysql.statement.HiddenTriggers;
+import io.effectivelyonce.jdbc.mysql.statement.RunningStatements;
+import io.effectivelyonce.jdbc.table.ColumnTypeRules;
+import io.effectivelyonce.jdbc.table.DeletedRowsTable;
+import io.effectivelyonce.jdbc.table.TableModeContext;
+import java.sql.Connection;
+import java.util.Optional;
+
+/** Assembles the parts of table mode for MySQL and MariaDB. */
+public final class MySqlTableMode {
+    private MySqlTableMode() {}
+
+    /** Returns the parts for one connection. The factory opens the separate connections on which tables are created and altered. */
+    public static TableModeContext on(
+            Connection connection,
+            ConnectionFactory others,
+            TableConfig config,
+            RunningStatements running,
+            HiddenTriggers hiddenTriggers) {
+        SqlRunner runner = new SqlRunner(connection, running);
+        MySqlTableCatalog catalog = new MySqlTableCatalog(connection, hiddenTriggers);
+        ColumnTypeRules columns = new MySqlColumnTypeRules();
+        Optional<DeletedRowsTable> deletedRows = config.guard()
+                .filter(guard -> config.remembersDeleted())
+                .map(guard -> new MySqlDeletedRowsTable(runner, guard));
+        return new TableModeContext(
+                DatabaseKind.MYSQL,
+                connection,
+                config,
+                catalog,
+                columns,
+                new MySqlSchemaEvolver(others, config, columns),
+                new MySqlRowStore(runner, catalog, config),
+                deletedRows);
+    }
+}

@@ -1,0 +1,159 @@
+package io.effectivelyonce.jdbc.mysql.table;
+
+import io.effectivelyonce.database.DatabaseKind;
+import io.effectivelyonce.database.FailureCause;
+import io.effectivelyonce.database.SqlStateClassifier;
+import io.effectivelyonce.jdbc.mysql.value.MySqlType;
+import io.effectivelyonce.jdbc.mysql.value.MySqlValues;
+import io.effectivelyonce.jdbc.table.TableDefinition;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.function.IntConsumer;
+
+/**
+ * Builds MySQL statements for any number of rows with the same columns. The server handles the rows in the given order, each with its
+ * triggers and constraints, so the result is the same as with one statement per row.
+ */
+final class RowStatementBuilder {
+    /**
+     * The row limit for a statement that finds rows by key. It is low because the server compares each row with each key of the statement.
+     */
+    static final int MOST_KEYS = 64;
+
+    private static final String LARGEST = "18446744073709551615";
+
+    /** The bytes that are reserved for a column's name and the keywords of one comparison. */
+    private static final int COMPARISON = 220;
+
+    private final String table;
+    private final List<String> columns;
+    private final List<MySqlType> types;
+    private final int keyColumns;
+
+    /** @param keyColumns the number of key columns, which come first in {@code columns} */
+    RowStatementBuilder(TableDefinition table, List<String> columns, int keyColumns) {
+        this.table = table.sql();
+        this.columns = columns.stream().map(BoundSql::quoted).toList();
+        this.types = columns.stream()
+                .map(name -> (MySqlType) table.column(name).type())
+                .toList();
+        this.keyColumns = keyColumns;
+    }
+
+    /** Converts the encoded values of a row to the objects that are bound as parameters. */
+    List<Object> row(List<String> encoded) {
+        List<Object> row = new ArrayList<>(encoded.size());
+        for (int i = 0; i < encoded.size(); i++) {
+            row.add(types.get(i).parameter(encoded.get(i)));
+        }
+        return row;
+    }
+
+    /** Returns an upper bound for the bytes that a row adds to an INSERT. */
+    static long size(List<?> row) {
+        long size = 0;
+        for (Object value : row) {
+            size += MySqlValues.size(value);
+        }
+        return size;
+    }
+
+    /** Returns an upper bound for the bytes that a row adds to an UPDATE, DELETE or SELECT, which repeat the row's key. */
+    long sizeWithKeys(List<Object> row) {
+        return size(row) + (row.size() + 1) * (size(row.subList(0, keyColumns)) + (long) COMPARISON * keyColumns);
+    }
+
+    BoundSql insert(List<List<Object>> rows) {
+        BoundSql sql = new BoundSql("INSERT INTO " + table + " (" + String.join(", ", columns) + ") VALUES (");
+        return sql.list(
+                        rows.size(),
+                        "),(",
+                        row -> sql.list(
+                                columns.size(), ",", i -> sql.bind(rows.get(row).get(i))))
+                .add(")");
+    }
+
+    /**
+     * Builds an upsert, which is safe only for a table with one unique key, because MySQL matches any unique key. The count of affected
+     * rows can't tell a new row from a stale one. So a version that isn't higher causes a deliberate overflow error, which {@link
+     * #foundHigherVersion} recognizes.
+     */
+    BoundSql upsert(List<List<Object>> rows, Optional<String> versionColumn) {
+        String version = versionColumn.map(BoundSql::quoted).orElse("");
+        StringJoiner set = new StringJoiner(", ").setEmptyValue(columns.get(0) + " = " + columns.get(0));
+        for (String column : columns.subList(keyColumns, columns.size())) {
+            String value = "VALUES(" + column + ")";
+            set.add(column + " = "
+                    + (column.equals(version)
+                            ? "IF(" + column + " >= " + value + ", " + LARGEST + " + (" + column + " >= " + value
+                                    + "), " + value + ")"
+                            : value));
+        }
+        return insert(rows).add(" ON DUPLICATE KEY UPDATE " + set);
+    }
+
+    static boolean foundHigherVersion(SQLException error) {
+        return SqlStateClassifier.causeOf(DatabaseKind.MYSQL, error) == FailureCause.OUT_OF_RANGE
+                && String.valueOf(error.getMessage()).contains(LARGEST);
+    }
+
+    /** Builds one UPDATE for several rows. No key may occur twice among the rows. */
+    BoundSql update(List<List<Object>> rows) {
+        BoundSql sql = new BoundSql("UPDATE " + table + " SET ");
+        sql.list(
+                columns.size() - keyColumns,
+                ", ",
+                i -> byKey(
+                        sql.add(columns.get(keyColumns + i) + " = "),
+                        rows,
+                        row -> sql.bind(rows.get(row).get(keyColumns + i))));
+        return inOrder(where(sql, rows), rows);
+    }
+
+    BoundSql delete(List<List<Object>> rows) {
+        return inOrder(where(new BoundSql("DELETE FROM " + table), rows), rows);
+    }
+
+    /** Builds a query that returns, for each row that exists, the position of its key in the list and the value of an expression. */
+    BoundSql select(List<List<Object>> rows, String expression) {
+        return where(index(new BoundSql("SELECT "), rows).add(", " + expression + " FROM " + table), rows);
+    }
+
+    private BoundSql inOrder(BoundSql sql, List<List<Object>> rows) {
+        return rows.size() == 1 ? sql : index(sql.add(" ORDER BY "), rows);
+    }
+
+    private BoundSql index(BoundSql sql, List<List<Object>> rows) {
+        byKey(sql, rows, row -> sql.add(Integer.toString(row)));
+        return sql;
+    }
+
+    private void byKey(BoundSql sql, List<List<Object>> rows, IntConsumer value) {
+        if (rows.size() == 1) {
+            value.accept(0);
+            return;
+        }
+        sql.add("CASE WHEN ")
+                .list(rows.size(), " WHEN ", row -> {
+                    hasKey(sql, rows.get(row)).add(" THEN ");
+                    value.accept(row);
+                })
+                .add(" END");
+    }
+
+    private BoundSql where(BoundSql sql, List<List<Object>> rows) {
+        return keyColumns == 1
+                ? sql.add(" WHERE " + columns.get(0) + " IN (")
+                        .list(rows.size(), ",", row -> sql.bind(rows.get(row).get(0)))
+                        .add(")")
+                : sql.add(" WHERE ").list(rows.size(), " OR ", row -> hasKey(sql, rows.get(row)));
+    }
+
+    private BoundSql hasKey(BoundSql sql, List<Object> row) {
+        return sql.list(
+                keyColumns, " AND ", i -> sql.add(columns.get(i)).add(" = ").bind(row.get(i)));
+    }
+}

@@ -1,0 +1,92 @@
+package io.effectivelyonce.jdbc.postgres.table;
+
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.jdbc.statement.OptimisticWrites;
+import io.effectivelyonce.jdbc.table.DeletedRowsTable;
+import io.effectivelyonce.jdbc.table.EncodedChange;
+import io.effectivelyonce.jdbc.table.RowWrite;
+import io.effectivelyonce.jdbc.table.TableDefinition;
+import io.effectivelyonce.jdbc.table.WritePlanner;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Writes a large batch of upserts with the same table and columns without reading its rows first. It assumes that all rows are new, or
+ * else that all versions are higher than the stored ones. If the server's response disproves the assumption, the transaction is repeated
+ * with locks.
+ */
+final class OptimisticBatchWriter {
+
+    private final TableConfig config;
+    private final RowWriter writer;
+    private final Optional<DeletedRowsTable> deletedRows;
+    private final OptimisticWrites newRows = new OptimisticWrites();
+    private final OptimisticWrites higherVersions = new OptimisticWrites();
+
+    OptimisticBatchWriter(TableConfig config, RowWriter writer, Optional<DeletedRowsTable> deletedRows) {
+
+        this.config = config;
+        this.writer = writer;
+        this.deletedRows = deletedRows;
+    }
+
+    /**
+     * Writes all rows and returns true, or does nothing and returns false if the batch isn't suitable.
+     *
+     * @throws DatabaseException a conflict, if a row wasn't new or its version wasn't higher
+     */
+    boolean write(List<EncodedChange> rows) throws SQLException, DatabaseException {
+        if (rows.size() < OptimisticWrites.BACKLOG
+                || config.mode() != TableConfig.InsertMode.UPSERT
+                || !areAlike(rows)) {
+            return false;
+        }
+        if (newRows.isDue(rows.size()) && rows.stream().map(EncodedChange::key).allMatch(new HashSet<>()::add)) {
+            newRows.run(() -> unlessDeleted(rows, () -> writer.insertNew(steps(rows))));
+            return true;
+        }
+        if (config.guard().isPresent() && higherVersions.isDue(rows.size())) {
+            higherVersions.run(() -> unlessDeleted(rows, () -> writer.write(steps(rows), true)));
+            return true;
+        }
+        return false;
+    }
+
+    /** Returns whether all changes are complete rows of one table with the same columns, and may be written in any order. */
+    private boolean areAlike(List<EncodedChange> rows) {
+        EncodedChange first = rows.get(0);
+        TableDefinition table = first.definition();
+        RowWrite write = steps(List.of(first)).get(0).write();
+        return table.orderIrrelevant()
+                && table.upserts()
+                && !write.isNumbered()
+                && write.columns().containsAll(table.required())
+                && rows.stream()
+                        .allMatch(row -> !row.deletion()
+                                && row.kept().isEmpty()
+                                && row.definition().sql().equals(table.sql())
+                                && row.keyNames().equals(first.keyNames())
+                                && row.names().equals(first.names()));
+    }
+
+    private List<WritePlanner.Step> steps(List<EncodedChange> rows) {
+        List<WritePlanner.Step> steps = new ArrayList<>(rows.size());
+        rows.forEach(new WritePlanner(config, steps)::addWithoutState);
+        return steps;
+    }
+
+    private void unlessDeleted(List<EncodedChange> rows, OptimisticWrites.Attempt write)
+            throws SQLException, DatabaseException {
+        if (deletedRows.isPresent()) {
+            deletedRows.get().lock(rows.get(0).definition(), false);
+        }
+        write.run();
+        if (deletedRows.isPresent() && deletedRows.get().hasNewerDelete(rows)) {
+            throw DatabaseException.conflict("a row was deleted with a higher version");
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package io.effectivelyonce.jdbc.postgres.table;
+
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.Sql;
+import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.jdbc.row.RowChange;
+import io.effectivelyonce.jdbc.table.DeletedRowsTable;
+import io.effectivelyonce.jdbc.table.EncodedChange;
+import io.effectivelyonce.jdbc.table.TableDefinition;
+import io.effectivelyonce.jdbc.table.WritePlanner;
+import io.effectivelyonce.postgres.PostgresTableDescription;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Deletes a row of a replicated table while its next change waits for a unique value, so that the row's old unique values become free. Two
+ * rows that swap values may belong to different tasks, so no single transaction could write both. The change stays pending and inserts the
+ * row again, also after a crash.
+ */
+final class OutdatedRowRemover {
+    /** Finds the rules and triggers that a DELETE would fire (bit 8 of {@code tgtype}), including those of foreign keys. */
+    private static final String DELETE_HAS_EFFECTS = """
+            SELECT FROM to_regclass(?) AS own JOIN pg_class c ON c.oid = own OR c.oid IN (SELECT relid FROM pg_partition_tree(own))
+            WHERE relhasrules OR EXISTS (SELECT FROM pg_trigger WHERE tgrelid = c.oid AND tgtype & 8 <> 0 AND tgenabled::text
+                IN ('A', CASE current_setting('session_replication_role') WHEN 'replica' THEN 'R' ELSE 'O' END))""";
+
+    private final Connection connection;
+    private final TableConfig config;
+    private final TableConfig.Guard guard;
+
+    OutdatedRowRemover(Connection connection, TableConfig config) {
+        this.connection = connection;
+        this.config = config;
+        this.guard = config.guard().orElseThrow();
+    }
+
+    /**
+     * Deletes a row only if its pending change restores all of its columns, and only if the DELETE affects no other row.
+     *
+     * @param changes at most one change for each row, all with the same key columns
+     * @return the changes whose rows were deleted
+     */
+    List<RowChange> remove(TableDefinition table, List<RowChange> changes) throws SQLException, DatabaseException {
+        List<RowChange> found = new RowLookup(connection, config).withOlderRows(table, changes);
+        if (found.isEmpty() || deleteHasEffects(table)) {
+            return List.of();
+        }
+        DeletedRowsTable deletedRows = new PostgresDeletedRowsTable(connection, guard);
+        deletedRows.lock(table, false);
+        List<String> stored = storedColumns(table);
+        List<RowChange> outdated = found.stream()
+                .filter(change -> change.columnNames().containsAll(stored))
+                .toList();
+        if (!outdated.isEmpty()) {
+            List<WritePlanner.Step> steps = new ArrayList<>();
+            deletions(table, outdated, 0).forEach(new WritePlanner(config, steps)::addWithoutState);
+            new RowWriter(connection, new RowSqlBuilder(Optional.of(guard.column()))).write(steps, false);
+            // The deletion is stored one version below the pending change, so that earlier changes stay stale and the
+            // pending change is still applied.
+            deletedRows.saveVersions(deletions(table, outdated, -1));
+        }
+        return outdated;
+    }
+
+    private List<EncodedChange> deletions(TableDefinition table, List<RowChange> changes, int versionShift) {
+        return changes.stream()
+                .map(change -> change.asDeletion(change.version().orElseThrow() + versionShift))
+                .map(deletion -> EncodedChange.keyOf(deletion, table, config.encoder()))
+                .toList();
+    }
+
+    /** The columns are read each time, because the table may have gained a column since its definition was cached. */
+    private List<String> storedColumns(TableDefinition table) throws SQLException {
+        return new PostgresTableDescription(connection, table.sql())
+                .columns().stream()
+                        .filter(column -> !column.generated() && !column.name().equals(guard.column()))
+                        .map(PostgresTableDescription.Column::name)
+                        .toList();
+    }
+
+    private boolean deleteHasEffects(TableDefinition table) throws SQLException {
+        return !Sql.texts(connection, DELETE_HAS_EFFECTS, table.sql()).isEmpty();
+    }
+}

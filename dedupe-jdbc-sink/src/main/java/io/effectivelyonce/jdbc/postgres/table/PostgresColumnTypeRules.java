@@ -1,0 +1,201 @@
+package io.effectivelyonce.jdbc.postgres.table;
+
+import static io.effectivelyonce.database.IdentifierSyntax.POSTGRES;
+
+import io.effectivelyonce.core.data.LogicalType;
+import io.effectivelyonce.core.data.TimeValues;
+import io.effectivelyonce.jdbc.encoding.ColumnType;
+import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
+import io.effectivelyonce.jdbc.postgres.encoding.ValueEncoder;
+import io.effectivelyonce.jdbc.table.ColumnTypeRules;
+import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
+import io.effectivelyonce.sink.selector.SelectedValue;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.data.Timestamp;
+
+/** Chooses, checks and widens column types on PostgreSQL. */
+final class PostgresColumnTypeRules implements ColumnTypeRules {
+    private static final int LONGEST_NAME = 63;
+    private static final Set<String> SYSTEM_COLUMNS = Set.of("ctid", "xmin", "xmax", "cmin", "cmax", "tableoid");
+
+    private static final Set<String> NUMBERS =
+            Set.of("smallint", "integer", "bigint", "numeric", "real", "double precision");
+    private static final Map<String, Integer> BITS = Map.of("int2", 16, "int4", 32, "int8", 64);
+    private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9]\\d{0,999})(\\.\\d{1,999})?");
+    private static final Pattern NOT_FINITE = Pattern.compile("NaN|NAN|-?Infinity|(POSI|NEGA)TIVE_INFINITY");
+    private static final Pattern FRACTION = Pattern.compile("\\.(\\d{0,5}[1-9])");
+
+    /**
+     * For each numeric type, the column types that can be changed to it without loss. Any other column is widened to {@code numeric}, so
+     * that its rows keep their values.
+     */
+    private static final Map<String, Set<String>> WIDER_THAN = Map.of(
+            "integer",
+            Set.of("int2"),
+            "bigint",
+            Set.of("int2", "int4"),
+            "double precision",
+            Set.of("int2", "int4", "float4"));
+
+    /** For each of these types, the pattern of the texts that PostgreSQL returns exactly as they were written. */
+    private static final Map<String, Pattern> CANONICAL = Map.of(
+            "bool", Pattern.compile("true|false"),
+            "date", Pattern.compile("\\d{4}-\\d\\d-\\d\\d"),
+            "uuid", Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"));
+
+    /** For each type of field, the column types that may change its values. The sink only warns of these, and doesn't check each value. */
+    private static final Map<String, Set<String>> CONVERTING = Map.of(
+            "text", Set.of("timestamp", "timestamptz", "time", "timetz", "interval", "jsonb", "bytea"),
+            "timestamptz", Set.of("timestamp", "time", "timetz"),
+            "timestamp", Set.of("time", "timetz"),
+            "timetz", Set.of("time"),
+            "interval", Set.of("time", "timetz"));
+
+    /** PostgreSQL adds this number to the length or precision when it stores the type modifier of a text or a number. */
+    private static final int HEADER = 4;
+
+    @Override
+    public String typeOf(Schema field) {
+        return ColumnTypeMapper.of(field);
+    }
+
+    @Override
+    public boolean holdsVersions(ColumnType type) {
+        return type.name().equals("int4") || type.name().equals("int8");
+    }
+
+    @Override
+    public boolean holdsBooleans(ColumnType type) {
+        return type.name().equals("bool");
+    }
+
+    /** The server silently truncates a longer name, so the column would be missing again for the next record. */
+    @Override
+    public Optional<String> nameProblem(String column) {
+        return column.getBytes(StandardCharsets.UTF_8).length > LONGEST_NAME || SYSTEM_COLUMNS.contains(column)
+                ? Optional.of("PostgreSQL can't have a column named " + POSTGRES.quoted(column) + ": names have up to "
+                        + LONGEST_NAME + " bytes, and some are reserved")
+                : Optional.empty();
+    }
+
+    /**
+     * Looks at the value and not only at its schema, because the target table may have narrower types on purpose, and a source may send
+     * numbers as text.
+     */
+    @Override
+    public Optional<String> neededType(SelectedValue value, ColumnShape column) {
+        if (column.type().name().equals("time") && !column.generated() && isOutsideOfADay(value)) {
+            return Optional.of("interval");
+        }
+        if (value.schema() == null
+                || column.generated()
+                || holds((PostgresType) column.type(), column.modifier(), value.schema(), value.value())) {
+            return Optional.empty();
+        }
+        String type = ColumnTypeMapper.of(value.schema());
+        String element = type.replace("[]", "");
+        boolean keepsRows = !NUMBERS.contains(element)
+                || WIDER_THAN
+                        .getOrDefault(element, Set.of())
+                        .contains(column.type().name().replace("_", ""));
+        return Optional.of(keepsRows ? type : type.replace(element, "numeric"));
+    }
+
+    /** A TIME value from a MySQL source may be negative or longer than a day. */
+    private static boolean isOutsideOfADay(SelectedValue value) {
+        if (!(value.value() instanceof Number count) || LogicalType.of(value.schema()) != LogicalType.TIME) {
+            return false;
+        }
+        return count.longValue() < 0
+                || count.longValue() > TimeValues.unit(value.schema()).convert(Duration.ofDays(1));
+    }
+
+    @Override
+    public boolean converts(Schema field, ColumnShape column) {
+        // Connect's Timestamp type is exempt, because it doesn't tell whether the source column has a time zone.
+        return !Timestamp.LOGICAL_NAME.equals(field.name())
+                && CONVERTING
+                        .getOrDefault(ColumnTypeMapper.of(field), Set.of())
+                        .contains(column.type().name());
+    }
+
+    private static boolean holds(PostgresType type, int modifier, Schema schema, Object value) {
+        if (value == null) {
+            return true;
+        }
+        if (value instanceof List<?> items) {
+            return !type.array()
+                    || items.stream().allMatch(item -> holds(type.element(), modifier, schema.valueSchema(), item));
+        }
+        String field = ColumnTypeMapper.of(schema);
+        return switch (type.name()) {
+            case "int2", "int4", "int8", "numeric", "float4", "float8" ->
+                !(NUMBERS.contains(field) || field.equals("text")) || holdsNumber(type.name(), modifier, schema, value);
+            case "varchar", "bpchar" ->
+                modifier < 0
+                        || !(value instanceof String text)
+                        || text.codePointCount(0, text.length()) <= modifier - HEADER;
+            case "time", "timetz", "timestamp", "timestamptz" ->
+                modifier < 0
+                        || !field.startsWith("time")
+                        || FRACTION.matcher(ValueEncoder.of(SelectedValue.of(schema, value), type))
+                                .results()
+                                .allMatch(digits -> digits.group(1).length() <= modifier);
+            case "date", "bool", "uuid" ->
+                field.equals("text")
+                        ? CANONICAL.get(type.name()).matcher(value.toString()).matches()
+                        : !field.startsWith("timestamp");
+            default -> true;
+        };
+    }
+
+    private static boolean holdsNumber(String type, int modifier, Schema schema, Object value) {
+        if (value instanceof Long || value instanceof Integer || value instanceof Short) {
+            return holdsNumber(type, modifier, BigDecimal.valueOf(((Number) value).longValue()));
+        }
+        if (type.startsWith("float")
+                && (value instanceof Float || (value instanceof Double && type.equals("float8")))) {
+            return true;
+        }
+        String text = value instanceof Struct
+                ? ValueEncoder.of(SelectedValue.of(schema, value), new PostgresType("numeric"))
+                : value.toString();
+        if (NOT_FINITE.matcher(text).matches()) {
+            return !BITS.containsKey(type);
+        }
+        if (value instanceof String
+                && (!NUMBER.matcher(text).matches() || (BITS.containsKey(type) && text.contains(".")))) {
+            return false;
+        }
+        return holdsNumber(type, modifier, new BigDecimal(text).stripTrailingZeros());
+    }
+
+    private static boolean holdsNumber(String type, int modifier, BigDecimal number) {
+        long wholeDigits = number.signum() == 0 ? Integer.MIN_VALUE : (long) number.precision() - number.scale();
+        return switch (type) {
+            case "float4" ->
+                Float.isFinite(number.floatValue())
+                        && new BigDecimal(Float.toString(number.floatValue())).compareTo(number) == 0;
+            case "float8" ->
+                Double.isFinite(number.doubleValue())
+                        && BigDecimal.valueOf(number.doubleValue()).compareTo(number) == 0;
+            case "numeric" -> {
+                // The modifier has the precision in its upper 16 bits, and the signed scale in its lowest 11 bits.
+                int scale = (modifier - HEADER) << 21 >> 21;
+                yield modifier < 0
+                        || (number.scale() <= Math.max(scale, 0) && wholeDigits <= ((modifier - HEADER) >> 16) - scale);
+            }
+            default ->
+                number.scale() <= 0 && wholeDigits < 20 && number.toBigInteger().bitLength() < BITS.get(type);
+        };
+    }
+}

@@ -1,0 +1,121 @@
+package io.effectivelyonce.jdbc.postgres.table;
+
+import io.effectivelyonce.database.Sql;
+import io.effectivelyonce.database.TableName;
+import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.jdbc.postgres.statement.SqlFragments;
+import io.effectivelyonce.jdbc.table.DeletedRowsTable;
+import io.effectivelyonce.jdbc.table.EncodedChange;
+import io.effectivelyonce.jdbc.table.TableDefinition;
+import io.effectivelyonce.postgres.PostgresDatabase;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.function.Function;
+
+/**
+ * The guard table in PostgreSQL, which stores the versions of deleted rows. Users may rely on its layout: {@code table_name} is the target
+ * table's name in SQL with its schema, and {@code row_key} is a JSON array of the key's values in the order of the key.
+ */
+final class PostgresDeletedRowsTable extends DeletedRowsTable {
+
+    /** Normalizes key values for the JSON array if their text depends on the session or differs between equal values. */
+    private static final Map<String, Function<String, String>> COMPARABLE = Map.of(
+            "timestamptz", key -> "(" + key + " AT TIME ZONE 'UTC')",
+            "citext", key -> "lower(" + key + "::text)",
+            "bpchar", key -> "rtrim(" + key + "::text)");
+
+    private final Connection connection;
+
+    PostgresDeletedRowsTable(Connection connection, TableConfig.Guard guard) {
+        super(new PostgresDatabase(), guard);
+        this.connection = connection;
+    }
+
+    @Override
+    protected List<String> definitions() {
+        return List.of("CREATE TABLE IF NOT EXISTS " + name.sql()
+                + " (table_name text NOT NULL, row_key jsonb NOT NULL, version bigint NOT NULL, deleted_at timestamptz NOT"
+                + " NULL DEFAULT now(), PRIMARY KEY (table_name, row_key))");
+    }
+
+    @Override
+    protected List<String> columns() {
+        return List.of("table_name text", "row_key jsonb", "version bigint");
+    }
+
+    @Override
+    public void lock(TableDefinition table, boolean exclusive) throws SQLException {
+        Sql.execute(connection, "SELECT " + lock("?", exclusive), table.sql());
+    }
+
+    /**
+     * Returns the function call that takes the advisory lock for a target table. The argument is an SQL expression for the table's name.
+     */
+    static String lock(String table, boolean exclusive) {
+        return (exclusive ? "pg_advisory_xact_lock" : "pg_advisory_xact_lock_shared")
+                + "(hashtextextended('effectively once guards ' || " + table + ", 0))";
+    }
+
+    @Override
+    protected List<OptionalLong> versions(List<EncodedChange> rows) throws SQLException {
+        int size = rows.get(0).key().size();
+        String sql = "SELECT a.ord, g.version FROM (SELECT ord, " + key(rows.get(0)) + " AS row_key FROM "
+                + SqlFragments.numberedRows(size, "s") + ") a JOIN " + name.sql()
+                + " AS g ON g.table_name = ? AND g.row_key = a.row_key";
+        List<OptionalLong> versions = new ArrayList<>(Collections.nCopies(rows.size(), OptionalLong.empty()));
+        Sql.RowUser add = found -> versions.set(found.getInt(1) - 1, OptionalLong.of(found.getLong(2)));
+        String table = rows.get(0).definition().sql();
+        Sql.forEach(connection, sql, add, SqlFragments.arguments(connection, rows, EncodedChange::key, table));
+        return versions;
+    }
+
+    @Override
+    public void saveVersions(List<EncodedChange> deleted) throws SQLException {
+        int size = deleted.get(0).key().size();
+        String rows = "own.name, " + key(deleted.get(0)) + ", s.c" + size + "::bigint FROM "
+                + SqlFragments.rows(size + 1, "s") + ", (SELECT ?::text) AS own (name)";
+        String table = deleted.get(0).definition().sql();
+        Sql.execute(
+                connection,
+                save(name, rows),
+                SqlFragments.arguments(connection, deleted, PostgresDeletedRowsTable::keyAndVersion, table));
+    }
+
+    /**
+     * Returns the statement that stores versions of deleted rows.
+     *
+     * @param rows the rest of a query after SELECT, whose columns are the target table's name, the key and the version
+     */
+    static String save(TableName guardTable, String rows) {
+        return "INSERT INTO " + guardTable.sql() + " AS g (table_name, row_key, version) SELECT " + rows
+                + " ORDER BY 2 ON CONFLICT (table_name, row_key) DO UPDATE SET version = EXCLUDED.version, deleted_at = now()"
+                + " WHERE g.version < EXCLUDED.version";
+    }
+
+    private static List<String> keyAndVersion(EncodedChange row) {
+        List<String> values = new ArrayList<>(row.key());
+        values.add(Long.toString(row.version().orElseThrow()));
+        return values;
+    }
+
+    private static String key(EncodedChange row) {
+        return key(row.definition(), row.keyNames());
+    }
+
+    /** Returns the SQL expression that builds the JSON array of a key's values. */
+    static String key(TableDefinition table, List<String> names) {
+        return "jsonb_build_array("
+                + SqlFragments.listed(names.size(), i -> {
+                    TableDefinition.ColumnShape column = table.column(names.get(i));
+                    return COMPARABLE
+                            .getOrDefault(column.type().name(), Function.identity())
+                            .apply(KeyComparison.given(table, names.get(i), i));
+                })
+                + ")";
+    }
+}

@@ -1,0 +1,67 @@
+package io.effectivelyonce.jdbc.postgres.table;
+
+import static io.effectivelyonce.database.IdentifierSyntax.POSTGRES;
+
+import io.effectivelyonce.database.Sql;
+import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.jdbc.postgres.statement.SqlFragments;
+import io.effectivelyonce.jdbc.table.EncodedChange;
+import io.effectivelyonce.jdbc.table.RowState;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** Reads the existence and versions of rows. If it locks them, it does so in the order of their keys to avoid deadlocks. */
+final class PostgresRowStateReader {
+    private final Connection connection;
+    private final Optional<String> versionColumn;
+    private final String lockClause;
+
+    PostgresRowStateReader(Connection connection, TableConfig config) {
+        this.connection = connection;
+        this.versionColumn = config.guard().map(TableConfig.Guard::column);
+        this.lockClause = config.deletes().isPresent() ? " FOR UPDATE OF t" : " FOR NO KEY UPDATE OF t";
+    }
+
+    /** Returns the states of rows in the order of the changes, which have one table and the same key columns. */
+    List<RowState> read(List<EncodedChange> rows, boolean lock) throws SQLException {
+        return Sql.query(
+                connection,
+                sql(rows.get(0), lock ? lockClause : ""),
+                row -> new RowState(row.getLong(1), row.getBoolean(2), version(row), OptionalLong.empty()),
+                SqlFragments.arguments(connection, rows, EncodedChange::key));
+    }
+
+    private static OptionalLong version(ResultSet resultSet) throws SQLException {
+        long version = resultSet.getLong(3);
+        return resultSet.wasNull() ? OptionalLong.empty() : OptionalLong.of(version);
+    }
+
+    private String sql(EncodedChange row, String locking) {
+        int size = row.keyNames().size();
+        String keyColumns = SqlFragments.listed(size, i -> "k" + i);
+        return "WITH requested AS (SELECT ord, "
+                + SqlFragments.listed(
+                        size,
+                        i -> KeyComparison.given(
+                                        row.definition(), row.keyNames().get(i), i) + " AS k" + i)
+                + " FROM " + SqlFragments.numberedRows(size, "s") + "), held AS (SELECT "
+                + SqlFragments.listed(size, i -> "t." + column(row, i) + " AS k" + i) + ", "
+                + versionColumn.map(name -> "t." + POSTGRES.quoted(name)).orElse("NULL::bigint")
+                + " AS version FROM " + row.definition().sql() + " AS t JOIN (SELECT DISTINCT " + keyColumns
+                + " FROM requested) a ON "
+                + SqlFragments.joined(size, " AND ", i -> "t." + column(row, i) + " = a.k" + i) + " ORDER BY "
+                + SqlFragments.listed(size, i -> "t." + column(row, i))
+                + locking
+                + ") SELECT dense_rank() OVER (ORDER BY " + SqlFragments.listed(size, i -> "requested.k" + i)
+                + "), held.k0 IS NOT NULL, held.version FROM requested LEFT JOIN held ON "
+                + SqlFragments.joined(size, " AND ", i -> "held.k" + i + " = requested.k" + i) + " ORDER BY ord";
+    }
+
+    private static String column(EncodedChange row, int i) {
+        return POSTGRES.quoted(row.keyNames().get(i));
+    }
+}

@@ -1,0 +1,92 @@
+package io.effectivelyonce.jdbc.postgres.table;
+
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.jdbc.table.DeletedRowsTable;
+import io.effectivelyonce.jdbc.table.EncodedChange;
+import io.effectivelyonce.jdbc.table.RowState;
+import io.effectivelyonce.jdbc.table.RowStore;
+import io.effectivelyonce.jdbc.table.RowWrite;
+import io.effectivelyonce.jdbc.table.TableDefinition;
+import io.effectivelyonce.jdbc.table.WritePlanner;
+import io.effectivelyonce.sink.inspect.Effect;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Reads, locks and writes the rows of PostgreSQL tables for table mode. */
+final class PostgresRowStore implements RowStore {
+    private final PostgresRowStateReader locker;
+
+    private final RowSqlBuilder sql;
+    private final RowWriter writer;
+    private final OptimisticBatchWriter backlog;
+
+    PostgresRowStore(Connection connection, TableConfig config, Optional<DeletedRowsTable> deletedRows) {
+        this.locker = new PostgresRowStateReader(connection, config);
+
+        this.sql = new RowSqlBuilder(config.guard().map(TableConfig.Guard::column));
+        this.writer = new RowWriter(connection, sql);
+        this.backlog = new OptimisticBatchWriter(config, writer, deletedRows);
+    }
+
+    @Override
+    public List<RowState> read(List<EncodedChange> rows, boolean lock) throws SQLException {
+        return locker.read(rows, lock);
+    }
+
+    @Override
+    public void write(List<WritePlanner.Step> steps, boolean locked) throws SQLException, DatabaseException {
+        writer.write(steps, locked);
+    }
+
+    @Override
+    public boolean writeBacklog(List<EncodedChange> rows) throws SQLException, DatabaseException {
+        return backlog.write(rows);
+    }
+
+    /** The table's definition decides which rows are combined into one statement, so it doesn't matter for a single row. */
+    @Override
+    public boolean dependsOnDefinition(int rows) {
+        return rows > 1;
+    }
+
+    @Override
+    public void forgetTables() {
+        writer.forgetTables();
+    }
+
+    @Override
+    public void planned(RowWrite write) {
+        // Building the statement makes the builder remember its columns.
+        sql.of(write);
+    }
+
+    @Override
+    public boolean hasNamed(TableDefinition table, String column) {
+        return sql.hasNamed(table.sql(), column);
+    }
+
+    @Override
+    public String target() {
+        return writer.toString();
+    }
+
+    @Override
+    public Effect preview(String action, RowWrite write) {
+        Map<String, String> values = new LinkedHashMap<>();
+        for (int i = 0; i < write.columns().size(); i++) {
+            values.put(
+                    (i + 1) + " " + write.columns().get(i), write.textValues().get(i));
+        }
+        return new Effect(
+                action,
+                sql.of(write),
+                values,
+                "",
+                "Each parameter is an array, with one element for each row of a batch.");
+    }
+}

@@ -1,0 +1,187 @@
+package io.effectivelyonce.jdbc.postgres.table;
+
+import static io.effectivelyonce.database.IdentifierSyntax.POSTGRES;
+
+import io.effectivelyonce.database.Database;
+import io.effectivelyonce.database.Sql;
+import io.effectivelyonce.database.TableName;
+import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
+import io.effectivelyonce.jdbc.postgres.statement.CatalogVersion;
+import io.effectivelyonce.jdbc.postgres.statement.LoopCheck;
+import io.effectivelyonce.jdbc.postgres.statement.RowOrder;
+import io.effectivelyonce.jdbc.postgres.statement.SharingProof;
+import io.effectivelyonce.jdbc.sharing.SharedState;
+import io.effectivelyonce.jdbc.sharing.TransactionPerEvent;
+import io.effectivelyonce.jdbc.table.TableCatalog;
+import io.effectivelyonce.jdbc.table.TableDefinition;
+import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
+import io.effectivelyonce.postgres.Catalog;
+import io.effectivelyonce.postgres.PostgresDatabase;
+import io.effectivelyonce.postgres.PostgresTableDescription;
+import io.effectivelyonce.postgres.PostgresTableDescription.Column;
+import io.effectivelyonce.postgres.PostgresTableDescription.Identity;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Savepoint;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Reads the definitions of target tables from PostgreSQL's catalog. */
+final class PostgresTableCatalog implements TableCatalog {
+    private static final String TABLE = "SELECT quote_ident(nspname) || '.' || quote_ident(relname), "
+            + RowOrder.IRRELEVANT + " AND " + RowOrder.ONE_KEY + " AND NOT " + RowOrder.OTHER_COLLATION
+            + ", EXISTS (SELECT FROM pg_constraint WHERE contype = 'f' AND family && ARRAY[conrelid, confrelid]), relkind = 'v', relkind = 'p', "
+            + RowOrder.DECODED
+            // Upserts aren't safe on a table with inheriting tables: ON CONFLICT doesn't see the rows that a trigger
+            // sends there.
+            + ", relkind <> 'r' OR NOT EXISTS (SELECT FROM pg_inherits WHERE inhparent = c.oid)"
+            + RowOrder.FROM_TABLE + " JOIN pg_namespace n ON n.oid = relnamespace WHERE c.oid = to_regclass(?)";
+
+    /** Matches the defaults whose values depend on the order in which rows are inserted. */
+    private static final Pattern ORDERED_DEFAULT =
+            Pattern.compile("\\b(nextval|clock_timestamp|timeofday|uuidv7|uuid_generate_v1(mc)?)\\(");
+
+    private final Database database = new PostgresDatabase();
+    private final Connection connection;
+    private final boolean storesOffsets;
+
+    PostgresTableCatalog(Connection connection, boolean storesOffsets) {
+        this.storesOffsets = storesOffsets;
+        this.connection = connection;
+    }
+
+    @Override
+    public Optional<TableDefinition> read(TableName table) throws SQLException {
+        return Sql.query(connection, TABLE, row -> read(table, row), table.sql()).stream()
+                .findFirst();
+    }
+
+    @Override
+    public Map<TableName, String> digests(Set<TableName> tables) throws SQLException {
+        CatalogVersion version = CatalogVersion.read(
+                connection, tables.stream().map(TableName::sql).collect(Collectors.toSet()), List.of());
+        return tables.stream()
+                .collect(Collectors.toMap(
+                        table -> table, table -> version.digests().get(table.sql())));
+    }
+
+    @Override
+    public boolean mayAlter(TableName table) throws SQLException {
+        return Catalog.owns(connection, table);
+    }
+
+    @Override
+    public boolean isGranted(String privilege, TableName table) throws SQLException {
+        return database.isGranted(connection, table, privilege);
+    }
+
+    @Override
+    public List<SharedState> sharedState(TableName table, TableConfig config) throws SQLException {
+        if (config.transactionPerEvent() != TransactionPerEvent.AUTO) {
+            return List.of();
+        }
+        if (config.replica()) {
+            PostgresTriggersAndCascades.trySwitchingOff(connection);
+        }
+        Optional<String> obstacle = SharingProof.obstacle(connection, table, config);
+        return obstacle.isEmpty()
+                ? List.of()
+                : List.of(LoopCheck.separately(connection, obstacle.get(), storesOffsets));
+    }
+
+    @Override
+    public Optional<String> exactComparisonSql(TableDefinition table, String column) {
+        ColumnShape shape = table.column(column);
+        return shape.deterministic() && !shape.type().name().equals("citext")
+                ? Optional.empty()
+                : Optional.of("ALTER TABLE " + table.sql() + " ALTER COLUMN " + POSTGRES.quoted(column)
+                        + " TYPE text COLLATE \"default\"");
+    }
+
+    private TableDefinition read(TableName table, ResultSet row) throws SQLException {
+        List<Column> columns = new PostgresTableDescription(connection, table.sql()).columns();
+        return new TableDefinition(
+                row.getString(1),
+                shapes(columns),
+                names(columns, Column::isRequired),
+                database.uniqueKeys(connection, table),
+                row.getBoolean(2),
+                row.getBoolean(3),
+                names(
+                        columns,
+                        column -> ORDERED_DEFAULT.matcher(column.defaultValue()).find()),
+                row.getBoolean(4),
+                row.getBoolean(5),
+                row.getBoolean(6),
+                row.getBoolean(7),
+                Optional.empty());
+    }
+
+    private static List<String> names(List<Column> columns, Predicate<Column> wanted) {
+        return columns.stream().filter(wanted).map(Column::name).toList();
+    }
+
+    /** Values are encoded for the base type of a domain, also if domains are nested or are the element type of an array. */
+    private Map<String, ColumnShape> shapes(List<Column> columns) throws SQLException {
+        List<String> casts =
+                columns.stream().map(column -> column.type().forCast()).toList();
+        Iterator<PostgresType> baseTypes = PostgresType.named(connection, casts).iterator();
+        Map<String, ColumnShape> shapes = new LinkedHashMap<>();
+        for (Column column : columns) {
+            shapes.put(
+                    column.name(),
+                    new ColumnShape(
+                            column.type().forCast(),
+                            baseTypes.next(),
+                            column.identity() == Identity.ALWAYS,
+                            column.generated(),
+                            column.deterministic(),
+                            column.type().modifier()));
+        }
+        return shapes;
+    }
+
+    /**
+     * The catalog lists no unique keys for a view. So the planner is asked to explain an upsert, for which it looks for the index of the
+     * underlying table.
+     */
+    @Override
+    public TableDefinition withKey(TableDefinition definition, Set<String> key) throws SQLException {
+        if (!definition.view()
+                || key.isEmpty()
+                || definition.unique(key)
+                || !key.stream().allMatch(definition::has)) {
+            return definition;
+        }
+        String names = key.stream().map(POSTGRES::quoted).collect(Collectors.joining(", "));
+        String values = key.stream()
+                .map(name -> "NULL::" + definition.column(name).sqlType())
+                .collect(Collectors.joining(", "));
+        Savepoint before = connection.setSavepoint();
+        try {
+            Sql.run(
+                    connection,
+                    "EXPLAIN INSERT INTO " + definition.sql() + " (" + names + ") VALUES (" + values + ") ON CONFLICT ("
+                            + names + ") DO NOTHING");
+            return definition.with(key);
+        } catch (SQLException e) {
+            if (connection.isClosed()) {
+                throw e;
+            }
+            return definition;
+        } finally {
+            if (!connection.isClosed()) {
+                connection.rollback(before);
+            }
+        }
+    }
+}

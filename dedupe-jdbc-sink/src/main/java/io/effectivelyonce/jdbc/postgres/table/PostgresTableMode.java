@@ -1,0 +1,37 @@
+package io.effectivelyonce.jdbc.postgres.table;
+
+import io.effectivelyonce.database.ConnectionFactory;
+import io.effectivelyonce.database.DatabaseKind;
+import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
+import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.jdbc.table.ColumnTypeRules;
+import io.effectivelyonce.jdbc.table.DeletedRowsTable;
+import io.effectivelyonce.jdbc.table.TableCatalog;
+import io.effectivelyonce.jdbc.table.TableModeContext;
+import java.sql.Connection;
+import java.util.Optional;
+
+/** Assembles the parts of table mode for PostgreSQL. */
+public final class PostgresTableMode {
+    private PostgresTableMode() {}
+
+    /** Returns the parts for one connection. The factory opens the separate connections on which tables are created and altered. */
+    public static TableModeContext on(Connection connection, ConnectionFactory others, JdbcSinkConfig sink) {
+        TableConfig config = sink.table().orElseThrow();
+        TableCatalog catalog =
+                new PostgresTableCatalog(connection, sink.offsets().isPresent());
+        ColumnTypeRules columns = new PostgresColumnTypeRules();
+        Optional<DeletedRowsTable> deletedRows = config.guard()
+                .filter(guard -> config.remembersDeleted())
+                .map(guard -> new PostgresDeletedRowsTable(connection, guard));
+        return new TableModeContext(
+                DatabaseKind.POSTGRES,
+                connection,
+                config,
+                catalog,
+                columns,
+                new PostgresSchemaEvolver(others, config, columns),
+                new PostgresRowStore(connection, config, deletedRows),
+                deletedRows);
+    }
+}

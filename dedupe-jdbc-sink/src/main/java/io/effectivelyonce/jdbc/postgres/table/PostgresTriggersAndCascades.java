@@ -1,0 +1,153 @@
+package io.effectivelyonce.jdbc.postgres.table;
+
+import io.effectivelyonce.database.Sql;
+import io.effectivelyonce.database.TableName;
+import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.jdbc.config.TableModeOptions;
+import io.effectivelyonce.jdbc.table.TableValidator;
+import io.effectivelyonce.postgres.Catalog;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Finds the foreign keys and triggers that can make a replicated table differ from its source table, and switches them off if configured.
+ * They have already acted in the source database, and Kafka keeps no order between the changes of different rows.
+ */
+public final class PostgresTriggersAndCascades {
+    private static final String REPLICA = "SET LOCAL session_replication_role = replica";
+
+    /**
+     * Tries the setting and ignores a refusal. The catalog can't tell whether it is allowed, because it doesn't list the rights of
+     * administrator roles on managed servers.
+     */
+    private static final String TRY_REPLICA =
+            "DO $$ BEGIN " + REPLICA + "; EXCEPTION WHEN insufficient_privilege THEN NULL; END $$";
+
+    /**
+     * Finds triggers, cascading foreign keys, and constraints that can make changes wait for each other in a cycle. Every cycle of tables
+     * has a foreign key to a table whose name sorts later, so dropping those keys breaks all cycles. A parent with a second unique key
+     * also forms a cycle when its primary key changes: the new row waits for the old row, the old row for its children, and the children
+     * for the new row.
+     */
+    private static final String ACTIVE = """
+            WITH RECURSIVE named AS (SELECT to_regclass(name) AS id FROM unnest(?::text[]) AS name),
+            own AS (SELECT oid AS id, coalesce(pg_partition_root(oid), oid) AS root FROM pg_class
+                    WHERE relkind IN ('r', 'p') AND CASE WHEN EXISTS (TABLE named)
+                        THEN oid IN (TABLE named) OR pg_partition_root(oid) IN (TABLE named)
+                        ELSE has_table_privilege(oid, 'INSERT') END),
+            keys AS (SELECT c.*, root FROM pg_constraint c JOIN own ON id = conrelid WHERE conparentid = 0 AND NOT ?),
+            paths (child, parent) AS (SELECT root, confrelid FROM keys WHERE contype = 'f'
+                                      UNION SELECT child, confrelid FROM paths JOIN keys ON root = parent AND contype = 'f')
+            SELECT cascades, format('ALTER TABLE %s DROP CONSTRAINT %I', conrelid::regclass, conname)
+                || CASE WHEN together THEN '' ELSE format(', ADD CONSTRAINT %I %s', conname,
+                    regexp_replace(pg_get_constraintdef(oid), ' ON (UPDATE|DELETE) .*', '')) END,
+                format('CONSTRAINT %I ON %s', conname, conrelid::regclass)
+            FROM keys, LATERAL (SELECT
+                confdeltype IN ('c', 'n', 'd') OR confupdtype IN ('c', 'n', 'd')
+                    AND conindid NOT IN (SELECT indexrelid FROM pg_index WHERE indisprimary) AS cascades,
+                contype IN ('u', 'x') AND condeferrable OR root::regclass::text < confrelid::regclass::text
+                    AND (confrelid, root) IN (TABLE paths)
+                    OR confrelid IN (SELECT id FROM own JOIN pg_index ON indrelid = id AND indisunique
+                                     GROUP BY id HAVING count(*) > 1) AS together) AS kinds
+            WHERE cascades OR together
+            UNION ALL
+            SELECT false, format('ALTER TABLE %s DISABLE TRIGGER %I', tgrelid::regclass, tgname),
+                format('TRIGGER %I ON %s', tgname, tgrelid::regclass)
+            FROM pg_trigger JOIN own ON id = tgrelid
+            WHERE NOT tgisinternal AND tgenabled::text IN ('A', CASE WHEN ? THEN 'R' ELSE 'O' END)
+            ORDER BY 2""";
+
+    private final TableConfig config;
+    private final List<String> names = new ArrayList<>();
+    private final List<String> remedies = new ArrayList<>();
+    private boolean switchesOff;
+    private boolean off;
+    private boolean cascades;
+    private String role = "";
+
+    /** The login role is named in the advice, because ALTER ROLE ... SET takes effect only for the role that logs in. */
+    private String login = "";
+
+    private PostgresTriggersAndCascades(TableConfig config) {
+        this.config = config;
+    }
+
+    /**
+     * Reads the triggers and foreign keys of the configured tables, or of all tables that the role may write if the topics aren't known.
+     * The caller rolls back.
+     */
+    public static PostgresTriggersAndCascades read(Connection connection, TableConfig config) throws SQLException {
+        PostgresTriggersAndCascades rules = new PostgresTriggersAndCascades(config);
+        if (config.replica() || config.deletes().isPresent()) {
+            rules.readRole(connection);
+            rules.readActive(connection);
+        }
+        return rules;
+    }
+
+    private void readRole(Connection connection) throws SQLException {
+        String isReplica = "SELECT current_setting('session_replication_role') = 'replica'";
+        role = Catalog.currentRole(connection);
+        login = Sql.text(connection, "SELECT quote_ident(session_user)").orElseThrow();
+        off = Catalog.isTrue(connection, isReplica);
+        if (config.replica() && !off) {
+            trySwitchingOff(connection);
+            switchesOff = Catalog.isTrue(connection, isReplica);
+            off = switchesOff;
+        }
+    }
+
+    /** Switches triggers and foreign keys off for the current transaction, if the role may. */
+    static void trySwitchingOff(Connection connection) throws SQLException {
+        Sql.run(connection, TRY_REPLICA);
+    }
+
+    private void readActive(Connection connection) throws SQLException {
+        List<String> tables =
+                TableValidator.tables(config).stream().map(TableName::sql).toList();
+        Sql.RowUser add = row -> {
+            cascades |= row.getBoolean(1);
+            remedies.add(row.getString(2));
+            names.add(row.getString(3));
+        };
+        Sql.forEach(connection, ACTIVE, add, Catalog.array(connection, tables), off, off);
+    }
+
+    /** Returns the settings with which each transaction switches triggers and foreign keys off; empty if none are needed. */
+    public Map<String, String> settings() {
+        return switchesOff ? Map.of("session_replication_role", "replica") : Map.of();
+    }
+
+    /** Returns an error if a cascade could delete rows of tables that are configured as replicas, because the loss would be silent. */
+    public Optional<String> problem() {
+        return warning().filter(any -> config.replica() && cascades);
+    }
+
+    public Optional<String> warning() {
+        if (remedies.isEmpty()) {
+            return Optional.empty();
+        }
+        String found = "Cascades, triggers, or keys that can block each other act on the tables";
+        if (!config.replica()) {
+            // The tables may not be replicas, so the warning contains no SQL that would remove constraints or triggers
+            // which they need.
+            return Optional.of(found + ": " + String.join(", ", names)
+                    + ". If the tables are not a copy, change nothing. A copy can lose rows or differ from its source, so for a copy set "
+                    + TableModeOptions.REPLICATION_ROLE
+                    + "=replica. The sink's writes then fire no ordinary trigger, not even one that keeps a history");
+        }
+        String switchOff =
+                "Let the sink switch them off with GRANT SET ON PARAMETER session_replication_role TO " + role
+                        + " (before PostgreSQL 15: ALTER ROLE " + login
+                        + " SET session_replication_role = replica) and restart it, or remove them. ";
+        String keepTriggers =
+                "Don't switch off a trigger that is meant to act on the copy, such as one that keeps its history. ";
+        return Optional.of(found + ", so a copy can lose rows or differ from its source. " + (off ? "" : switchOff)
+                + (names.stream().anyMatch(name -> name.startsWith("TRIGGER")) ? keepTriggers : "")
+                + "For all tables, run: " + String.join("; ", remedies));
+    }
+}

@@ -1,0 +1,86 @@
+package io.effectivelyonce.jdbc.table;
+
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.TableName;
+import io.effectivelyonce.jdbc.row.RowChange;
+import io.effectivelyonce.jdbc.sharing.SharedState;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Detects altered tables by a digest of each definition, so that no batch commits whose statements were built from an outdated definition.
+ */
+final class SchemaChangeDetector {
+    private static final Logger LOG = LoggerFactory.getLogger(SchemaChangeDetector.class);
+
+    private final TableModeContext access;
+    private final TableDefinitions definitions;
+    private final Map<TableName, String> digests = new HashMap<>();
+    private final Map<TableName, Optional<SharedState>> sharedStates = new HashMap<>();
+
+    SchemaChangeDetector(TableModeContext access, TableDefinitions definitions) {
+        this.access = access;
+        this.definitions = definitions;
+    }
+
+    Optional<SharedState> sharedState(TableName table) {
+        return sharedStates.getOrDefault(table, Optional.empty());
+    }
+
+    boolean areKnown(List<RowChange> changes) {
+        return digests.keySet().containsAll(tables(changes));
+    }
+
+    /** Reads the digests of the changes' tables, and rereads each definition whose digest is new. Must be called between transactions. */
+    void read(List<RowChange> changes) throws SQLException, DatabaseException {
+        Map<TableName, String> current =
+                access.readAndRollBack(() -> access.catalog().digests(tables(changes)));
+        for (Map.Entry<TableName, String> table : current.entrySet()) {
+            if (!table.getValue().equals(digests.get(table.getKey()))) {
+                definitions.hasChangedSinceRead(table.getKey());
+                Optional<SharedState> shared = access.sharedState(table.getKey());
+                if (!shared.equals(sharedStates.put(table.getKey(), shared))) {
+                    LOG.info(
+                            "Table {}: {}",
+                            table.getKey(),
+                            access.config().transactionPerEvent().explain(shared));
+                }
+                digests.put(table.getKey(), table.getValue());
+            }
+        }
+    }
+
+    /**
+     * Compares the digests again after the changes were written.
+     *
+     * @throws DatabaseException a conflict, if one of the tables has been altered
+     */
+    void check(List<RowChange> changes) throws SQLException, DatabaseException {
+        Map<TableName, String> current = access.catalog().digests(tables(changes));
+        if (!digests.entrySet().containsAll(current.entrySet())) {
+            digests.keySet().removeAll(current.keySet());
+            throw DatabaseException.conflict("the table was altered in the meantime");
+        }
+    }
+
+    private static Set<TableName> tables(List<RowChange> changes) {
+        Set<TableName> tables = new HashSet<>();
+        TableName last = null;
+        for (RowChange change : changes) {
+            // Comparing names is cheaper than hashing them, and most changes have the same table as the previous
+            // change.
+            if (!change.table().equals(last)) {
+                last = change.table();
+                tables.add(last);
+            }
+        }
+        return tables;
+    }
+}

@@ -1,0 +1,61 @@
+package io.effectivelyonce.jdbc.table;
+
+import io.effectivelyonce.database.DatabaseKind;
+import io.effectivelyonce.database.TableName;
+import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.jdbc.row.RowChange;
+import io.effectivelyonce.jdbc.sharing.SharedState;
+import io.effectivelyonce.sink.Outcome;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The database-specific parts of table mode, bound to one connection.
+ *
+ * @param deletedRows the guard table; empty unless the versions of deleted rows are stored
+ */
+public record TableModeContext(
+        DatabaseKind kind,
+        Connection connection,
+        TableConfig config,
+        TableCatalog catalog,
+        ColumnTypeRules columns,
+        SchemaEvolver evolver,
+        RowStore rows,
+        Optional<DeletedRowsTable> deletedRows) {
+
+    interface Query<T> {
+        T run() throws SQLException;
+    }
+
+    /** Runs a query between two transactions of the writer, and ends the transaction that the query has begun. */
+    <T> T readAndRollBack(Query<T> query) throws SQLException {
+        try {
+            return query.run();
+        } finally {
+            connection.rollback();
+        }
+    }
+
+    /** Returns the states of rows, including the versions with which they were deleted. See {@link RowStore#read}. */
+    List<RowState> states(List<EncodedChange> changes, boolean lock) throws SQLException {
+        List<RowState> states = rows.read(changes, lock);
+        return deletedRows.isPresent() ? deletedRows.get().withVersions(changes, states) : states;
+    }
+
+    /** Returns duplicate or stale if the row has had the version of this change or a higher one. It takes no lock. */
+    Optional<Outcome> outcomeIfLate(TableDefinition table, RowChange change) throws SQLException {
+        if (config.guard().isEmpty()) {
+            return Optional.empty();
+        }
+        EncodedChange key = EncodedChange.keyOf(change, table, config.encoder());
+        return WritePlanner.outcomeIfLate(key, states(List.of(key), false).get(0));
+    }
+
+    /** Returns the reason why writes to the table can't share a transaction or a statement, if any. Must be called between transactions. */
+    Optional<SharedState> sharedState(TableName table) throws SQLException {
+        return config.transactionPerEvent().forStatements(readAndRollBack(() -> catalog.sharedState(table, config)));
+    }
+}
