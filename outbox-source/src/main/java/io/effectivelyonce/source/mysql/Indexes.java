@@ -1,14 +1,9 @@
 package io.effectivelyonce.source.mysql;
 
-import io.effectivelyonce.database.Sql;
-import io.effectivelyonce.database.TableName;
-import java.sql.Connection;
-import java.sql.SQLException;
-import java.util.ArrayList;
+import io.effectivelyonce.mysql.MySqlTableDescription.Index;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -18,16 +13,9 @@ import java.util.stream.Stream;
  * @param columns the columns of each, by its name
  */
 record Indexes(Map<String, List<String>> columns) {
-    static Indexes read(Connection connection, TableName table, boolean mariaDb) throws SQLException {
-        String query = "SHOW INDEX FROM " + table.sql() + " WHERE " + (mariaDb ? "Ignored = 'NO'" : "Visible = 'YES'");
+    static Indexes of(List<Index> all) {
         Map<String, List<String>> columns = new LinkedHashMap<>();
-        // a part that is an expression has no column
-        Sql.query(
-                        connection,
-                        query,
-                        row -> Map.entry(row.getString("Key_name"), Objects.toString(row.getString("Column_name"), "")))
-                .forEach(part -> columns.computeIfAbsent(part.getKey(), name -> new ArrayList<>())
-                        .add(part.getValue()));
+        all.stream().filter(Index::visible).forEach(index -> columns.put(index.name(), index.columns()));
         return new Indexes(columns);
     }
 

@@ -1,12 +1,12 @@
 package io.effectivelyonce.source.mysql;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.effectivelyonce.database.IdentifierSyntax;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.mysql.MySqlCatalog;
 import io.effectivelyonce.mysql.MySqlSessions;
+import io.effectivelyonce.mysql.MySqlTableDescription;
+import io.effectivelyonce.mysql.MySqlTableDescription.Column;
 import io.effectivelyonce.source.config.OptionException;
 import io.effectivelyonce.source.config.SourceConfig;
 import io.effectivelyonce.source.config.SourceOptions;
@@ -14,7 +14,6 @@ import io.effectivelyonce.source.table.Dialect;
 import io.effectivelyonce.source.table.Outbox;
 import io.effectivelyonce.source.table.OutboxTable;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashSet;
@@ -76,15 +75,17 @@ public final class MySqlDialect implements Dialect {
         // without SELECT the catalog may show only some columns, and the table would seem not to fit
         Sql.run(connection, "SELECT 1 FROM " + config.table().sql() + " WHERE false");
         boolean mariaDb = MySqlSessions.isMariaDb(connection);
-        Indexes indexes = Indexes.read(connection, config.table(), mariaDb);
         TableName name = fullName(connection, config.table());
+        MySqlTableDescription description = new MySqlTableDescription(connection, name);
+        Indexes indexes = Indexes.of(description.indexes());
         List<Optional<String>> triggers = Sql.query(
                 connection,
                 TRIGGERS,
                 row -> Optional.ofNullable(row.getString(1)),
                 name.parts().toArray());
-        List<MySqlColumn> columns =
-                Sql.query(connection, "SHOW COLUMNS FROM " + name.sql(), row -> column(row, indexes, triggers));
+        List<MySqlColumn> columns = description.columns().stream()
+                .map(column -> column(column, indexes, triggers))
+                .toList();
         Optional<String> cascade = config.retentionMs() < 0
                 ? Optional.empty()
                 : cascade(connection, name.parts(), name.parts(), new HashSet<>());
@@ -137,23 +138,20 @@ public final class MySqlDialect implements Dialect {
                 .orElse(true);
     }
 
-    private static MySqlColumn column(ResultSet row, Indexes indexes, List<Optional<String>> triggers)
-            throws SQLException {
-        String name = row.getString("Field");
-        String declared = new String(row.getBytes("Type"), UTF_8);
-        byte[] given = row.getBytes("Default");
-        String preset = given == null ? "" : new String(given, UTF_8);
+    private static MySqlColumn column(Column column, Indexes indexes, List<Optional<String>> triggers) {
+        String name = column.name();
+        String preset = column.defaultValue().orElse("");
         return new MySqlColumn(
                 name,
-                declared,
-                MySqlTypeFamily.of(declared),
-                row.getString("Null").equals("YES"),
+                column.declared(),
+                MySqlTypeFamily.of(column.declared()),
+                !column.notNull(),
                 indexes.primaryKey().contains(name),
-                row.getString("Extra").contains("auto_increment") || preset.contains("uuid_short()"),
+                column.isAutoIncrement() || preset.contains("uuid_short()"),
                 !preset.matches("|0|b'0'")
-                        || row.getString("Extra").contains("on update")
+                        || column.extra().contains("on update")
                         || triggers.stream().anyMatch(trigger -> maySet(trigger, name)),
-                row.getString("Extra").contains("VIRTUAL"));
+                column.extra().contains("virtual"));
     }
 
     private static Optional<String> keyProblem(OutboxTable<MySqlColumn> table) {

@@ -3,6 +3,11 @@ package io.effectivelyonce.source.postgres;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.postgres.Catalog;
+import io.effectivelyonce.postgres.PostgresTableDescription;
+import io.effectivelyonce.postgres.PostgresTableDescription.Column;
+import io.effectivelyonce.postgres.PostgresTableDescription.Entry;
+import io.effectivelyonce.postgres.PostgresTableDescription.Identity;
+import io.effectivelyonce.postgres.PostgresTableDescription.UniqueIndex;
 import io.effectivelyonce.source.config.OptionException;
 import io.effectivelyonce.source.config.SourceConfig;
 import io.effectivelyonce.source.config.SourceOptions;
@@ -13,6 +18,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -31,15 +37,10 @@ public final class PostgresDialect implements Dialect {
               set_config('enable_seqscan', 'off', true), set_config('enable_bitmapscan', 'off', true),
               set_config('synchronous_commit', replace(current_setting('synchronous_commit'), 'off', 'on'), true)""";
 
-    private static final String NAME = """
-            SELECT nspname, relname FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
-            WHERE c.oid = ?::text::regclass""";
     private static final String OTHER_SPELLING = """
             SELECT format('%I.%I', nspname, relname) FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
             WHERE to_regclass(?) IS NULL AND relkind IN ('r', 'p') AND lower(relname) = lower(?)
               AND coalesce(lower(nspname) = lower(?::text), nspname = ANY (current_schemas(false)))""";
-    private static final String READ_ONLY =
-            "SELECT pg_is_in_recovery() OR current_setting('transaction_read_only')::boolean";
 
     /** The outbox with its partitions and the tables that inherit from it. */
     static final String FAMILY = """
@@ -54,23 +55,17 @@ public final class PostgresDialect implements Dialect {
               UNION SELECT own_key, confrelid FROM pg_constraint JOIN causes ON conrelid = parent WHERE confdeltype = 'c')
             SELECT own_key::text FROM causes WHERE parent IN (TABLE family) ORDER BY 1 LIMIT 1""";
 
-    private static final String INHERITED =
-            "SELECT EXISTS (SELECT FROM pg_inherits JOIN pg_class c ON c.oid = inhparent"
-                    + " WHERE inhparent = ?::text::regclass AND relkind = 'r')";
+    /** Returns for each trigger whether it runs before each inserted row (type 7), and its code with its arguments. */
+    private static final String TRIGGERS = FAMILY + """
+            SELECT DISTINCT tgtype & 7 = 7, prosrc || encode(tgargs, 'escape') FROM pg_trigger JOIN pg_proc p ON p.oid = tgfoid
+            WHERE tgrelid IN (TABLE family) AND NOT tgisinternal AND tgenabled <> 'D'""";
 
-    /** A trigger may set any column if it runs before each inserted row (type 7), and otherwise those that its code or arguments name. */
-    private static final String COLUMNS = FAMILY + """
-            SELECT attname, coalesce(base.typname, t.typname), format_type(atttypid, atttypmod),
-              greatest(atttypmod, t.typtypmod), NOT attnotnull,
-              EXISTS (SELECT FROM pg_constraint WHERE conrelid = attrelid AND contype = 'p' AND attnum = ANY (conkey)),
-              attidentity <> '' OR coalesce(pg_get_expr(adbin, adrelid), '') LIKE 'nextval(%',
-              coalesce(pg_get_expr(adbin, adrelid), t.typdefault, 'NULL') !~ '^(NULL|false)' OR EXISTS (
-                SELECT FROM pg_trigger JOIN pg_proc p ON p.oid = tgfoid
-                WHERE tgrelid IN (TABLE family) AND NOT tgisinternal AND tgenabled <> 'D'
-                  AND (tgtype & 7 = 7 OR strpos(lower(prosrc || encode(tgargs, 'escape')), lower(attname::text)) > 0))
-            FROM pg_attribute JOIN pg_type t ON t.oid = atttypid LEFT JOIN pg_type base ON base.oid = t.typbasetype
-              LEFT JOIN pg_attrdef ON adrelid = attrelid AND adnum = attnum
-            WHERE attrelid = ?::text::regclass AND attnum > 0 AND NOT attisdropped ORDER BY attnum""";
+    private record Trigger(boolean beforeInsert, String code) {
+        /** A trigger that runs before each insert may set any column. Any other trigger may set the columns that its code names. */
+        boolean maySet(String column) {
+            return beforeInsert || code.toLowerCase(Locale.ROOT).contains(column.toLowerCase(Locale.ROOT));
+        }
+    }
 
     @Override
     public void begin(Connection connection) throws SQLException {
@@ -85,20 +80,19 @@ public final class PostgresDialect implements Dialect {
 
     @Override
     public void requirePrimary(Connection connection) throws SQLException {
-        if (Catalog.isTrue(connection, READ_ONLY)) {
+        if (Catalog.isReadOnly(connection)) {
             throw new SQLException("the server accepts no writes", "25006");
         }
     }
 
     /** Names without quotes are folded to lower case, but Prisma and Entity Framework create tables with capitals. */
     private static void refuseOtherSpelling(Connection connection, TableName table) throws SQLException {
-        List<String> parts = table.parts();
         Optional<String> meant = Sql.text(
                 connection,
                 OTHER_SPELLING,
                 table.sql(),
-                parts.get(parts.size() - 1),
-                parts.size() == 2 ? parts.get(0) : null);
+                table.simpleName(),
+                table.schema().orElse(null));
         if (meant.isPresent()) {
             throw new OptionException(
                     SourceOptions.TABLE,
@@ -109,34 +103,46 @@ public final class PostgresDialect implements Dialect {
 
     @Override
     public Outbox describe(Connection connection, SourceConfig config) throws SQLException {
-        refuseOtherSpelling(connection, config.table());
-        TableName name = Sql.query(
-                        connection,
-                        NAME,
-                        row -> new TableName(List.of(row.getString(1), row.getString(2))),
-                        config.table().sql())
-                .get(0);
-        List<PostgresColumn> columns = Sql.query(
-                connection,
-                COLUMNS,
-                row -> new PostgresColumn(
-                        row.getString(1),
-                        row.getString(2),
-                        row.getString(3),
-                        row.getInt(4),
-                        row.getBoolean(5),
-                        row.getBoolean(6),
-                        row.getBoolean(7),
-                        row.getBoolean(8)),
-                name.sql(),
-                name.sql());
+        PostgresTableDescription description =
+                new PostgresTableDescription(connection, config.table().sql());
+        Optional<Entry> entry = description.entry();
+        if (entry.isEmpty()) {
+            refuseOtherSpelling(connection, config.table());
+            // The server's own error for the missing table is reported.
+            Sql.text(connection, "SELECT ?::text::regclass", config.table().sql());
+            throw new SQLException("the table was created while it was being read", "40001");
+        }
+        TableName name = entry.get().name();
+        List<String> key = description.uniqueIndexes().stream()
+                .filter(UniqueIndex::primary)
+                .flatMap(index -> index.columns().stream())
+                .toList();
+        List<Trigger> triggers =
+                Sql.query(connection, TRIGGERS, row -> new Trigger(row.getBoolean(1), row.getString(2)), name.sql());
+        List<PostgresColumn> columns = description.columns().stream()
+                .map(column -> column(column, key, triggers))
+                .toList();
         Optional<String> cascade =
                 config.retentionMs() < 0 ? Optional.empty() : Sql.text(connection, CASCADE, name.sql());
         return new PostgresOutbox(
                 connection.getCatalog(),
                 OutboxTable.of(name, columns, cascade, config),
-                Catalog.isTrue(connection, INHERITED, name.sql()),
+                entry.get().inherited(),
                 config);
+    }
+
+    private static PostgresColumn column(Column column, List<String> key, List<Trigger> triggers) {
+        String preset = column.defaultValue().isEmpty() ? column.domainDefault() : column.defaultValue();
+        boolean hasDefault = column.identity() == Identity.NONE && !preset.matches("(?s)|(NULL|false).*");
+        return new PostgresColumn(
+                column.name(),
+                column.type().name(),
+                column.type().declared(),
+                column.type().modifier(),
+                !column.notNull(),
+                key.contains(column.name()),
+                column.defaultValue().startsWith("nextval("),
+                hasDefault || triggers.stream().anyMatch(trigger -> trigger.maySet(column.name())));
     }
 
     @Override
@@ -144,7 +150,7 @@ public final class PostgresDialect implements Dialect {
         return Sql.text(
                 connection,
                 "SELECT quote_ident(nspname) FROM pg_namespace WHERE nspname = ? AND NOT has_schema_privilege(oid, 'USAGE')",
-                table.parts().size() == 2 ? table.parts().get(0) : "");
+                table.schema().orElse(""));
     }
 
     @Override
