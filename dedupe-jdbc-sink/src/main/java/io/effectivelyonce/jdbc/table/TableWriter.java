@@ -238,7 +238,7 @@ public final class TableWriter {
         } catch (SQLException e) {
             throw SqlStateClassifier.ofStatement(access.kind(), "looking at the rows", e);
         } catch (RecordException invalid) {
-            // the error is found again when that change is written alone
+            // The invalid change is rejected later, when it is written alone and fails again.
         }
         return planned;
     }
@@ -250,7 +250,7 @@ public final class TableWriter {
                 rows.add(EncodedChange.of(rows.size(), change, definitions.of(change.table()), config.encoder()));
             }
         } catch (RecordException invalid) {
-            // the error is found again when that change is written alone
+            // The invalid change is rejected later, when it is written alone and fails again.
         }
         return rows;
     }
