@@ -22,7 +22,7 @@ record KeyOrder(int place) {
                 .flatMap(key -> key.stream().limit(1))
                 .filter(columns::contains)
                 .filter(name -> Set.of("uuid", "text", "varchar")
-                        .contains(footprint.table().columns().get(name).type()))
+                        .contains(footprint.table().columns().get(name).type().builtInName()))
                 .findFirst()
                 .map(name -> new KeyOrder(columns.indexOf(name)));
     }
