@@ -168,7 +168,7 @@ class RulesAcrossRowsIT {
         try (LogCapture log = new LogCapture();
                 SinkTaskHarness task = sink().start()) {
             task.write(orders.put(1, "code", "a"), lines.put(1, "parent", 1));
-            assertThat(log.text()).contains(remedy);
+            assertThat(log.text()).contains("CONSTRAINT of_order ON lines");
             task.put(orders.delete(1), orders.put(2, "code", "a"), lines.put(1, "parent", 2))
                     .awaitWaiting();
             // it locks both tables, as each attempt of the sink does, and the server may end either side of a deadlock
