@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 
 @Command(
         name = "acknowledge",
-        description = "Closes the report of records that Kafka removed before a sink had finished them.",
+        description = "Stops reporting records that Kafka removed before a sink had processed them.",
         footer = "  effectively-once acknowledge sink-business --note \"published again\" --execute")
 final class AcknowledgeCommand extends AbstractRepairCommand {
 

@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "decide",
         description =
-                "Records what the service says about requests in doubt. After the last one, restarts the failed tasks.",
+                "Records whether the service carried out requests in doubt. After the last one, restarts the failed tasks.",
         footer =
                 "  effectively-once unknown decide sink-emails sent \\%n    --id 0197a3f0-7c1e-7d2a-9b44-3f5a6b7c8d9e --execute")
 final class DecideCommand extends AbstractRepairCommand {
@@ -26,10 +26,10 @@ final class DecideCommand extends AbstractRepairCommand {
     @Parameters(
             index = "1",
             paramLabel = "DECISION",
-            description = "sent: it is never sent again. not-done: it may be.")
+            description = "sent: the request is never sent again. not-done: it may be sent again.")
     String decision;
 
-    @Option(names = "--id", required = true, paramLabel = "ID", description = "The event. Repeatable.")
+    @Option(names = "--id", required = true, paramLabel = "ID", description = "The event id. Repeatable.")
     Set<String> ids;
 
     @Override

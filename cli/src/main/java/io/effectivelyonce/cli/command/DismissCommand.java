@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
 
 @Command(
         name = "dismiss",
-        description = "Closes dead letters without their effect, so that no replay applies them.",
+        description = "Closes dead letters without applying them, so that no replay applies them either.",
         footer = "  effectively-once dead-letters dismiss sink-business --record orders:2:41 \\%n    --execute")
 final class DismissCommand extends AbstractRepairCommand {
 

@@ -22,13 +22,13 @@ import picocli.CommandLine.TypeConversionException;
 /** The command {@code effectively-once}. */
 @Command(
         name = "effectively-once",
-        description = "Answers questions about the sinks of Effectively Once. Changes no sink without --execute.",
+        description = "Inspects and repairs the sinks of Effectively Once. Changes no sink without --execute.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:all is well",
             "1:something needs attention, or was refused as unsafe",
             "2:wrong usage",
-            "3:the command could not do its work"
+            "3:the CLI could not do its work"
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -62,7 +62,7 @@ public final class EffectivelyOnce {
 
     @Command(
             name = "unknown",
-            description = "Lists HTTP requests in doubt, or decides about them.",
+            description = "Lists HTTP requests with an unknown outcome, or records their outcome.",
             footerHeading = "%nExamples:%n",
             footer = "  effectively-once unknown list",
             subcommands = {ListUnknownCommand.class, DecideCommand.class})

@@ -66,7 +66,7 @@ final class IndexMove {
         if (!existing.isMissingNode()
                 && !existing.path(to).at("/mappings/_meta").path(MARK).equals(origin)) {
             throw CommandException.refused(
-                    to + " exists, and is no copy of " + from + " by this command; choose another name");
+                    to + " exists, and is not a copy that move-index made of " + from + "; choose another name");
         }
         return !existing.isMissingNode();
     }
@@ -222,7 +222,7 @@ final class IndexMove {
         JsonNode response = request("GET", path(index) + "/_count", null);
         if (response.at("/_shards/successful").asInt(-1)
                 != response.at("/_shards/total").asInt()) {
-            throw new CommandException("not all shards of " + index + " answer; try again when they do");
+            throw new CommandException("not all shards of " + index + " respond; try again when they do");
         }
         return response.path("count").asLong();
     }

@@ -30,7 +30,7 @@ final class ListDecisionsCommand extends AbstractCommand {
     @Option(
             names = "--since",
             paramLabel = "TIME",
-            description = "Only those made from this time on, such as 2h or 3d.")
+            description = "Only decisions made from this time on, such as 2h or 3d.")
     Instant since = Instant.EPOCH;
 
     @Option(names = "--values", description = "Also show the corrected values.")

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "list",
-        description = "Lists the requests that a service may have carried out or not.",
+        description = "Lists the requests that a service may or may not have carried out.",
         footer = "  effectively-once unknown list sink-emails --values")
 final class ListUnknownCommand extends AbstractCommand {
     @Parameters(paramLabel = "CONNECTOR", description = NAME_OR_FILE + " Default: all with a delivery table.")

@@ -39,7 +39,7 @@ final class MoveIndexCommand extends AbstractCommand {
             names = "--to",
             required = true,
             paramLabel = "INDEX",
-            description = "The new index, which the command creates.")
+            description = "The new index, which move-index creates.")
     String to;
 
     @Option(

@@ -46,13 +46,13 @@ final class PreviewCommand extends AbstractCommand {
             names = "--record",
             paramLabel = "RECORD",
             description =
-                    "The record at TOPIC:PARTITION:OFFSET, or the place to assume for a file. Default: the newest.")
+                    "The record at TOPIC:PARTITION:OFFSET, or the position to assume for a file. Default: the newest.")
     Optional<RecordPosition> position = Optional.empty();
 
     @Option(
             names = "--value-file",
             paramLabel = "FILE",
-            description = "Make up a record with these bytes as its value.")
+            description = "Preview a record whose value is this file's content.")
     Optional<Path> valueFile = Optional.empty();
 
     @Option(names = "--key", paramLabel = "TEXT", description = "The key of that record.")

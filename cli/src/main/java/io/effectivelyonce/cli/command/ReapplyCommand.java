@@ -35,7 +35,8 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "reapply",
-        description = "Gives chosen events their effect on purpose: skipped ones, and in a database also applied ones.",
+        description =
+                "Writes chosen events that were skipped or lost. For a JDBC sink, it can also apply events a second time.",
         footer = {
             "  effectively-once reapply sink-business --key order-17 --values",
             "  effectively-once reapply sink-business --key order-17 --execute"
@@ -49,7 +50,7 @@ final class ReapplyCommand extends AbstractWriteCommand {
             names = "--applied-before",
             paramLabel = "TIME",
             description =
-                    "Repeat only what was applied before this time, which the plan gives. So a second run has no third effect.")
+                    "Repeat only events that were applied before this time, so that a second run repeats nothing. The plan prints it.")
     Optional<OffsetDateTime> appliedBefore = Optional.empty();
 
     @Option(
@@ -57,7 +58,7 @@ final class ReapplyCommand extends AbstractWriteCommand {
             split = ",",
             paramLabel = "RECORD",
             description =
-                    "The applied records, which the plan gives. So a second run knows them if the first was killed.")
+                    "The applied records to repeat, so that a run after an interruption knows them. The plan prints them.")
     Set<RecordPosition> repeated = new HashSet<>();
 
     @Option(names = "--values", description = VALUES)

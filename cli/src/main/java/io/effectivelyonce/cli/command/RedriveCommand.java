@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "redrive",
-        description = "Gives dead letters to their connector's sink again, under their first id.",
+        description = "Writes dead letters to their sink's target, under their original event ids.",
         footer = {
             "  effectively-once dead-letters redrive sink-business --all --execute",
             "  effectively-once dead-letters redrive sink-business --record orders:2:41 \\%n    --value-file fixed.json"

@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "skip",
-        description = "Passes the record that has stopped a task, and no other.",
+        description = "Skips the record that has stopped a task, and no other record.",
         footer = {
             "  effectively-once skip payments",
             "  effectively-once skip payments --record payments:0:41 --execute"
@@ -84,7 +84,7 @@ final class SkipCommand extends AbstractRepairCommand {
         plan.print(report);
         boolean unsafe = !plan.isSafe() && !force;
         if (given.isEmpty()) {
-            report.note("Nothing was changed. To pass it" + (unsafe ? ", and accept the above" : "")
+            report.note("Nothing was changed. To skip it" + (unsafe ? ", and accept the above" : "")
                     + ": effectively-once skip " + connector + " --record " + position
                     + (plan.isSafe() ? "" : " --force") + " --execute");
             return execute.given ? ExitCodes.USAGE : ExitCodes.okIf(!unsafe);
@@ -143,7 +143,7 @@ final class SkipCommand extends AbstractRepairCommand {
         if (!failedRecords.isEmpty() && !failedRecords.contains(position)) {
             throw CommandException.refused(
                     "nothing was changed: a task has stopped at " + failedRecords.get(0) + ", not at " + position
-                            + "; correct --record, or stop the connector first to pass another record");
+                            + "; correct --record, or stop the connector first to skip another record");
         }
     }
 

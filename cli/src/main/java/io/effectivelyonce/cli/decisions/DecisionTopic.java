@@ -91,7 +91,7 @@ public final class DecisionTopic implements AutoCloseable {
         return unreadable.stream()
                 .findFirst()
                 .map(position ->
-                        "the decision at " + position + " has an unknown form; use the command of the newest version");
+                        "the decision at " + position + " has an unknown format; use the newest version of the CLI");
     }
 
     private static String forbidden(String topic) {

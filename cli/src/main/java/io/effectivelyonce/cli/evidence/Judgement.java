@@ -42,7 +42,7 @@ public record Judgement(RecordState state, String why, Gap gap) {
             case APPLIED -> byClaim(record);
             case SUPERSEDED -> is(RecordState.SUPERSEDED, shown);
             case OTHER_CONTENT -> is(RecordState.CONFLICTING, shown);
-            case IN_DOUBT -> is(RecordState.UNKNOWN, "its request has no clear answer: " + shown);
+            case IN_DOUBT -> is(RecordState.UNKNOWN, "its request has no clear response: " + shown);
             default -> Optional.empty();
         };
     }
@@ -77,7 +77,7 @@ public record Judgement(RecordState state, String why, Gap gap) {
         Optional<String> rejected =
                 record.rejection().filter(any -> record.isRejected()).map(Rejection::reason);
         if (rejected.isPresent() && record.mayBeDelivered()) {
-            return is(RecordState.UNKNOWN, "its request has no clear answer: " + rejected.get());
+            return is(RecordState.UNKNOWN, "its request has no clear response: " + rejected.get());
         }
         String shown = record.target().reason();
         return record.unresolvedWrite()

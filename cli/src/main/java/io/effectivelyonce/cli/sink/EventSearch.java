@@ -28,13 +28,13 @@ public final class EventSearch {
     @Option(
             names = "--key",
             paramLabel = "KEY",
-            description = "Records with this key; of a structure, its values with commas. Repeatable.")
+            description = "Records with this key. For a struct, give its values separated by commas. Repeatable.")
     Set<String> keys = new HashSet<>();
 
     @Option(
             names = "--id",
             paramLabel = "ID",
-            description = "Records with this event id, or this header id. Repeatable.")
+            description = "Records with this event id, or with this value in the header id. Repeatable.")
     Set<String> ids = new LinkedHashSet<>();
 
     @Option(

@@ -207,7 +207,7 @@ public final class Sink implements AutoCloseable {
             List<String> installed = connect().versions(own.getClass().getName());
             if (!installed.contains(own.version())) {
                 throw CommandException.refused("the workers have the sink in version " + installed
-                        + ", and this command in " + own.version() + "; use the command of their version");
+                        + ", and this CLI in " + own.version() + "; use the CLI of their version");
             }
         }
     }

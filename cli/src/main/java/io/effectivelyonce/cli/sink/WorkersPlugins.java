@@ -69,7 +69,7 @@ final class WorkersPlugins {
         bundledVersions.forEach((type, version) -> {
             List<String> theirs = ask(workers -> workers.versions(type)).orElse(List.of());
             if (!theirs.equals(List.of(version))) {
-                throw CommandException.refused("nothing was changed: the command has " + type + " of Kafka " + version
+                throw CommandException.refused("nothing was changed: the CLI has " + type + " of Kafka " + version
                         + ", and the workers' version is "
                         + (theirs.isEmpty() ? "unknown" : String.join(", ", theirs))
                         + "; set KAFKA_HOME to the workers' Kafka, or add the folder with its jars to --plugin-path");
@@ -100,7 +100,7 @@ final class WorkersPlugins {
                 .findFirst()
                 .ifPresent(option -> {
                     throw CommandException.refused(
-                            "the command has " + type + " of Kafka " + version + ", which "
+                            "the CLI has " + type + " of Kafka " + version + ", which "
                                     + (own.contains(option) ? "has" : "ignores") + " the option " + option
                                     + ", unlike the workers' version; set KAFKA_HOME to the workers' Kafka, or change the option");
                 });
