@@ -31,9 +31,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.apache.kafka.connect.sink.SinkConnector;
 
-/** The JDBC sink's answers for the command-line tool. */
+/** Tells the CLI what the JDBC sink would write for a record, and what its claims show of the record. */
 public final class JdbcInspector extends SinkInspector<JdbcEvent> {
-    /** The service. */
+    /** The CLI finds the JDBC sink through this class, with a {@code ServiceLoader}. */
     public static final class Provider implements InspectorProvider {
         private static final Pattern CONNECTION_OPTIONS = Pattern.compile("connection\\.");
 
@@ -77,7 +77,7 @@ public final class JdbcInspector extends SinkInspector<JdbcEvent> {
                         claiming, database, table, Dialects.of(config).offsetsTable(), dialect::claimsOnly));
     }
 
-    /** The stored offsets belong to the running tasks. */
+    /** Turns off storing offsets in the database, because only the connector's running tasks may move those offsets. */
     private static Map<String, String> withoutOffsets(Map<String, String> props) {
         Map<String, String> changed = new HashMap<>(props);
         changed.put(OffsetOptions.MODE, "none");

@@ -34,9 +34,9 @@ import java.util.regex.Pattern;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkConnector;
 
-/** The Elasticsearch sink's answers for the command-line tool. */
+/** Tells the CLI what the Elasticsearch sink would write for a record, and which version of the document the index has. */
 public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
-    /** The service. */
+    /** The CLI finds the Elasticsearch sink through this class, with a {@code ServiceLoader}. */
     public static final class Provider implements InspectorProvider {
         private static final Pattern CONNECTION_OPTIONS = Pattern.compile("(connection|elastic|proxy|aws)\\.");
 
@@ -72,7 +72,7 @@ public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
         }
     }
 
-    /** The settings by which an index stores something else than it was sent. */
+    /** Matches the index settings with which the stored document may differ from the document that was sent. */
     private static final Pattern REWRITES =
             Pattern.compile("(default|final)_pipeline=(?!_none)|mode=(?i:synthetic|logsdb|time_series)");
 
@@ -120,7 +120,7 @@ public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
                 .compare(events.stream().map(ConvertedRecord::event).toList(), i -> document(request, events.get(i)));
     }
 
-    /** Empty if it is unknown what the index would store, because of an ingest pipeline or a mapping that can't be read. */
+    /** Returns the document that the index would store, or empty if an ingest pipeline or an unreadable mapping makes that unknown. */
     private Optional<String> document(DocumentAdapter.Request request, ConvertedRecord<BulkOperation> read) {
         return Optional.of(read.event())
                 .filter(operation ->
@@ -139,7 +139,7 @@ public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
         }
     }
 
-    /** The version protects a document, but the server soon forgets that of a deleted one. */
+    /** A record counts as overwriting although versions protect documents, because the server soon forgets a deleted document's version. */
     @Override
     protected WriteSet writeSetOf(ConvertedRecord<BulkOperation> read) {
         Set<Object> document = Set.of(read.event().key());
@@ -148,7 +148,7 @@ public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
 
     @Override
     protected DetachedTask newTask(Map<String, String> props) {
-        // an index can't be made to take a version that it refuses, so this sink has no choice "apply"
+        // An index can't be made to take a version that it refuses, so this sink lacks the choice "apply".
         Map<String, String> own = new LinkedHashMap<>(props);
         own.replace(TooOldBehavior.OPTION, "apply", "reject");
         return new DetachedTask(new VersionedElasticsearchSinkTask(), own);

@@ -34,14 +34,14 @@ import java.util.regex.Pattern;
 import org.apache.kafka.common.config.types.Password;
 import org.apache.kafka.connect.sink.SinkConnector;
 
-/** The HTTP sink's answers for the command-line tool. None of them needs the service. */
+/** Tells the CLI what the HTTP sink would send for a record, and what its delivery table shows. It never contacts the service. */
 public final class HttpInspector extends SinkInspector<DeliveryRequest> {
-    /** The service. */
+    /** The CLI finds the HTTP sink through this class, with a {@code ServiceLoader}. */
     public static final class Provider implements InspectorProvider {
         private static final Pattern CONNECTION_OPTIONS = Pattern.compile(
                 "(delivery\\.connection|connection|auth|bearer|api\\.key|credentials|oauth2|webhook|hmac|https|http\\.proxy)\\.");
 
-        /** The part of a URL before its path. A reference to a config provider in it may contain slashes. */
+        /** Matches the part of a URL before its path. A reference to a config provider in that part may contain slashes. */
         private static final Pattern ORIGIN = Pattern.compile("^(?:\\w+://)?(?:\\$\\{[\\w-]+:[^}]*+}|[^/?#])*+");
 
         @Override
@@ -92,7 +92,7 @@ public final class HttpInspector extends SinkInspector<DeliveryRequest> {
         Map<String, String> headers = new LinkedHashMap<>();
         headers.put("URL", request.uri().toString());
         request.headers().forEach(header -> headers.put(header.getKey(), header.getValue()));
-        // the option with these headers is a password
+        // The option that configures these headers is of type password, so their values are masked.
         config.request().headers().forEach(header -> headers.replace(header.name(), Password.HIDDEN));
         return List.of(new Effect(
                 request.method(),
@@ -141,7 +141,7 @@ public final class HttpInspector extends SinkInspector<DeliveryRequest> {
                 Optional.of(forgotten));
     }
 
-    /** A POST adds something; the other methods replace what is at their address. */
+    /** A POST adds a resource. The other methods replace the resource at their URL, so their order matters. */
     @Override
     protected WriteSet writeSetOf(ConvertedRecord<DeliveryRequest> read) {
         URI address = read.event().uri();

@@ -5,7 +5,7 @@ import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.ClusterOptions;
 import picocli.CommandLine.Mixin;
 
-/** A command about a running pipeline, with the options that say where that is. */
+/** A subcommand that works on a running pipeline. It has the options that say where Connect and Kafka are. */
 abstract class AbstractCommand extends ReportingCommand {
     static final String NAME_OR_FILE = "A connector's name, or its .json or .properties file.";
     static final String ALL_BY_DEFAULT = NAME_OR_FILE + " Default: all.";

@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The options that choose among the open dead letters. */
+/** The options that select dead letters, and the search for the selected ones. */
 final class DeadLetterSelection {
     @Mixin
     EventSearch search = new EventSearch();
@@ -39,12 +39,12 @@ final class DeadLetterSelection {
         }
     }
 
-    /** Whether there may be open dead letters that could not be found. */
+    /** Returns whether the queue has records without Connect's headers, which may be open dead letters that can't be identified. */
     boolean wasIncomplete() {
         return incomplete;
     }
 
-    /** Reads the evidence, with the chosen dead letters. */
+    /** Reads the sink's evidence with the contents of the selected dead letters, and reports the dead letters that are left out. */
     SinkEvidence read(Sink sink, Report report) {
         AtomicLong earlier = new AtomicLong();
         SinkEvidence evidence = new SinkEvidence(sink, original -> {
@@ -67,14 +67,14 @@ final class DeadLetterSelection {
         return evidence;
     }
 
-    /** The chosen dead letters, open or not. */
+    /** Returns the selected dead letters, open or not. */
     List<RecordEvidence> of(SinkEvidence evidence) {
         return evidence.deadLetters().stream()
                 .filter(each -> each.rejection().orElseThrow().reason().contains(reason))
                 .toList();
     }
 
-    /** The same for a command that changes them, which must know what was decided before. */
+    /** Returns the selected dead letters for changing them. That is refused unless all earlier decisions can be read. */
     List<RecordEvidence> toChange(SinkEvidence evidence) {
         evidence.decisions().readError().ifPresent(why -> {
             throw CommandException.refused("nothing was changed: " + why);
@@ -82,7 +82,7 @@ final class DeadLetterSelection {
         return of(evidence);
     }
 
-    /** Says that nothing was done. That is success only if nothing was named, or an earlier run has done it all. */
+    /** Reports that no selected dead letter is open. That is a success only if none was named, or an earlier run has closed them. */
     int noneIsOpen(List<RecordEvidence> chosen, Predicate<RecordState> wanted, Report report) {
         report.table("found", ReplayPlan.states(chosen));
         report.note("No such dead letter is open.");

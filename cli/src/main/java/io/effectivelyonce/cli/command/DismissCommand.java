@@ -52,7 +52,7 @@ final class DismissCommand extends AbstractRepairCommand {
         return ExitCodes.OK;
     }
 
-    /** A record that is named can also be closed if it was skipped, or its dead letter is gone. */
+    /** A record that is named with --record can be dismissed without a dead letter, for example if it was skipped. */
     private Stream<RecordEvidence> withoutDeadLetter(SinkEvidence evidence) {
         List<RecordPosition> named = new ArrayList<>(selection.search.recordPositions());
         evidence.queue().deadLetters().forEach(queued -> named.remove(RecordPosition.of(queued.original())));

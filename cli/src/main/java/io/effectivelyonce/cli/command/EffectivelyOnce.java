@@ -19,7 +19,7 @@ import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 
-/** The command {@code effectively-once}. */
+/** The entry point of the CLI {@code effectively-once}. */
 @Command(
         name = "effectively-once",
         description = "Inspects and repairs the sinks of Effectively Once. Changes no sink without --execute.",
@@ -107,7 +107,7 @@ public final class EffectivelyOnce {
                 .setErr(err)
                 .setUsageHelpWidth(80)
                 .setUsageHelpLongOptionsMaxWidth(24)
-                .setExpandAtFiles(false) // a key may begin with @
+                .setExpandAtFiles(false) // A record key may begin with @.
                 .registerConverter(Instant.class, new TimeConverter())
                 .registerConverter(RecordPosition.class, EffectivelyOnce::position)
                 .setParameterExceptionHandler((problem, given) -> wrongUsage(problem, err));
@@ -120,7 +120,7 @@ public final class EffectivelyOnce {
                 .orElseThrow(() -> new TypeConversionException("write a record as TOPIC:PARTITION:OFFSET"));
     }
 
-    /** Has only the command that is named, if one is, because reading the options of all takes noticeable time. */
+    /** Registers only the subcommand that the arguments name, if they name one, because reading all options takes noticeable time. */
     private static CommandLine commandLine(String... arguments) {
         List<Class<?>> named = COMMANDS.stream()
                 .filter(command -> arguments.length > 0
@@ -131,7 +131,7 @@ public final class EffectivelyOnce {
         return line;
     }
 
-    /** What follows an unknown option, such as --password, may be a secret. */
+    /** Leaves out the value of an unknown option, because it may be a secret, as with --password. */
     private static String withoutValues(CommandLine.ParameterException problem) {
         return problem instanceof CommandLine.UnmatchedArgumentException unmatched && unmatched.isUnknownOption()
                 ? "Unknown option: '" + unmatched.getUnmatched().get(0).split("=", 2)[0] + "'"

@@ -22,7 +22,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.connect.errors.ConnectException;
 
-/** The steps of a move in the search cluster. The new index names the old one in its {@code _meta}, by which a second run knows it. */
+/**
+ * The requests to the search cluster by which {@code move-index} copies and replaces an index. The new index has the UUID of the old one in
+ * its {@code _meta}, so that a second run recognises the copy.
+ */
 final class IndexMove {
     private static final String MARK = "effectively_once_copy_of";
     private static final String WRITES = "effectively_once_copied_writes";
@@ -42,12 +45,12 @@ final class IndexMove {
         this.to = to;
     }
 
-    /** Whether the old name is an alias of the new index. */
+    /** Returns whether the old index's name is an alias of the new index. */
     boolean isReplaced() {
         return request("GET", path(from), null).has(to);
     }
 
-    /** The server copies what it has stored as {@code _source}, and the counts would not show missing fields. */
+    /** Refuses an index whose {@code _source} lacks fields, because the copy would lack them and equal counts would hide that. */
     void requireWholeSource() {
         JsonNode source = old().getValue().at("/mappings/_source");
         if (!source.path("enabled").asBoolean(true)
@@ -59,7 +62,7 @@ final class IndexMove {
         }
     }
 
-    /** Whether the new index exists. Refuses one that is no copy of the old one. */
+    /** Returns whether the new index exists, and refuses an existing index that is not a copy of the old one. */
     boolean hasBegun() {
         JsonNode origin = old().getValue().at("/settings/index/uuid");
         JsonNode existing = request("GET", path(to), null);
@@ -84,7 +87,7 @@ final class IndexMove {
         request("PUT", path(to), definition);
     }
 
-    /** Refuses changes that an existing new index may lack. */
+    /** Refuses to continue if an earlier run created the new index with other changes to the mappings and settings. */
     void requireCreatedWith(JsonNode changes) {
         if (!newMeta().path(CHANGES).asText().equals(changes.toString())) {
             throw CommandException.refused(
@@ -93,7 +96,7 @@ final class IndexMove {
         }
     }
 
-    /** A JSON merge patch, as in RFC 7386. */
+    /** Applies a JSON merge patch (RFC 7386) to the target. */
     private static void merge(JsonNode patch, ObjectNode target) {
         patch.forEachEntry((name, value) -> {
             if (value.isNull()) {
@@ -106,7 +109,7 @@ final class IndexMove {
         });
     }
 
-    /** The old index's name and aliases. */
+    /** Returns the old index's name and its aliases. */
     Set<String> oldNames() {
         Map.Entry<String, JsonNode> old = old();
         Set<String> names = new HashSet<>(List.of(from, old.getKey()));
@@ -144,7 +147,7 @@ final class IndexMove {
         return copied;
     }
 
-    /** Refuses an old index that was written after the copy, whose changes would be lost with it. */
+    /** Refuses to go on if the old index was written after the copy, because deleting the index would lose those writes. */
     void requireUnchanged() {
         JsonNode copied = newMeta().path(WRITES);
         if (copied.isTextual() && !copied.asText().equals(writesToOld())) {
@@ -158,7 +161,7 @@ final class IndexMove {
         return (ObjectNode) request("GET", path(to), null).path(to).at("/mappings/_meta");
     }
 
-    /** The last sequence number of each shard, which every write raises. Empty if the user may not read statistics. */
+    /** Returns the last sequence number of each shard, which every write raises. It is empty if the user may not read statistics. */
     private String writesToOld() {
         Map<String, Long> shards = new TreeMap<>();
         try {
@@ -174,7 +177,7 @@ final class IndexMove {
         return shards.values().stream().map(String::valueOf).collect(Collectors.joining(" "));
     }
 
-    /** Lets the server copy. Returns what went wrong. */
+    /** Lets the server copy the documents with {@code _reindex}. Returns the error, or an empty text if there was none. */
     private String reindex(long expected, Report report) {
         ObjectNode body = json.createObjectNode().put("conflicts", "proceed");
         body.putObject("source").put("index", from);
@@ -184,7 +187,7 @@ final class IndexMove {
                 .asText();
         JsonNode result = Polling.until(Duration.ofDays(365), () -> ended(task, expected, report))
                 .orElseThrow();
-        // only the type, because the reason quotes the document
+        // Only the error's type is shown, because its reason quotes the document.
         String error = result.at("/error/type")
                 .asText(result.at("/response/failures/0/cause/type").asText());
         return error.isEmpty() && !result.path("response").has("canceled")

@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
 final class ListDeadLettersCommand extends AbstractCommand {
     private record Open(DeadLetter deadLetter, RecordEvidence record) {
 
-        /** That of the last attempt, which may have been a command's. */
+        /** Returns the reason of the last rejection, which may have been that of a re-drive. */
         String reason() {
             return record.rejection().orElseThrow().reason();
         }
@@ -60,7 +60,7 @@ final class ListDeadLettersCommand extends AbstractCommand {
                 report.note("cannot-know which dead letters of " + sink.name() + " are open, so all are counted: "
                         + evidence.decisions().readError().get() + ".");
             }
-            // with no letter taken for open, only the letters that are gone are urgent
+            // With false, the notice is urgent only if Kafka has already removed dead letters.
             Optional<Notice> removed = QueueRetention.of(sink, false).filter(Notice::urgent);
             removed.ifPresent(notice -> report.note(notice.text() + "."));
             known &= removed.isEmpty();

@@ -17,14 +17,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.KafkaException;
 
-/** Finds the connectors that write an index, by the options with which the sinks for Elasticsearch and OpenSearch name it. */
+/** Finds other connectors that may write an index, from the index options of the Elasticsearch and OpenSearch sinks. */
 final class OtherIndexWriters {
 
     private OtherIndexWriters() {}
 
     /**
-     * @param names the index and its aliases
-     * @param uuid tells it from an index of that name in another cluster
+     * @param names the index's name and its aliases
+     * @param uuid distinguishes the index from an index of the same name in another cluster
      */
     static List<String> of(Set<String> names, String uuid, String except, Cluster cluster) {
         return cluster.connect().connectors().stream()
@@ -58,7 +58,7 @@ final class OtherIndexWriters {
         return Pattern.compile(pattern, Pattern.CASE_INSENSITIVE).matcher(index).matches();
     }
 
-    /** A cluster that can't be asked may be the same. */
+    /** Returns whether the other sink's cluster has this very index. A cluster that can't be queried is assumed to have it. */
     private static boolean reaches(Sink other, String name, String uuid) {
         try {
             return other.inspector()

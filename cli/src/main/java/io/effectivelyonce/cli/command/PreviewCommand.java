@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
             "  effectively-once preview payments.json --value-file paid.json \\%n    --header eventType=OrderPaid"
         })
 final class PreviewCommand extends AbstractCommand {
-    /** Enough offsets to get past the markers of transactions. */
+    /** The newest record is sought in this many last offsets, because transaction markers take up offsets too. */
     private static final int TAIL = 100;
 
     @Parameters(paramLabel = "CONNECTOR", description = NAME_OR_FILE)

@@ -12,7 +12,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** What all commands share: the form of the output, and failures as one line. */
+/** The base of all subcommands. It chooses between text and JSON, and prints a failure as one line with an exit code. */
 @Command(sortOptions = false, abbreviateSynopsis = true, footerHeading = "%nExamples:%n")
 abstract class ReportingCommand implements Callable<Integer> {
     @Spec
@@ -29,7 +29,7 @@ abstract class ReportingCommand implements Callable<Integer> {
 
     @Override
     public final Integer call() {
-        // it warns of each answer about a partition that the consumer has just left
+        // This logger warns about each response for a partition that the consumer is no longer assigned.
         System.setProperty(
                 "org.slf4j.simpleLogger.log.org.apache.kafka.clients.consumer.internals.OffsetFetcherUtils", "off");
         System.setProperty("org.slf4j.simpleLogger.defaultLogLevel", verbose ? "warn" : "off");
@@ -45,7 +45,7 @@ abstract class ReportingCommand implements Callable<Integer> {
             } catch (LinkageError e) {
                 report.error("a plugin can't be loaded (" + e + "); add the jars that it needs to CLASSPATH");
             } catch (RuntimeException e) {
-                // its message may quote a record or a secret
+                // The exception's message is left out, because it may quote a record or a secret.
                 report.error("unexpected " + e.getClass().getName() + " at "
                         + Arrays.stream(e.getStackTrace()).limit(5).toList() + "; please report this");
             }

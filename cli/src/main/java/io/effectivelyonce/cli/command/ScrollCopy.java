@@ -10,14 +10,14 @@ import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 
-/** Copies documents with their versions through the command, for a server that lacks the module for {@code _reindex}. */
+/** Copies documents with their versions by scrolling and bulk requests, for a server that lacks the {@code _reindex} module. */
 final class ScrollCopy {
 
     private static final String KEPT = "5m";
 
     private ScrollCopy() {}
 
-    /** Returns the type of the first error; empty if there was none. */
+    /** Returns the type of the first error, or an empty text if there was none. */
     static String copy(SearchCluster cluster, String fromPath, String toPath, LongConsumer progress) {
         Map<String, Object> page = post(
                 cluster,

@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/** What has become of chosen records in one sink. */
+/** Makes the rows in which {@code trace} shows what became of the selected records in one sink. */
 final class SinkTrace {
     private final Sink sink;
     private final EventSearch search;
@@ -33,7 +33,7 @@ final class SinkTrace {
         this.values = values;
     }
 
-    /** A row for each record, and for the chosen events that only a dead letter, a decision or the sink's table still has. */
+    /** Returns a row for each record, and for each selected event of which only a dead letter, a decision or a claim is left. */
     List<Row> rows(List<ConsumerRecord<byte[], byte[]>> found) {
         Map<RecordPosition, ConsumerRecord<byte[], byte[]>> records = new LinkedHashMap<>();
         found.forEach(record -> records.put(RecordPosition.of(record), record));
@@ -77,7 +77,7 @@ final class SinkTrace {
         return rows;
     }
 
-    /** The row for a sink that can't be asked. */
+    /** Returns the row that says why the sink's servers could not be queried. */
     Row failure(String reason) {
         return row(Optional.empty(), Optional.empty(), RecordState.CANNOT_KNOW, Optional.empty(), reason);
     }

@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
             "  effectively-once skip payments --record payments:0:41 --execute"
         })
 final class SkipCommand extends AbstractRepairCommand {
-    /** How far behind the committed offset a converter's failure is looked for. */
+    /** Connect doesn't name the record on which a converter failed, so this many offsets after the committed one are searched. */
     private static final int SEARCHED = 100_000;
 
     private static final int WRITTEN_AT_ONCE = 500;
@@ -108,7 +108,10 @@ final class SkipCommand extends AbstractRepairCommand {
         return ExitCodes.OK;
     }
 
-    /** Where a task without an offset has begun follows from {@code auto.offset.reset}. Unless that is the beginning, it is unknown. */
+    /**
+     * A task without a committed offset began where {@code auto.offset.reset} says. Unless that is the start of the topic, the CLI can't
+     * know which earlier records the task was meant to read, so it assumes none.
+     */
     private SinkOffsets withoutOffset(
             SinkOffsets offsets, OffsetRange own, RecordPosition position, boolean failedThere) {
         if (sink.offsetReset().isEmpty()) {
@@ -128,7 +131,7 @@ final class SkipCommand extends AbstractRepairCommand {
         return offsets.committedAt(position);
     }
 
-    /** All that is read from where Kafka will start, without the record itself. */
+    /** Returns the ranges that the sink will read when it resumes, without the skipped record. */
     private static List<OffsetRange> around(RecordPosition position, SinkOffsets offsets, List<OffsetRange> all) {
         return all.stream()
                 .map(range -> range.notBefore(offsets.start(range)))
@@ -138,7 +141,7 @@ final class SkipCommand extends AbstractRepairCommand {
                 .toList();
     }
 
-    /** A mistyped place would lose a valid record. If no task has failed at a record, only the operator knows the place. */
+    /** Refuses a record at which no task has failed, because a typo would lose a valid record. Without any failure, every record is accepted. */
     static void requireAmong(List<RecordPosition> failedRecords, RecordPosition position) {
         if (!failedRecords.isEmpty() && !failedRecords.contains(position)) {
             throw CommandException.refused(
@@ -147,7 +150,7 @@ final class SkipCommand extends AbstractRepairCommand {
         }
     }
 
-    /** A failed task also drops the records that came in the same batch, and the new offset would pass them. */
+    /** Writes the uncommitted records before the skipped one, which the new offset would pass too, and then moves the offset. */
     private void pass(RecordEvidence record, OffsetRange own) {
         RecordPosition position = record.position();
         steps.startTask(false);
@@ -190,7 +193,8 @@ final class SkipCommand extends AbstractRepairCommand {
             return found;
         }
         for (OffsetRange range : all) {
-            // a task that began at the end has not met the older unreadable records
+            // A task that began at the end of the partition has not read the older unreadable records, so the newest
+            // comes first.
             boolean last = offsets.skipsRecords(range);
             long from = last ? range.until() - SEARCHED : offsets.start(range);
             List<RecordPosition> unreadable = new ArrayList<>();

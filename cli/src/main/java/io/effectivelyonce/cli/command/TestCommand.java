@@ -101,7 +101,7 @@ final class TestCommand extends ReportingCommand {
         }
     }
 
-    /** Only a warning shows a misspelt type in when.in, or why a record waits. Rejections are in the table already. */
+    /** Only a logged warning shows a misspelt type in when.in, or why a record waits. The result table already shows rejections. */
     private static void showWarningsOfTheSink() {
         String level = "org.slf4j.simpleLogger.log.io.effectivelyonce";
         System.setProperty(level, "warn");
@@ -117,7 +117,7 @@ final class TestCommand extends ReportingCommand {
                 .or(() -> Optional.ofNullable(System.getenv(PASSWORD)))
                 .filter(secret -> user.isPresent());
         Map<String, String> options = configured.optionsFor(new TestTarget(target, deliveryTable, user, password));
-        // Nothing connects to Kafka, so its credentials need not be at hand.
+        // The test never connects to Kafka, so the secrets in Kafka's client options need not be resolvable.
         options.keySet().removeIf(option -> option.matches("(consumer|producer|admin)\\.override\\..*"));
         if (workerConfig.isEmpty()) {
             options.putIfAbsent("header.converter", SimpleHeaderConverter.class.getName());

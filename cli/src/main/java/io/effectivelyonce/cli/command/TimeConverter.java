@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads a time as an operator writes it. A time of day needs its offset, because a guess could be hours off. */
+/** Parses a time such as 6h, 2026-12-01 or beginning. A time of day needs its UTC offset, because a guess could be hours off. */
 final class TimeConverter implements ITypeConverter<Instant> {
     private static final Pattern AGO = Pattern.compile("(\\d{1,6})([smhd])");
     private static final Map<String, ChronoUnit> UNITS =

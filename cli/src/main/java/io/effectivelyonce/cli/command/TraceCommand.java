@@ -106,7 +106,7 @@ final class TraceCommand extends AbstractCommand {
                     "No such event is in " + (sinks.isEmpty() ? "the outbox" : topics)
                             + ". Its key or id may be spelt otherwise, it may have expired, or the source may not have published it: see status.");
         }
-        // each failure has one row
+        // Each failed sink has exactly one row, so further rows are records that were found.
         return rows.size() > failed.size() || failed.isEmpty() ? ExitCodes.okIf(!rows.isEmpty()) : ExitCodes.FAILED;
     }
 
@@ -116,7 +116,7 @@ final class TraceCommand extends AbstractCommand {
                 .toList();
     }
 
-    /** A sink whose server is down must not hide the answers of the others. */
+    /** Runs a query for one sink. A failure becomes a row, so that a server that is down doesn't hide the results of other sinks. */
     private void ask(Sink sink, Runnable question) {
         try {
             if (!failed.contains(sink)) {

@@ -1,2 +1,2 @@
-/** The commands, each with its options and its steps. */
+/** The subcommands of the CLI, each with its options and its steps. */
 package io.effectivelyonce.cli.command;

@@ -104,7 +104,7 @@ public final class ConnectorTester {
         }
     }
 
-    /** The line's number already says which record is meant. */
+    /** Masks secrets, and removes the record's position, because the line number already says which record is meant. */
     private String readable(String message) {
         return sink.secrets().mask(RecordPosition.removedFrom(message));
     }

@@ -21,7 +21,7 @@ import java.util.Set;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 
-/** The fields of one line in a file of records. */
+/** Parses one line of the JSON Lines file that {@code test} reads, and holds its fields. */
 final class RecordLine {
     /** Says what is wrong with a line, without quoting its values. */
     static final class InvalidLineException extends RuntimeException {
@@ -107,7 +107,7 @@ final class RecordLine {
         }
     }
 
-    /** A string gives its text. Any other JSON is taken as it is written, so that no number loses a digit. Null gives no bytes at all. */
+    /** Returns the text of a string, and any other JSON exactly as it is written, so that no number loses a digit. Null stays null. */
     private byte[] bytes() throws IOException {
         JsonToken token = parser.currentToken();
         if (token == JsonToken.VALUE_NULL) {

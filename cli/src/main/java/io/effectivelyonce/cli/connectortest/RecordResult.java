@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** What became of a record of the file, and of its retry. */
+/** The outcome of one record of a test, and the outcome of its second delivery. */
 final class RecordResult {
     private final TestRecord record;
     private final Optional<String> id;
@@ -32,7 +32,7 @@ final class RecordResult {
         return id;
     }
 
-    /** A duplicate with another value than the first record of its id is probably a different event, which is lost. */
+    /** Notes a duplicate whose value differs from the first record with its id, because that is probably a different event, which is lost. */
     void sharesIdWith(TestRecord earlier) {
         if (first.outcome() == Outcome.DUPLICATE
                 && !Arrays.equals(earlier.record().value(), record.record().value())) {
@@ -41,8 +41,8 @@ final class RecordResult {
     }
 
     /**
-     * Takes the outcome of the retry. If that is applied or rejected although the event was done with, the sink has not recognised the
-     * event: a constraint of the target that rejects the retry only hides that.
+     * Stores the outcome of the second delivery. If the sink applies or rejects an event that it had already processed, it has not
+     * recognised the duplicate. A constraint that rejects the second delivery only hides that fault.
      */
     void retried(Result result, Supplier<UnrecognisedRetry> cause) {
         retry = Optional.of(result);
@@ -52,14 +52,14 @@ final class RecordResult {
         }
     }
 
-    /** A line that states no outcome expects any in which its event isn't lost. */
+    /** A line without the field expect passes unless its record is rejected, or dropped for the id of another event. */
     boolean isAsExpected() {
         return record.expected()
                 .map(first.outcome()::equals)
                 .orElse(first.outcome() != Outcome.REJECTED && conflictingLine.isEmpty());
     }
 
-    /** Whether the retry has had a second effect, or has become a dead letter. */
+    /** Returns whether the second delivery had a second effect or was rejected. */
     boolean isRepeated() {
         return repetition
                 .filter(cause -> !cause.withSameKey() || retry.orElseThrow().outcome() == Outcome.REJECTED)

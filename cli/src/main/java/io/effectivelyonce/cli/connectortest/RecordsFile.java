@@ -33,7 +33,7 @@ final class RecordsFile {
         this.sink = sink;
     }
 
-    /** The records in the order of their lines. Each partition's offsets count up from 0. */
+    /** Returns the records in the order of their lines. Each partition's offsets count up from 0. */
     static List<TestRecord> read(Path file, Sink sink) {
         return new RecordsFile(file, sink).read();
     }
@@ -51,7 +51,7 @@ final class RecordsFile {
         return records;
     }
 
-    /** The lines that aren't blank, by their numbers. */
+    /** Returns the lines that aren't blank, by line number. */
     private Map<Integer, RecordLine> parseLines() {
         // This charset keeps each byte, so that a line that isn't UTF-8 can be named.
         List<String> undecoded =

@@ -5,11 +5,11 @@ import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
- * A line of a file of records.
+ * The record that one line of a test's file describes.
  *
  * @param record the record as a consumer would read it
  * @param retry the same record at an offset after all records of the file, as a producer's retry would leave it
- * @param expected the outcome that the line states
+ * @param expected the outcome that the line's field expect states
  */
 record TestRecord(
         int line,

@@ -17,15 +17,15 @@ import org.apache.kafka.common.header.Header;
 /**
  * A record of a dead letter queue.
  *
- * @param original the record as the connector read it, at its place in its topic
- * @param reason the same for all records that have failed alike; contains no values
+ * @param original the record as the connector read it, with its original topic, partition and offset
+ * @param reason the error without any values, so that it is equal for all records that failed in the same way
  * @param message the whole error, which may contain values
  */
 public record DeadLetter(String connector, ConsumerRecord<byte[], byte[]> original, String reason, String message) {
     private static final String PREFIX = "__connect.errors.";
     private static final Pattern EVENT = Pattern.compile("^event (?!without id: )(.*?): ");
 
-    /** Empty if Connect's headers are missing. */
+    /** Parses a record of the queue. Returns empty if the record lacks the headers in which Connect names the original record. */
     static Optional<DeadLetter> of(ConsumerRecord<byte[], byte[]> queued) {
         return RecordPosition.parse(
                         header(queued, "topic") + ":" + header(queued, "partition") + ":" + header(queued, "offset"))
@@ -36,7 +36,7 @@ public record DeadLetter(String connector, ConsumerRecord<byte[], byte[]> origin
                         header(queued, "exception.message")));
     }
 
-    /** The same for each failure of a record, and different for the record at the same place of a recreated topic. */
+    /** Returns a record's position with a checksum, which distinguishes it from the record at the same offset of a recreated topic. */
     public static String identity(ConsumerRecord<byte[], byte[]> original) {
         return RecordPosition.of(original) + ":" + checksum(original);
     }
@@ -47,14 +47,14 @@ public record DeadLetter(String connector, ConsumerRecord<byte[], byte[]> origin
         return Long.toHexString(content.getValue());
     }
 
-    /** The id by which the sink has named the event. An id that has the separator in it is cut there. */
+    /** Returns the event id that the sink's error message names. An id that contains a colon and a space is cut off there. */
     Optional<String> eventId() {
         return Optional.of(EVENT.matcher(RecordPosition.removedFrom(message)))
                 .filter(Matcher::find)
                 .map(found -> found.group(1));
     }
 
-    /** Connect appends its headers, beginning with the topic. */
+    /** Returns the record's own headers. Connect appends its error headers after them, beginning with the one for the topic. */
     private static List<Header> originalHeaders(ConsumerRecord<byte[], byte[]> queued) {
         List<Header> all = List.of(queued.headers().toArray());
         return all.subList(0, all.stream().map(Header::key).toList().lastIndexOf(PREFIX + "topic"));
@@ -69,7 +69,7 @@ public record DeadLetter(String connector, ConsumerRecord<byte[], byte[]> origin
         return reasonIn(header(queued, "exception.message"));
     }
 
-    /** A sink's message without the record's place, id and values. */
+    /** Returns a sink's error message without the record's position, event id and values. */
     public static String reasonIn(String message) {
         String withoutValues = message.split(Pattern.quote(RecordException.BEFORE_DETAIL), 2)[0];
         return RecordPosition.removedFrom(withoutValues).replaceFirst("^event .*?: ", "");

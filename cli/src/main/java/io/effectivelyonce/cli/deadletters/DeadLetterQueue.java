@@ -17,7 +17,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 /** The dead letters of a connector. A record that has failed several times counts once, with its last reason. */
 public final class DeadLetterQueue {
 
-    /** How many are kept whole, and how many without their contents. */
+    /** At most this many dead letters are kept in memory with their contents. Of further ones only a {@link Rejection} is kept. */
     private static final int MOST = 100_000;
 
     private static final int MOST_REJECTIONS = 250_000;
@@ -44,7 +44,7 @@ public final class DeadLetterQueue {
         return queue;
     }
 
-    /** The offsets that each partition of the sink's queue has now; empty if there is no queue. */
+    /** Returns the offsets that each partition of the sink's dead letter queue has now, or none if the sink has no queue. */
     public static List<OffsetRange> ranges(Sink sink) {
         return sink.reader().ranges(topic(sink).stream().toList());
     }
@@ -84,7 +84,7 @@ public final class DeadLetterQueue {
         }
     }
 
-    /** The wanted ones. */
+    /** Returns the dead letters whose original record is wanted. */
     public Collection<DeadLetter> deadLetters() {
         return deadLetters.values();
     }
@@ -102,7 +102,7 @@ public final class DeadLetterQueue {
         return rejections.isEmpty();
     }
 
-    /** Refuses a queue that is too long to know the dead letter of every record. */
+    /** Refuses a queue that was too long to keep in memory, because a record without a known dead letter might then have one. */
     public void requireWhole() {
         if (!whole) {
             throw new CommandException(
@@ -111,12 +111,12 @@ public final class DeadLetterQueue {
         }
     }
 
-    /** Where each partition of the queue ended when it was read. */
+    /** Returns the offset at which each partition of the queue ended when it was read. */
     public Map<String, Long> ends() {
         return ends;
     }
 
-    /** How many records of the queue don't say where they come from. */
+    /** Returns how many records of the queue lack the headers that name their original topic, partition and offset. */
     public long withoutHeaders() {
         return withoutHeaders;
     }

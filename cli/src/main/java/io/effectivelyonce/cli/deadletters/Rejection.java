@@ -4,11 +4,11 @@ import io.effectivelyonce.cli.kafka.RecordPosition;
 import java.util.Optional;
 
 /**
- * What the dead letters of one record say.
+ * A summary of all dead letters of one record.
  *
- * @param queuedAt where the last of them is. Its timestamp is the record's, so only this shows how new it is
- * @param eventId the id that the sink read, if the message names it
- * @param inDoubt whether one says that the request may have been carried out
+ * @param queuedAt the position of the last dead letter in the queue. Only this shows its age, because its timestamp is the record's
+ * @param eventId the event id that the sink read, if the error message names it
+ * @param inDoubt whether one of the dead letters says that the service may have carried out the request
  */
 public record Rejection(RecordPosition queuedAt, String reason, Optional<String> eventId, int times, boolean inDoubt) {
 

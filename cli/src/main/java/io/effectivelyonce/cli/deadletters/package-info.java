@@ -1,2 +1,2 @@
-/** Dead letter queues, and what was done about their records. */
+/** Reads a sink's dead letter queue. */
 package io.effectivelyonce.cli.deadletters;

@@ -12,17 +12,17 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Something that an operator did about a record. It is stored before it is carried out, and again when it is finished, so that an
- * interrupted command leaves a trace.
+ * Something that an operator did about a record. The decision is stored before it is carried out and again when it is finished, so that an
+ * interrupted run of the CLI leaves a trace.
  *
- * @param key tells it from all others
- * @param record the record's {@link DeadLetter#identity}; empty for a request in doubt, of which only the id is known
- * @param author empty if 0.2.0 stored it, which kept nothing but the record, the kind and the time
- * @param value what replaces the record's value
- * @param claim the consumer of the sink's table, with the time of the claim that a dismissal wrote or a repetition removed
- * @param queueEnds where the partitions of the dead letter queue ended
- * @param removed the offsets of a loss, which is about no single record
- * @param reason why the sink has rejected what a command wrote
+ * @param key the decision's unique record key in its topic
+ * @param record the record's {@link DeadLetter#identity}; empty for a request in doubt, of which only the event id is known
+ * @param author is empty if version 0.2.0 stored the decision
+ * @param value the corrected value that replaces the record's value
+ * @param claim the sink's consumer name, with the time of the claim that a dismissal wrote or that {@code reapply} removed
+ * @param queueEnds the end offsets of the dead letter queue at that time, which show whether a dead letter is newer than the decision
+ * @param removed the lost offsets, if the decision is about a loss and not about one record
+ * @param reason the error with which the sink rejected the record when the CLI wrote it
  */
 public record Decision(
         String key,
@@ -38,36 +38,36 @@ public record Decision(
         Optional<OffsetRange> removed,
         Optional<String> reason) {
 
-    /** What was decided. */
+    /** Says what the operator did with the record. */
     public enum Kind {
         DISMISSED,
         REDRIVEN,
         CORRECTED,
         REAPPLIED,
         SKIPPED,
-        /** The sink was made to read a record that was rejected, dismissed or skipped. */
+        /** A replay made the sink read a record that had been rejected, dismissed or skipped. */
         REPLAYED,
         SENT,
         NOT_DONE,
-        /** A command gave the record to the sink, which has rejected it. */
+        /** The CLI wrote the record, and the sink rejected it. */
         REJECTED,
-        /** Kafka has removed offsets before the sink had finished them. The command has found that; nobody decided it. */
+        /** Kafka removed offsets before the sink had processed them. The CLI stores this finding; nobody decided it. */
         LOST,
         ACKNOWLEDGED;
 
-        /** Whether the command gives the record to the sink. */
+        /** Returns whether the CLI writes the record to the sink's target for this kind of decision. */
         public boolean writes() {
             return this == REDRIVEN || this == CORRECTED || this == REAPPLIED;
         }
     }
 
-    /** Who decided, and why. */
+    /** The operator who made a decision, with the reason that they gave. */
     public record Author(String name, String note) {}
 
-    /** A row of the sink's own table, with its time if that is known. */
+    /** A row in the sink's table of claims or deliveries, with the time at which it was written if that is known. */
     public record Claim(String consumer, Optional<Instant> at) {}
 
-    /** A decision that is yet to be carried out. */
+    /** Returns a new decision that is yet to be carried out. */
     public static Decision intended(
             Kind kind,
             Optional<String> record,
@@ -90,7 +90,7 @@ public record Decision(
                 Optional.empty());
     }
 
-    /** That offsets are lost, as found now. */
+    /** Returns the finding that Kafka removed these offsets before the sink had processed them. */
     public static Decision lost(OffsetRange removed) {
         return aboutLoss(Kind.LOST, removed, new Author("", ""));
     }
@@ -115,7 +115,7 @@ public record Decision(
         return finished(kind, removed, reason);
     }
 
-    /** What takes the place of a write that had no effect. Its corrected value is not kept. */
+    /** Returns the decision that replaces this write after the sink has rejected it. The corrected value is not kept. */
     public Decision rejected(String why) {
         return with(Optional.empty(), Optional.empty()).finished(Kind.REJECTED, removed, Optional.of(why));
     }
@@ -149,7 +149,7 @@ public record Decision(
         return record.flatMap(identity -> RecordPosition.parse(identity.substring(0, identity.lastIndexOf(':'))));
     }
 
-    /** Whether the record was rejected again afterwards. Without the details, any second dead letter may be a later one. */
+    /** Returns whether the dead letter is newer than this decision. For a decision of 0.2.0, any second dead letter may be newer. */
     public boolean precedes(Rejection rejection) {
         RecordPosition queued = rejection.queuedAt();
         return lacksDetails()
@@ -157,7 +157,7 @@ public record Decision(
                 : queued.offset() >= queueEnds.getOrDefault(queued.partition().toString(), 0L);
     }
 
-    /** Without the value. */
+    /** Describes the decision without the corrected value, which may be confidential. */
     @Override
     public String toString() {
         return Texts.word(kind) + (finished ? "" : " (interrupted)")

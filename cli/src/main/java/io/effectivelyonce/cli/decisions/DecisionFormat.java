@@ -22,8 +22,8 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Header;
 
 /**
- * A decision as a record of a compacted topic. The value is JSON, under a key of its own, so that compaction keeps every decision. A
- * corrected value is in a header. 0.2.0 wrote one word, under a key for each record.
+ * Converts a decision to and from a record of a compacted topic. The value is JSON, and the key is unique, so that compaction keeps every
+ * decision. A corrected value is in a header. Version 0.2.0 wrote one word as the value, under one key for each record.
  */
 final class DecisionFormat {
 
@@ -55,9 +55,9 @@ final class DecisionFormat {
     }
 
     /**
-     * Empty if the record is a tombstone, or of another connector.
+     * Returns the decision, or empty if the record is a tombstone or belongs to another connector.
      *
-     * @throws IllegalArgumentException if it has an unknown form
+     * @throws IllegalArgumentException if the record has an unknown format
      */
     static Optional<Decision> parse(ConsumerRecord<byte[], byte[]> record, String connector) {
         if (record.value() == null) {

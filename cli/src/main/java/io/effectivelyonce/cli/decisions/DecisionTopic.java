@@ -25,8 +25,8 @@ import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /**
- * The compacted topic that keeps a connector's decisions: {@code QUEUE.resolved}, or {@code connect-NAME.resolved} while it has no dead
- * letter queue. No other topic is written by the command.
+ * The compacted topic that keeps a connector's decisions: {@code QUEUE.resolved}, or {@code connect-NAME.resolved} while the connector has
+ * no dead letter queue. The CLI writes no other topic.
  */
 public final class DecisionTopic implements AutoCloseable {
 
@@ -49,7 +49,10 @@ public final class DecisionTopic implements AutoCloseable {
         return "connect-" + sink.name().replaceAll("[^\\w.-]", "_") + SUFFIX;
     }
 
-    /** The topic without a queue has no dismissals. If it can't be read, answers only become more cautious, so that is no failure. */
+    /**
+     * Reads the decisions from both topics. An error in reading {@code connect-NAME.resolved} is ignored, because that topic has no
+     * dismissals of dead letters, so without it the verdicts only become more cautious.
+     */
     public static Decisions read(Sink sink) {
         Set<String> existing = sink.admin().topics();
         Map<String, Decision> byKey = new LinkedHashMap<>();
@@ -65,7 +68,7 @@ public final class DecisionTopic implements AutoCloseable {
         return new Decisions(byKey.values(), readError);
     }
 
-    /** Returns why some decisions are unknown. */
+    /** Adds the topic's decisions to the map, and returns the error if some of them can't be read. */
     private static Optional<String> read(Sink sink, String topic, Map<String, Decision> byKey) {
         List<RecordPosition> unreadable = new ArrayList<>();
         Map<String, Decision> found = new LinkedHashMap<>();
@@ -84,7 +87,7 @@ public final class DecisionTopic implements AutoCloseable {
         } catch (AuthorizationException e) {
             return Optional.of(forbidden(topic));
         }
-        // offsets order the decisions without any clock, but only within a partition
+        // Offsets order the decisions without relying on any clock, but only within one partition.
         Stream<Decision> ordered = found.values().stream();
         (ranges.size() > 1 ? ordered.sorted(Comparator.comparing(Decision::at)) : ordered)
                 .forEach(decision -> byKey.put(decision.key(), decision));
@@ -99,7 +102,7 @@ public final class DecisionTopic implements AutoCloseable {
                 + " can't be read; grant Describe and Read on that topic to the connector's consumer";
     }
 
-    /** Creates the topic. To be called before any effect, so that a missing permission changes nothing. */
+    /** Creates the topic and the producer. Call this before changing a sink, so that a missing permission fails while nothing is changed. */
     public void prepare() {
         if (producer == null) {
             Map<String, Object> settings =
@@ -113,7 +116,7 @@ public final class DecisionTopic implements AutoCloseable {
         }
     }
 
-    /** Returns when Kafka has them. */
+    /** Returns once Kafka has acknowledged all of the decisions. */
     public void write(List<Decision> decisions) {
         prepare();
         decisions.stream()

@@ -21,7 +21,7 @@ public final class Decisions {
     private final Map<String, List<Integer>> byId = new HashMap<>();
     private final Map<String, Decision> rejected = new HashMap<>();
 
-    /** Takes those that could be read, and the reason if there may be further ones. */
+    /** Takes the decisions that could be read, and the error if further decisions may exist that could not be read. */
     public Decisions(Collection<Decision> all, Optional<String> readError) {
         this.all = List.copyOf(all);
         this.readError = readError;
@@ -49,7 +49,7 @@ public final class Decisions {
         return readError;
     }
 
-    /** Whether nothing was decided about its record or event afterwards. */
+    /** Returns whether no later decision is about the same record or event. */
     public boolean isLast(Decision decision) {
         List<Decision> related = about(decision.record(), decision.eventId());
         return related.indexOf(decision) == related.size() - 1;
@@ -76,7 +76,7 @@ public final class Decisions {
                 .reduce((earlier, later) -> later);
     }
 
-    /** Those about a record, or about another record of the same event, without rejected writes: they have changed nothing. */
+    /** Returns the decisions about a record or about another record of its event. Rejected writes are left out, as they changed nothing. */
     public List<Decision> about(Optional<String> record, Optional<String> eventId) {
 
         return Stream.concat(record.map(byRecord::get).stream(), eventId.map(byId::get).stream())

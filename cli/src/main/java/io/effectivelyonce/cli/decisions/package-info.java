@@ -1,2 +1,2 @@
-/** What operators have decided about records, and the topic that keeps it. */
+/** The decisions that operators have made about records, and the Kafka topic that stores them. */
 package io.effectivelyonce.cli.decisions;

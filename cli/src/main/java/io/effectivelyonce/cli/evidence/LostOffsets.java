@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The offsets that Kafka has removed before a sink had finished them. A loss is open until someone acknowledges it. */
+/** The offsets that Kafka removed before a sink had processed them. A loss stays open until an operator acknowledges it. */
 public final class LostOffsets {
 
     private final List<OffsetRange> acknowledged;
     private final List<OffsetRange> open = new ArrayList<>();
     private final List<Decision> toKeep = new ArrayList<>();
 
-    /** Begins with the losses that earlier commands have kept. */
+    /** Starts with the losses that earlier runs of the CLI have stored as decisions. */
     public LostOffsets(Decisions decisions) {
         this.acknowledged = ranges(decisions, Decision.Kind.ACKNOWLEDGED);
         ranges(decisions, Decision.Kind.LOST).forEach(gap -> open.addAll(newIn(gap)));
@@ -31,10 +31,10 @@ public final class LostOffsets {
     }
 
     /**
-     * Adds what is new of a gap that the sink's offsets show.
+     * Adds the parts of a gap in the sink's offsets that are not known yet.
      *
-     * @param certain false if a task may have read the records in time, and still finish them
-     * @param heldRecords false for offsets that may have been markers
+     * @param certain is false if a running task may have read the records in time, and may still finish them
+     * @param heldRecords is false for offsets that may have been transaction markers
      */
     public void add(OffsetRange gap, boolean certain, Predicate<OffsetRange> heldRecords) {
         for (OffsetRange part : newIn(gap)) {
@@ -65,7 +65,7 @@ public final class LostOffsets {
         return acknowledged.stream().anyMatch(range -> range.contains(record));
     }
 
-    /** Sorted, and joined where one follows another. */
+    /** Returns the open losses in offset order, with adjacent ranges joined. */
     public List<OffsetRange> open() {
         open.sort(Comparator.comparing((OffsetRange gap) -> gap.partition().toString())
                 .thenComparingLong(OffsetRange::from));
@@ -84,7 +84,7 @@ public final class LostOffsets {
         return joined;
     }
 
-    /** What only the offsets show so far. The first commit of the next task erases it there. */
+    /** Returns the losses that must be stored as decisions, because the next task's first commit erases them from the offsets. */
     public List<Decision> toKeep() {
         return List.copyOf(toKeep);
     }

@@ -1,10 +1,10 @@
 package io.effectivelyonce.cli.evidence;
 
-/** What became of a record, in the words that every command prints. */
+/** Says what became of a record in a sink. Every subcommand prints these words as the record's outcome. */
 public enum RecordState {
     APPLIED,
     DUPLICATE,
-    /** The target has its id or version from something with other contents, so it was dropped. */
+    /** The record was dropped, because the target has its id or version from a record with other contents. */
     CONFLICTING,
     SUPERSEDED,
     NOT_READ_YET,
@@ -16,12 +16,12 @@ public enum RecordState {
     NOT_APPLIED,
     CANNOT_KNOW;
 
-    /** Whether the target has the event's id or version, or a newer one, so that writing it would do nothing. */
+    /** Returns whether the target has the event's id or version, or a newer version, so that writing the record would do nothing. */
     public boolean isDone() {
         return this == APPLIED || this == DUPLICATE || this == CONFLICTING || this == SUPERSEDED;
     }
 
-    /** Whether the record has had no effect, and the sink is not about to give it one. */
+    /** Returns whether the record has had no effect, and the sink is not about to give it one. */
     public boolean hadNoEffect() {
         return this == FAILED || this == FILTERED || this == REJECTED || this == DISMISSED || this == NOT_APPLIED;
     }

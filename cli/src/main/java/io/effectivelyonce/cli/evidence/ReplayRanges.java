@@ -9,18 +9,18 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * What a replay makes a sink read. Offsets only move back, so nothing that is unread is passed.
+ * The offset ranges that a replay makes a sink read. Offsets only move back, so no unread record is skipped.
  *
- * @param moved from each new offset to the present one
- * @param toTheEnd all that the sink then reads, also of the partitions that are not moved
+ * @param moved a range for each partition whose offset moves, from the new offset to the present one
+ * @param toTheEnd a range for each partition, from where the sink will continue to the end of the partition
  */
 public record ReplayRanges(List<OffsetRange> moved, List<OffsetRange> toTheEnd) {
 
     /**
      * Finds the offsets to move.
      *
-     * @param all what the sink's topics have
-     * @param wanted the part of them that is to be read
+     * @param all the offsets that the sink's topics have
+     * @param wanted the part of those offsets that the operator wants to be read
      */
     public static ReplayRanges of(SinkOffsets offsets, List<OffsetRange> all, List<OffsetRange> wanted) {
         Map<TopicPartition, Long> targets =

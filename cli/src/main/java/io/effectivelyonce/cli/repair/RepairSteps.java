@@ -7,20 +7,20 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/** The single changes of which a repair consists. The command may be killed between any two. */
+/** The single changes of which a repair consists. The CLI may be killed between any two of them. */
 public interface RepairSteps {
 
     void store(List<Decision> decisions);
 
     void withdraw(Decision decision);
 
-    /** Gives a record to the sink, and stops trying at the deadline. */
+    /** Writes a record with the sink's own task, and stops retrying at the deadline. */
     DetachedTask.Result write(ConsumerRecord<byte[], byte[]> record, Optional<Instant> deadline);
 
     /**
-     * Records an event as done without its effect, and returns the time of that row if the table has one.
+     * Records an event as done without applying it, and returns the time of that row if the table stores one.
      *
-     * @throws RecordException if the record lacks what the row needs
+     * @throws RecordException if the record lacks a value that the row needs
      */
     Optional<Instant> claim(String id, ConsumerRecord<byte[], byte[]> record);
 

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Carries out decisions. Each is stored first as an intention, so that after a kill between two steps the evidence still gives a true
- * answer, and a second run does no more than the first was to do.
+ * Carries out an operator's decisions. Each is stored as unfinished before its first step. So if the CLI is killed between two steps, the
+ * evidence still gives a true verdict, and a second run does no more than the first was to do.
  */
 public final class Repairs {
 
@@ -32,7 +32,7 @@ public final class Repairs {
         return result.outcome() != Outcome.REJECTED && result.outcome() != Outcome.FILTERED;
     }
 
-    /** Returns why the sink's table can't record the event. */
+    /** Dismisses a record, and claims its event so that no replay applies it. Returns the error if the claim can't be written. */
     public Optional<String> dismiss(RecordEvidence record) {
         return dismiss(record, author);
     }
@@ -53,7 +53,7 @@ public final class Repairs {
         return problem;
     }
 
-    /** Writes a record with its correction. Unless that is forced, it is not sent after the service may have forgotten its key. */
+    /** Writes a record with its correction. Without force, a request is not sent once its idempotency key may have expired. */
     public DetachedTask.Result write(RecordEvidence record, Kind kind, boolean forced) {
         Decision decision = intended(kind, record, author);
         if (kind == Kind.CORRECTED) {
@@ -76,7 +76,7 @@ public final class Repairs {
         return result;
     }
 
-    /** Removes an event's claim and writes it. If it is rejected, it gets its claim back: its first effect or its dismissal still holds. */
+    /** Removes an event's claim and writes the record again. A rejected record gets its claim back, because its first outcome still holds. */
     public DetachedTask.Result repeat(RecordEvidence record, Instant appliedBefore) {
         String id = record.id().orElseThrow();
         Decision decision = intended(Kind.REAPPLIED, record, author)
@@ -101,7 +101,7 @@ public final class Repairs {
         return result;
     }
 
-    /** Keeps the decision around the step that moves the sink's offset behind the record. */
+    /** Stores the skip as unfinished, runs the step that moves the sink's offset past the record, and stores the skip as finished. */
     public void skip(RecordEvidence record, Runnable passing) {
         Decision skip = intended(Kind.SKIPPED, record, author);
         store(skip);
@@ -109,7 +109,7 @@ public final class Repairs {
         store(skip.done());
     }
 
-    /** To be stored before the offsets move back. */
+    /** Returns the decision that a replay reads the record again. The caller must store it before the offsets move back. */
     public Decision replayed(RecordEvidence record) {
         return intended(Kind.REPLAYED, record, author).done();
     }

@@ -1,2 +1,2 @@
-/** The steps by which commands write, dismiss and repeat events. */
+/** Writes, dismisses, skips and repeats records for an operator, in steps that are safe to interrupt. */
 package io.effectivelyonce.cli.repair;

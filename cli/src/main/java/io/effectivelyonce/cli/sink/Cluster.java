@@ -20,7 +20,7 @@ import java.util.ServiceLoader;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** The clients of one command. Each is made at its first use, and shared by the connectors with the same credentials. */
+/** The Connect and Kafka clients of one run of the CLI. Each is created at its first use, and shared by connectors with the same settings. */
 public final class Cluster implements AutoCloseable {
     private final ClusterOptions options;
     private final Report report;
@@ -58,14 +58,14 @@ public final class Cluster implements AutoCloseable {
         return connect;
     }
 
-    /** The connectors with these names or files; all if none is given. */
+    /** Returns the connectors with these names or configuration files, or all connectors if the list is empty. */
     public List<Connector> connectors(List<String> chosen) {
         return chosen.isEmpty()
                 ? connect().connectors()
                 : chosen.stream().map(this::connector).toList();
     }
 
-    /** The connectors that Connect has; none if it can't be asked, as when files stand for the connectors. */
+    /** Returns the connectors that Connect has, or none if Connect can't be reached, as when the operator gives only files. */
     public List<Connector> deployed() {
         try {
             return connect().connectors();
@@ -74,7 +74,7 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
-    /** The sinks with these names or files; all of ours if none is given. */
+    /** Returns the sinks with these names or configuration files, or all sinks of this project if the list is empty. */
     public List<Sink> sinks(List<String> chosen) {
         return chosen.isEmpty()
                 ? connect().connectors().stream()
@@ -87,7 +87,7 @@ public final class Cluster implements AutoCloseable {
         return requireSink(connector(nameOrFile));
     }
 
-    /** A sink that the command is going to stop, so that only Connect's configuration counts. */
+    /** Returns a sink with the configuration that Connect has, never with that of a file. */
     public Sink deployedSink(String name) {
         return requireSink(connect().connector(name));
     }
@@ -120,7 +120,7 @@ public final class Cluster implements AutoCloseable {
         return admins.computeIfAbsent(worker.client("consumer", connector.config()), KafkaAdmin::new);
     }
 
-    /** Reads the topics of a source, with the credentials of the worker's consumers, because a source has none. */
+    /** Returns a reader for a source connector's topics. It logs in as the worker's consumers do, because a source has no consumer. */
     public TopicReader reader(boolean committedOnly) {
         String level = committedOnly ? "read_committed" : "read_uncommitted";
         return reader(new Connector(Map.of("consumer.override.isolation.level", level), Optional.empty()));
@@ -129,14 +129,14 @@ public final class Cluster implements AutoCloseable {
     public TopicReader reader(Connector connector) {
         Map<String, Object> settings = worker.client("consumer", connector.config());
         if (!readers.containsKey(settings)) {
-            // fails with the remedy if the address or the login is wrong; outside the map's lock, so that threads wait
-            // together
+            // This call fails with a clear message if the address or the login is wrong. It is outside the map's lock,
+            // so that several threads can wait for an unreachable broker at the same time.
             admin(connector).topics();
         }
         return readers.computeIfAbsent(settings, absent -> new TopicReader(settings, report));
     }
 
-    /** For a command that asks again and again, each time with the connectors' present configurations. */
+    /** Closes the sinks, so that a subcommand that repeats its queries gets the connectors' present configurations each time. */
     public void closeSinks() {
         sinks.forEach(Sink::close);
         sinks.clear();

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** The options that say where the pipeline is. */
+/** The command-line options that say where Connect and Kafka are, and how to log in to them. */
 public final class ClusterOptions {
     @Option(
             names = "--connect",
@@ -55,7 +55,7 @@ public final class ClusterOptions {
             description = "PEM certificates to trust for Connect, if not the worker's trust store.")
     Optional<Path> authorities = Optional.empty();
 
-    /** The options of a command that reaches neither Connect nor Kafka. */
+    /** Returns the options for a subcommand that contacts neither Connect nor Kafka. */
     public static ClusterOptions withoutServers(Optional<Path> workerConfig, List<Path> pluginPath) {
         ClusterOptions options = new ClusterOptions();
         options.workerConfig = workerConfig;

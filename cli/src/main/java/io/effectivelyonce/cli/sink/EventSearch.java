@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import picocli.CommandLine.Option;
 
-/** The options that choose events of a topic, and the search for them. */
+/** The options that select events by key, id or position, and the search of a topic for those events. */
 public final class EventSearch {
     private static final int MOST = 1_000;
     private static final Pattern UUID_TEXT = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
@@ -51,12 +51,12 @@ public final class EventSearch {
 
     private final Map<RecordInspector, Set<String>> storedIds = new HashMap<>();
 
-    /** The ids as they were typed. */
+    /** Returns the ids as the operator typed them. */
     public Set<String> ids() {
         return ids;
     }
 
-    /** The ids as a sink stores them. */
+    /** Returns the ids in the form in which this sink stores them. */
     public Set<String> ids(RecordInspector sink) {
         return storedIds.computeIfAbsent(
                 sink, absent -> ids.stream().map(sink::storedId).collect(Collectors.toCollection(LinkedHashSet::new)));
@@ -66,7 +66,7 @@ public final class EventSearch {
         return recordPositions;
     }
 
-    /** Whether this very event is named, and not only its key. */
+    /** Returns whether --record or --id names the record. A record that is selected only by --key is not named. */
     public boolean names(ConsumerRecord<byte[], byte[]> record, RecordInspector sink) {
         return recordPositions.contains(RecordPosition.of(record)) || (!ids.isEmpty() && hasId(record, List.of(sink)));
     }
@@ -92,13 +92,13 @@ public final class EventSearch {
         }
     }
 
-    /** The records of a topic that are chosen in the eyes of any of its readers. */
+    /** Returns the selected records of a topic. A key or an id matches if any of the sinks decodes the record to it. */
     public List<ConsumerRecord<byte[], byte[]>> in(String topic, TopicReader reader, List<RecordInspector> sinks) {
         if (keys.isEmpty() && ids.isEmpty()) {
             List<OffsetRange> all = reader.ranges(List.of(topic));
             return recordPositions.stream()
                     .filter(position -> position.partition().topic().equals(topic))
-                    // the dead letter of an expired record may be left
+                    // A record that Kafka has removed is no error, because its dead letter may still exist.
                     .filter(position -> all.stream()
                             .noneMatch(range ->
                                     range.partition().equals(position.partition()) && position.offset() < range.from()))
@@ -137,7 +137,7 @@ public final class EventSearch {
                                 sink.id(record).filter(ids(sink)::contains).isPresent());
     }
 
-    /** The case of a UUID's letters means nothing. */
+    /** Returns a UUID in lower case, because its case has no meaning, and any other id unchanged. */
     public static String canonical(String id) {
         return UUID_TEXT.matcher(id).matches() ? id.toLowerCase(Locale.ROOT) : id;
     }

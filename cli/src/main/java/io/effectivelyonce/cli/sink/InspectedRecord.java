@@ -9,10 +9,10 @@ import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
- * A record of a topic, with its id and what one sink's target shows of it.
+ * A record of a topic, with its event id and what one sink's target shows of it.
  *
- * @param unreadable why a converter or a transform fails, whatever the target shows
- * @param content a hash of the value that the sink gets
+ * @param unreadable the error of the converter or transform that fails on the record, whatever the target shows
+ * @param content a hash of the value that the sink gets after conversion
  */
 public record InspectedRecord(
         ConsumerRecord<byte[], byte[]> raw,
@@ -25,7 +25,7 @@ public record InspectedRecord(
         return RecordPosition.of(raw);
     }
 
-    /** A copy that needs little memory. */
+    /** Returns a copy without the record's value and headers, which needs little memory. */
     public InspectedRecord withoutValue() {
         return new InspectedRecord(
                 position().record(raw.timestamp(), raw.key(), null, List.of()), id, evidence, unreadable, content);

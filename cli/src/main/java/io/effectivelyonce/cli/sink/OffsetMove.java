@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 
 /**
- * Moves the offsets of a stopped sink, and notes the time in their metadata. Until the tasks' next commit replaces the note, it tells
- * {@code status} why old records are unread.
+ * Moves the offsets of a stopped sink, and writes the time of the move into their commit metadata. That note tells {@code status} that a
+ * replay is the reason for the lag, and the tasks' next commit replaces it.
  */
 public final class OffsetMove {
     private static final String NOTE = "eo1 MOVED ";
@@ -32,11 +32,11 @@ public final class OffsetMove {
                                             RecordPosition::partition,
                                             position -> new OffsetAndMetadata(position.offset(), note))));
         } catch (CommandException e) {
-            // the sink must be resumed all the same; status then says "behind" until the next commit
+            // The sink must be resumed even without the note. Then status reports it as behind until its next commit.
         }
     }
 
-    /** When this offset was set by a command; empty if it wasn't. */
+    /** Returns when the CLI moved the sink to this offset, or empty if a task committed the offset. */
     public static Optional<Instant> timeOf(OffsetAndMetadata commit) {
         return Optional.of(NOTED.matcher(commit.metadata()))
                 .filter(Matcher::matches)

@@ -25,7 +25,7 @@ import org.apache.kafka.connect.storage.HeaderConverter;
 import org.apache.kafka.connect.transforms.Transformation;
 import org.apache.kafka.connect.transforms.predicates.Predicate;
 
-/** Does with a record what a worker does before the sink gets it: converters, predicates and transforms. */
+/** Applies a connector's converters, predicates and transforms to a record, as a worker does before the sink gets the record. */
 final class RecordDecoder {
     private final Map<String, String> config;
     private final WorkerConfig worker;
@@ -52,7 +52,7 @@ final class RecordDecoder {
     }
 
     /**
-     * Empty if a transform drops the record.
+     * Returns the record for the sink, or empty if a transform drops it.
      *
      * @throws RecordException if a converter or a transform fails
      */
@@ -65,7 +65,7 @@ final class RecordDecoder {
         return record;
     }
 
-    /** The record for reading an id that is not in its value. Empty if a transform could change the id, or a converter fails. */
+    /** Returns the record without its value, for reading an id from its key or headers. It is empty if a transform could change the id. */
     Optional<SinkRecord> withoutValue(ConsumerRecord<byte[], byte[]> raw) {
         return transforms.isEmpty()
                 ? unlessInvalid(() -> Optional.of(with(raw, SchemaAndValue.NULL)))
@@ -114,7 +114,7 @@ final class RecordDecoder {
                 converted);
     }
 
-    /** The exception's message is left out, because it may quote the record. */
+    /** Runs a converter or a transform. The message of its exception is left out, because it may quote the record. */
     private static <T> T stage(String name, Supplier<T> work) {
         try {
             return work.get();
@@ -124,7 +124,7 @@ final class RecordDecoder {
         }
     }
 
-    /** Our own converter's messages have the position, and quote nothing. */
+    /** The messages of {@link ExactJsonConverter} quote no value, so they are shown. Of other messages only the line and column are. */
     private static Optional<String> detailOf(RuntimeException failure) {
         boolean own = failure instanceof DataException
                 && Arrays.stream(failure.getStackTrace())
@@ -152,7 +152,7 @@ final class RecordDecoder {
                 kind, own.get("").trim(), options, definition, plugin -> configure.accept(plugin, options));
     }
 
-    @SuppressWarnings("unchecked") // a transform returns the kind of record that it is given
+    @SuppressWarnings("unchecked") // A transform returns the kind of record that it is given.
     private UnaryOperator<SinkRecord> transform(String name) {
         Map<String, String> options = ConfigFiles.under("transforms." + name + ".", config);
         Optional<Predicate<SinkRecord>> condition =
@@ -169,7 +169,7 @@ final class RecordDecoder {
                 () -> condition.isEmpty() || condition.get().test(record) != negate ? transform.apply(record) : record);
     }
 
-    @SuppressWarnings("unchecked") // a predicate takes any kind of record
+    @SuppressWarnings("unchecked") // A predicate takes any kind of record.
     private Predicate<SinkRecord> predicate(String name) {
         Map<String, String> options = ConfigFiles.under("predicates." + name + ".", config);
         return plugins.create(

@@ -26,7 +26,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.sink.SinkRecord;
 
-/** Reads records of Kafka as one connector does, and asks its sink about them. */
+/** Decodes Kafka records as one connector does, and asks the sink's own code what they write and what the target shows of them. */
 public final class RecordInspector {
     private static final int BATCH = 2_000;
     private static final Pattern TEXT_CONVERTER = Pattern.compile("(?i)json|string|bytearray");
@@ -40,7 +40,7 @@ public final class RecordInspector {
     }
 
     /**
-     * The record that the task would get; empty if a transform drops it.
+     * Returns the record as the sink's task would get it, or empty if a transform drops it.
      *
      * @throws RecordException if a converter or a transform fails
      */
@@ -59,18 +59,18 @@ public final class RecordInspector {
         }
     }
 
-    /** Whether the converters and transforms take it. */
+    /** Returns whether the converters and transforms can process the record. */
     public boolean isReadable(ConsumerRecord<byte[], byte[]> raw) {
         return RecordDecoder.unlessInvalid(() -> Optional.of(decoder.decode(raw)))
                 .isPresent();
     }
 
-    /** As much of the record as can be read. It identifies the event, and must not be written. */
+    /** Returns the decoded record, without its value if that can't be decoded. The result identifies the event, and must not be written. */
     public Optional<SinkRecord> readablePart(ConsumerRecord<byte[], byte[]> raw) {
         return RecordDecoder.unlessInvalid(() -> decoder.decode(raw)).or(() -> decoder.withoutValue(raw));
     }
 
-    /** The value is converted only if the id needs it. */
+    /** Returns the record's event id. The value is decoded only if the key and the headers don't give the id. */
     public Optional<String> id(ConsumerRecord<byte[], byte[]> raw) {
         return inspector.readsIds()
                 ? decoder.withoutValue(raw)
@@ -79,7 +79,7 @@ public final class RecordInspector {
                 : Optional.empty();
     }
 
-    /** The converted key as text. Of a structure, these are its values with commas between them. */
+    /** Returns the converted key as text. For a struct or a map, that is its values separated by commas. */
     public Optional<String> key(ConsumerRecord<byte[], byte[]> raw) {
         return RecordDecoder.unlessInvalid(
                         () -> Optional.ofNullable(decoder.key(raw).value()))
@@ -93,7 +93,7 @@ public final class RecordInspector {
         return key instanceof Map<?, ?> map ? map.values().stream() : Stream.of(key);
     }
 
-    /** An event for each record, in their order. */
+    /** Returns what the target shows of each record, in the order of the records. */
     public List<InspectedRecord> lookUp(List<ConsumerRecord<byte[], byte[]>> records) {
         List<InspectedRecord> events = new ArrayList<>();
         for (int from = 0; from < records.size(); from += BATCH) {
@@ -108,14 +108,14 @@ public final class RecordInspector {
         return events;
     }
 
-    /** What the sink's table has for an id. */
+    /** Returns what the sink's table of claims or deliveries has for an event id. */
     public Optional<Evidence> stored(String id) {
         return inspector
                 .table()
                 .flatMap(table -> table.find(List.of(id)).values().stream().findAny());
     }
 
-    /** A binary format would take the bytes of a JSON text for some other value. */
+    /** Refuses a JSON value for a connector with a binary converter such as Avro's, which could misread the bytes as another value. */
     public void requireFormatOfTopic(String name, byte[] value) {
         if (!TEXT_CONVERTER.matcher(decoder.valueConverter()).find() && value != null && isJson(value)) {
             throw CommandException.refused(name + " is JSON, but the connector reads values with "
@@ -131,17 +131,17 @@ public final class RecordInspector {
         }
     }
 
-    /** The stored form of an id that the operator has typed. */
+    /** Returns the form in which the sink stores an id that the operator has typed. */
     public String storedId(String typed) {
         return inspector.storedId(typed);
     }
 
-    /** What a record writes; empty if it writes nothing. */
+    /** Returns the rows, documents or resources that a record writes, or empty if it is filtered or invalid. */
     public Optional<WriteSet> writeSet(ConsumerRecord<byte[], byte[]> raw) {
         return RecordDecoder.unlessInvalid(() -> decoder.decode(raw)).flatMap(inspector::writeSet);
     }
 
-    /** Why the sink has not recognised the retry of a record, which differs from the record only in its offset. */
+    /** Explains why the sink took a producer's retry for a new event. The retry differs from the record only in its offset. */
     public UnrecognisedRetry explainRetry(ConsumerRecord<byte[], byte[]> record, ConsumerRecord<byte[], byte[]> retry) {
         if (!id(record).equals(id(retry))) {
             return new UnrecognisedRetry(
@@ -171,7 +171,10 @@ public final class RecordInspector {
                 false);
     }
 
-    /** Adds the record to the list if it reaches the sink. Returns what makes its event from the sink's answers for that list. */
+    /**
+     * Adds the decoded record to the list if it reaches the sink. The returned function takes the record's evidence from the lookup of that
+     * list.
+     */
     private Function<Iterator<Evidence>, InspectedRecord> decodeInto(
             List<SinkRecord> decoded, ConsumerRecord<byte[], byte[]> raw) {
         try {

@@ -8,15 +8,15 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * A config provider's value in an option.
+ * A value that a config provider has put into a connector option.
  *
- * @param forms finds the value, also in another case, and escaped for a URL, a form, JSON or HTML
+ * @param forms matches the value, also in other letter case, and escaped for a URL, a form, JSON or HTML
  */
 record ResolvedSecret(String option, String reference, int length, Pattern forms) {
-    /** A long value is found by its ends, because a pattern takes stack for each character. */
+    /** A long value is matched by this many characters at each end, because a regular expression needs stack for each character. */
     private static final int END = 200;
 
-    /** A sink drops the line break at the end of a file. */
+    /** Strips the value first, because a sink drops the line break at the end of a secret's file. A blank value gives no secret. */
     static Optional<ResolvedSecret> of(String option, String reference, String value) {
         List<String> each =
                 value.strip().codePoints().mapToObj(ResolvedSecret::formsOf).toList();

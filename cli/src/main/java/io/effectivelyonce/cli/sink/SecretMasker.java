@@ -16,17 +16,17 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.config.ConfigDef;
 
 /**
- * Replaces what config providers have put into a sink's output with the references to it. A URL, body or statement in which each such value
- * can't be found exactly where it belongs is shown as it is configured.
+ * Replaces the values of config providers in a sink's output with the references to them. If such a value can't be located exactly in a
+ * URL, body or statement, the configured option is shown instead of that text.
  */
 public final class SecretMasker {
-    /** The options of a request's address, with the names that other sinks give them. */
+    /** These options hold a request's URL, under our name and under the names that other HTTP sinks use. */
     private static final Pattern OF_URL = Pattern.compile("http\\.(api\\.)?url|connect\\.http\\.endpoint");
 
     private static final Pattern OF_BODY =
             Pattern.compile("request\\.body|template\\..*|batch\\.(pre|suf)fix|connect\\.http\\.request\\.content");
 
-    /** The options of Connect and of clients, whose values get into no statement, document or request. */
+    /** The values of these options, which are for Connect and for clients, never appear in a statement, document or request. */
     private static final Pattern OF_CLIENTS =
             Pattern.compile("(^|^delivery\\.)connection\\.|converter\\.|\\.override\\.|^topics|^errors\\.|^tasks\\.");
 
@@ -49,7 +49,7 @@ public final class SecretMasker {
         secrets.sort(Comparator.comparingInt(ResolvedSecret::length).reversed());
     }
 
-    /** For a message, which may quote any option. */
+    /** Masks every secret, because an error message may quote any option. */
     public String mask(String message) {
         return replaced(message, secrets);
     }
@@ -75,8 +75,8 @@ public final class SecretMasker {
     }
 
     /**
-     * A value that is found too seldom was filled in as a template, or has changed since. One that is found too often also occurs in other
-     * text, from which a reader could tell it.
+     * Masks a text that is made from certain options. A secret that occurs too seldom in it was expanded as a template or has changed. A
+     * secret that occurs too often is also part of other text, from which a reader could guess it. Both cases hide the whole text.
      */
     private String maskPart(String text, Predicate<String> isMadeFrom) {
         List<ResolvedSecret> own = secrets.stream()
@@ -104,7 +104,7 @@ public final class SecretMasker {
         return OF_URL.matcher(option).matches() || OF_BODY.matcher(option).matches() || option.endsWith(".sql");
     }
 
-    /** A reference that is put in is not searched for the shorter values. */
+    /** Replaces the longest secret first, and doesn't search the inserted references for the shorter secrets. */
     private static String replaced(String text, List<ResolvedSecret> longestFirst) {
         if (longestFirst.isEmpty()) {
             return text;

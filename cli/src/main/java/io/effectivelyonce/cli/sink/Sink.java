@@ -27,7 +27,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigValue;
 import org.apache.kafka.connect.sink.SinkConnector;
 
-/** A connector of one of our sinks. Its secrets are resolved and its servers are reached only when an answer needs them. */
+/** A connector of one of this project's sinks. Its secrets are resolved and its servers are contacted only when they are needed. */
 public final class Sink implements AutoCloseable {
     private final Connector connector;
     private final InspectorProvider provider;
@@ -59,12 +59,12 @@ public final class Sink implements AutoCloseable {
         return cluster.worker();
     }
 
-    /** The resolved value; empty if the option isn't set. */
+    /** Returns the option's value with config providers resolved, or an empty text if the option isn't set. */
     public String option(String key) {
         return worker().resolve(key, OptionText.text(connector.config(), key));
     }
 
-    /** Whether the sink defines this option. */
+    /** Returns whether the sink's connector class defines an option of this name. */
     public boolean isOption(String key) {
         return provider.connector().config().names().contains(key);
     }
@@ -85,7 +85,7 @@ public final class Sink implements AutoCloseable {
         return records;
     }
 
-    /** The message about an invalid option quotes its value. */
+    /** Builds something from the resolved configuration. Errors are masked, because the error for an invalid option quotes its value. */
     private <T> T configured(Function<Map<String, String>, T> reading) {
         try {
             return reading.apply(worker().resolve(connector.config()));
@@ -113,7 +113,7 @@ public final class Sink implements AutoCloseable {
         return cluster.reader(connector);
     }
 
-    /** The topics that it names, whether they exist or not, or those that match its pattern. */
+    /** Returns the topics that the connector lists, whether they exist or not, or the existing topics that match its pattern. */
     public List<String> topics() {
         String pattern = option("topics.regex");
         return pattern.isEmpty()
@@ -124,7 +124,7 @@ public final class Sink implements AutoCloseable {
                         .toList();
     }
 
-    /** The offsets that each partition of the sink's topics has now. */
+    /** Returns the offsets that each partition of the sink's topics has now. */
     public List<OffsetRange> ranges() {
         return reader().ranges(topics());
     }
@@ -133,21 +133,21 @@ public final class Sink implements AutoCloseable {
         return admin().committed(group());
     }
 
-    /** The database and the table in which it records events, as they are configured. */
+    /** Returns the configured database and table in which the sink records events, for comparing them with another sink's. */
     public List<String> claimsAddress() {
         return Stream.of("connection.url", "delivery.connection.url", "dedupe.table.name", "delivery.table")
                 .map(key -> option(key).replaceFirst("\\?.*", ""))
                 .toList();
     }
 
-    /** Whether a file has its claims in another database than the running connector of its name, as in a rehearsal on a copy. */
+    /** Returns whether the sink comes from a file that names another database than the running connector of the same name does. */
     public boolean writesToDatabaseCopy() {
         try {
             return connector.status().isEmpty()
                     && inspector().table().isPresent()
                     && !cluster.deployedSink(name()).claimsAddress().equals(claimsAddress());
         } catch (CommandException e) {
-            return false; // nothing shows that the running connector has another database
+            return false; // Nothing shows that the running connector has another database.
         }
     }
 
@@ -155,14 +155,14 @@ public final class Sink implements AutoCloseable {
         return worker().resolve("group.id", connector.group());
     }
 
-    /** Where it is now. */
+    /** Reads the sink's committed offsets from Kafka. */
     public SinkOffsets offsets() {
         Map<TopicPartition, Long> committed = new HashMap<>();
         commits().forEach((partition, commit) -> committed.put(partition, commit.offset()));
         return new SinkOffsets(committed, offsetReset().orElse(SinkOffsets.EARLIEST), connector.is("RUNNING"));
     }
 
-    /** Empty if it is the worker's, whose properties are not given. */
+    /** Returns the consumer's {@code auto.offset.reset}, or empty if it comes from the worker's properties and those are not given. */
     public Optional<String> offsetReset() {
         return Optional.of(option("consumer.override.auto.offset.reset"))
                 .filter(own -> !own.isEmpty())
@@ -170,12 +170,12 @@ public final class Sink implements AutoCloseable {
                 .map(word -> word.strip().toLowerCase(Locale.ROOT));
     }
 
-    /** What the connector's own validation finds from this machine. */
+    /** Returns the first error that the connector's validation finds when it contacts the servers from this machine. */
     public Optional<String> serverProblem() {
         return problems(true).values().stream().findFirst();
     }
 
-    /** The errors of the connector's own validation, by option. */
+    /** Returns the errors of the connector's own validation, by option. */
     public Map<String, String> problems(boolean withServers) {
         Map<String, String> config = new HashMap<>(worker().resolve(connector.config()));
         config.put(ServerCheck.ENABLED, Boolean.toString(withServers));
@@ -189,18 +189,18 @@ public final class Sink implements AutoCloseable {
         return problems;
     }
 
-    /** The connector's options, changed so that it writes to this target and reaches none of its own servers. */
+    /** Returns the connector's options, changed so that it writes to the test target and contacts none of its own servers. */
     public Map<String, String> optionsFor(TestTarget target) {
         return provider.redirect(connector.config(), target);
     }
 
-    /** To be called before anything is written that is made of a record. */
+    /** Refuses transforms of another Kafka version than the workers have. This must be called before a decoded record is written. */
     public void requireWorkersPlugins() {
         records();
         plugins.requireWorkersKafka();
     }
 
-    /** Another version could write what the workers' version doesn't expect. */
+    /** Refuses a CLI of another version than the workers' sink, because it could write data that their version doesn't expect. */
     public void requireWorkersVersion() {
         if (connector.status().isPresent()) {
             SinkConnector own = provider.connector();

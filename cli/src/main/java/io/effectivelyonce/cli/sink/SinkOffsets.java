@@ -7,23 +7,23 @@ import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * How far a sink has read, and where Kafka will let it continue.
+ * A sink's committed offsets, and where Kafka will let the sink continue.
  *
  * @param reset the consumer's {@code auto.offset.reset}, which applies where no offset is committed or the topic no longer has it
- * @param running whether the connector has tasks that read, or have failed while reading
+ * @param running whether the connector has tasks that read, or that have failed while reading
  */
 public record SinkOffsets(Map<TopicPartition, Long> committed, String reset, boolean running) {
 
     public static final String EARLIEST = "earliest";
 
-    /** Where a record lies. */
+    /** Says whether the sink has read a record, as far as its committed offsets show. */
     public enum ReadProgress {
-        /** Below the committed offset. */
+        /** The record is below the committed offset. */
         PASSED,
         UNCOMMITTED,
         /** The sink reads from the beginning, and has committed nothing yet. */
         STARTING,
-        /** The group has no offset: the sink is new, or its offsets have expired. */
+        /** The consumer group has no offset, because the sink is new or its offsets have expired. */
         NO_OFFSET,
         /** Kafka no longer has the record. */
         EXPIRED
@@ -37,7 +37,8 @@ public record SinkOffsets(Map<TopicPartition, Long> committed, String reset, boo
         if (!reset.equals(EARLIEST)) {
             return ReadProgress.NO_OFFSET;
         }
-        // the offsets of a topic expire together
+        // The offsets of a topic expire together, so a partition without one among others has simply not been committed
+        // yet.
         if (committed.keySet().stream()
                 .anyMatch(other -> other.topic().equals(position.partition().topic()))) {
             return ReadProgress.UNCOMMITTED;
@@ -45,18 +46,18 @@ public record SinkOffsets(Map<TopicPartition, Long> committed, String reset, boo
         return running ? ReadProgress.STARTING : ReadProgress.NO_OFFSET;
     }
 
-    /** Whether a task that starts now takes its offset from {@code auto.offset.reset}, given all that the partition has. */
+    /** Returns whether a task that starts now gets its offset in this partition from {@code auto.offset.reset}. */
     public boolean usesOffsetReset(OffsetRange all) {
         Long commit = committed.get(all.partition());
         return commit == null || commit < all.from() || commit > all.until();
     }
 
-    /** Whether that leaves out records which the partition has. */
+    /** Returns whether {@code auto.offset.reset} would make a task that starts now skip records that the partition has. */
     public boolean skipsRecords(OffsetRange all) {
         return usesOffsetReset(all) && !reset.equals(EARLIEST);
     }
 
-    /** The offset at which a task would start now. For {@code by_duration} it is the earliest that is possible. */
+    /** Returns the offset at which a task would start now. For {@code by_duration} this is the earliest possible offset. */
     public long start(OffsetRange all) {
         if (!usesOffsetReset(all)) {
             return committed.get(all.partition());
@@ -64,7 +65,7 @@ public record SinkOffsets(Map<TopicPartition, Long> committed, String reset, boo
         return reset.equals("latest") ? all.until() : all.from();
     }
 
-    /** The same, had the sink committed this offset. */
+    /** Returns the offsets as they would be if the sink had committed this position. */
     public SinkOffsets committedAt(RecordPosition position) {
         Map<TopicPartition, Long> changed = new HashMap<>(committed);
         changed.put(position.partition(), position.offset());

@@ -17,7 +17,7 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.transforms.Transformation;
 import org.apache.kafka.connect.transforms.predicates.Predicate;
 
-/** Makes a connector's converters and transforms, and refuses one that would read records otherwise than the workers' does. */
+/** Creates a connector's converters and transforms, and refuses one whose version or options differ from those on the workers. */
 final class WorkersPlugins {
 
     private static final String PINNED = "plugin.version";
@@ -25,7 +25,7 @@ final class WorkersPlugins {
     private final Plugins plugins;
     private final Optional<ConnectClient> connect;
 
-    /** The versions of Kafka's transforms and predicates that were taken from the command's own jars, by class. */
+    /** The versions, by class name, of Kafka's transforms and predicates that were loaded from the CLI's own jars. */
     private final Map<String, String> bundledVersions = new TreeMap<>();
 
     WorkersPlugins(Plugins plugins, Optional<ConnectClient> connect) {
@@ -33,7 +33,7 @@ final class WorkersPlugins {
         this.connect = connect;
     }
 
-    /** @param definition the options that it has */
+    /** @param definition gives the options that the plugin defines */
     <T> T create(
             Class<T> kind,
             String name,
@@ -49,7 +49,7 @@ final class WorkersPlugins {
             Set<String> given = new TreeSet<>(options.keySet());
             given.removeAll(Set.of("type", PINNED));
             Set<String> own = definition.apply(loaded.plugin()).names();
-            // an option that the command's version lacks may be one of the worker's newer version
+            // An option that the CLI's JsonConverter lacks may exist in the worker's newer version.
             Optional<T> workers = own.containsAll(given) || !type.endsWith("JsonConverter")
                     ? Optional.empty()
                     : plugins.ofWorker(kind, loaded.plugin());
@@ -64,7 +64,7 @@ final class WorkersPlugins {
         return Plugins.configured(loaded.plugin(), configure);
     }
 
-    /** Equal options don't show that two versions make the same record of them, and what is written can't be taken back. */
+    /** Refuses Kafka's transforms in another version than the workers', because they may make another record from the same options. */
     void requireWorkersKafka() {
         bundledVersions.forEach((type, version) -> {
             List<String> theirs = ask(workers -> workers.versions(type)).orElse(List.of());
@@ -88,12 +88,13 @@ final class WorkersPlugins {
                 });
     }
 
-    /** Kafka's classes ignore an option that they don't have, and versions differ in their options. */
+    /** Refuses an option that only one of the two versions has, because Kafka's plugins silently ignore unknown options. */
     private void requireSameOptions(String type, String version, Set<String> given, Set<String> own) {
         if (given.isEmpty()) {
             return;
         }
-        // converters inherit the worker's options, of which they often ignore some
+        // If Connect can't be asked, only transforms are checked: converters inherit the worker's options, and often
+        // ignore some.
         Set<String> theirs = ask(workers -> workers.options(type)).orElse(type.contains(".transforms.") ? given : own);
         given.stream()
                 .filter(option -> theirs.contains(option) != own.contains(option))
@@ -106,7 +107,7 @@ final class WorkersPlugins {
                 });
     }
 
-    /** A connector's file can be used while Connect is down. */
+    /** Returns empty if Connect can't be reached, because the CLI can work from a connector's file while Connect is down. */
     private <T> Optional<T> ask(Function<ConnectClient, T> question) {
         try {
             return connect.map(question);

@@ -5,18 +5,18 @@ import java.util.Collection;
 import java.util.Map;
 import org.apache.kafka.connect.sink.SinkRecord;
 
-/** The table in which a sink records events by their ids. */
+/** The table in which a sink records events by their ids: the JDBC sink's claims, or the HTTP sink's delivery table. */
 public interface DedupeTable {
-    /** The name under which they are recorded. */
+    /** Returns the consumer name under which the sink records events. */
     String consumer();
 
-    /** What is recorded, for those of the ids that have a row. A table that the sink has not created yet has none. */
+    /** Returns the evidence for each of the ids that has a row. The result is empty if the sink has not created the table yet. */
     Map<String, Evidence> find(Collection<String> ids);
 
-    /** Records an event as done, without its effect. */
+    /** Records an event as done without applying it, so that the sink drops it as a duplicate. */
     void dismiss(String id, SinkRecord record);
 
-    /** Whether an event whose row is removed has its effect again. */
+    /** Returns whether removing an event's row makes the sink apply the event again. */
     default boolean canRemoveClaims() {
         return false;
     }

@@ -5,10 +5,10 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A finding with its reason, which contains no value of the record.
+ * What a sink's target shows of one record, with a reason that contains no value of the record.
  *
- * @param at when it was recorded, if the sink stores that; for {@link Finding#UNCOVERED}, when the table's first row was
- * @param protectedUntil when the service may forget the key that prevents a second effect
+ * @param at when the sink recorded the event, if it stores that; for {@link Finding#UNCOVERED}, the time of the table's first row
+ * @param protectedUntil when the idempotency key that prevents a second effect may expire at the service
  */
 public record Evidence(Finding finding, String reason, Optional<Instant> at, Optional<Instant> protectedUntil) {
 

@@ -1,41 +1,41 @@
 package io.effectivelyonce.sink.inspect;
 
-/** What a sink's target shows of an event today. It is one piece of evidence, and the command's rules say what follows from it. */
+/** Classifies what a sink's target shows of a record today. The CLI combines this with dead letters, decisions and offsets. */
 public enum Finding {
-    /** The target has its claim, its delivery or its version, so it would be a duplicate. */
+    /** The target has the record's claim, delivery or version, so the record would be a duplicate. */
     APPLIED,
-    /** The target has its version with other contents, so it would be dropped. */
+    /** The target has the record's version with other contents, so the record would be dropped. */
     OTHER_CONTENT,
-    /** The target has a newer version. */
+    /** The target has a newer version than the record's. */
     SUPERSEDED,
-    /** The sink's table has no row for its id, although it records the events of that time. */
+    /** The sink's table has no row for the event id, although the table covers the record's time. */
     NOT_APPLIED,
-    /** The sink's table has no row for its id, and began to record after the record was made. */
+    /** The sink's table has no row for the event id, but all rows of the table are newer than the record. */
     UNCOVERED,
     /** The target itself shows that the effect is absent: by a lower version, no document, or the status of a request. */
     ABSENT,
-    /** The target lacks its document, which another record may have deleted. */
+    /** The target lacks the record's document, which another record may have deleted. */
     ABSENT_OR_DELETED,
-    /** It deletes a document that the target doesn't have. */
+    /** The record deletes a document, and the target doesn't have that document. */
     DELETED,
-    /** The configuration excludes it. */
+    /** The connector's configuration filters the record out. */
     FILTERED,
-    /** The sink can't read it. */
+    /** The sink can't read the record. */
     INVALID,
-    /** Its request was sent without a clear answer. */
+    /** The record's request was sent, and no response shows whether the service carried it out. */
     IN_DOUBT,
-    /** Nothing is recorded, but a key or a version prevents a second effect. */
+    /** The sink records nothing, but an idempotency key or a version prevents a second effect. */
     REPEATABLE,
-    /** Nothing is recorded, and it would undo later events of its key. */
+    /** The sink records nothing, and writing the record again would undo later events of its key. */
     OVERWRITES,
-    /** Nothing is recorded, and nothing prevents a second effect. */
+    /** The sink records nothing, and nothing prevents a second effect. */
     UNPROTECTED,
-    /** It is too old, and would be skipped or rejected. */
+    /** The record is too old for the sink to recognise a duplicate, and the sink would skip or reject it. */
     TOO_OLD,
-    /** It is too old, and would stop the task. */
+    /** The record is too old for the sink to recognise a duplicate, and would stop the task. */
     STOPS_TASK;
 
-    /** Whether nothing is left to do for the event. */
+    /** Returns whether the target already has the event or a newer version of it. */
     public boolean isDone() {
         return this == APPLIED || this == OTHER_CONTENT || this == SUPERSEDED;
     }

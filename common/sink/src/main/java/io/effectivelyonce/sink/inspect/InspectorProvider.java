@@ -3,16 +3,16 @@ package io.effectivelyonce.sink.inspect;
 import java.util.Map;
 import org.apache.kafka.connect.sink.SinkConnector;
 
-/** The service by which the command-line tool finds a sink. */
+/** Each sink implements this service, which the CLI finds with a {@code ServiceLoader}. */
 public interface InspectorProvider {
     SinkConnector connector();
 
-    /** Reads a configuration whose references to secrets are resolved. Needs no server. */
+    /** Returns the inspector for a configuration whose config providers are resolved. This contacts no server. */
     SinkInspector<?> inspect(Map<String, String> configured);
 
     /**
-     * Returns a configuration that writes to a test's target. No option of it names a server of the given configuration, or holds
-     * credentials for one. References to secrets need not be resolved.
+     * Returns a configuration that writes to a test's target. None of its options names a server of the given configuration, or holds
+     * credentials for one. Config providers need not be resolved.
      */
     Map<String, String> redirect(Map<String, String> configured, TestTarget target);
 }

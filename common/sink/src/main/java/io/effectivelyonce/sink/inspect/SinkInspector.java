@@ -19,13 +19,13 @@ import java.util.Optional;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Answers questions about one connector. It connects when an answer needs the server, and throws a {@code ConnectException} without
- * secrets if that fails. Not thread-safe.
+ * Tells the CLI what one sink connector would write for a record, and what its target shows of the record. An inspector connects only when
+ * it needs the server, and throws a {@code ConnectException} without secrets if that fails. Not thread-safe.
  *
- * @param <E> what a record is converted to
+ * @param <E> the type to which the sink converts a record
  */
 public abstract class SinkInspector<E> implements AutoCloseable {
-    /** A record with what the task makes of it. */
+    /** A record together with the event to which the sink's task converts it. */
     public record ConvertedRecord<E>(SinkRecord record, E event) {}
 
     private final Map<String, String> props;
@@ -40,7 +40,7 @@ public abstract class SinkInspector<E> implements AutoCloseable {
 
     protected abstract List<Effect> effects(ConvertedRecord<E> read);
 
-    /** The evidence for each of these events, none of which has a row in the {@link #table}. */
+    /** Returns the evidence for each of these records, none of which has a row in the {@link #table}. */
     protected abstract List<Evidence> examine(List<ConvertedRecord<E>> events);
 
     protected abstract WriteSet writeSetOf(ConvertedRecord<E> read);
@@ -55,7 +55,7 @@ public abstract class SinkInspector<E> implements AutoCloseable {
         return Optional.empty();
     }
 
-    /** The parts of the name of the table whose rows are a topic's records; empty if the sink writes no rows. */
+    /** Returns the parts of the qualified name of the table that gets a topic's records, or empty unless the sink is in table mode. */
     public Optional<List<String>> tableOf(String topic) {
         return Optional.empty();
     }
@@ -71,7 +71,7 @@ public abstract class SinkInspector<E> implements AutoCloseable {
         return ids.isPresent();
     }
 
-    /** The id in its stored form, also of a record that is otherwise invalid. */
+    /** Returns the event id in its stored form, even if the rest of the record is invalid. */
     public final Optional<String> eventId(SinkRecord record) {
         try {
             return ids.flatMap(extractor -> extractor.select(original(record))).map(EventId::text);
@@ -81,7 +81,7 @@ public abstract class SinkInspector<E> implements AutoCloseable {
     }
 
     /**
-     * What the task would write for a record; empty if it is filtered. Writes nothing.
+     * Returns what the task would write for a record, or empty if the record is filtered. This writes nothing.
      *
      * @throws RecordException if the record is invalid
      */
@@ -89,7 +89,7 @@ public abstract class SinkInspector<E> implements AutoCloseable {
         return read(record).map(this::effects);
     }
 
-    /** What a record writes; empty if it is filtered or invalid. */
+    /** Returns the rows, documents or resources that a record writes, or empty if it is filtered or invalid. */
     public final Optional<WriteSet> writeSet(SinkRecord record) {
         try {
             return read(record).map(this::writeSetOf);
@@ -98,7 +98,7 @@ public abstract class SinkInspector<E> implements AutoCloseable {
         }
     }
 
-    /** Whether the configuration excludes a record. This needs no server. */
+    /** Returns whether the configuration filters a record out. This needs no server. */
     public final boolean filters(SinkRecord record) {
         try {
             return read(record).isEmpty();
@@ -107,7 +107,7 @@ public abstract class SinkInspector<E> implements AutoCloseable {
         }
     }
 
-    /** The stored form of an id that someone has typed. */
+    /** Returns the form in which the sink stores an id that an operator has typed. */
     public final String storedId(String typed) {
         try {
             return ids.map(extractor -> extractor.type().parse(typed).text()).orElse(typed);
@@ -116,7 +116,7 @@ public abstract class SinkInspector<E> implements AutoCloseable {
         }
     }
 
-    /** The evidence for each record. What is stored comes first, because the configuration may have changed since. */
+    /** Returns the evidence for each record. A stored row counts before today's filters, because the configuration may have changed. */
     public final List<Evidence> lookUp(List<SinkRecord> records) {
         List<Optional<String>> eventIds = records.stream().map(this::eventId).toList();
         Map<String, Evidence> stored = table().map(table ->
@@ -135,7 +135,7 @@ public abstract class SinkInspector<E> implements AutoCloseable {
                 .toList();
     }
 
-    /** Starts a task that writes as the connector does. The caller has to {@link #lookUp} which records are too old. */
+    /** Starts a task that writes as the connector does. If it applies too old records, the caller must find those with {@link #lookUp}. */
     public final DetachedTask startTask(boolean appliesTooOld) {
         Map<String, String> changed = new HashMap<>(props);
         if (appliesTooOld) {
@@ -144,7 +144,7 @@ public abstract class SinkInspector<E> implements AutoCloseable {
         return newTask(changed);
     }
 
-    /** Adds the record's event to the list, or returns why it has none. */
+    /** Adds the converted record to the list, or returns the evidence that the record is filtered or invalid. */
     private Optional<Evidence> readInto(List<ConvertedRecord<E>> events, SinkRecord record) {
         try {
             Optional<ConvertedRecord<E>> read = read(record);

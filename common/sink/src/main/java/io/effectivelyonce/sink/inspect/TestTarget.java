@@ -16,10 +16,10 @@ public record TestTarget(
         String url, Optional<String> deliveryTableUrl, Optional<String> user, Optional<String> password) {
 
     /**
-     * Returns a copy of the options with this target's login. It lacks all options that say how the real server is reached, because a
-     * proxy or a driver's option could lead there whatever the URL is, and the real credentials must not be sent elsewhere.
+     * Returns a copy of the options with this target's login. All options that say how to reach the real server are removed, because a
+     * proxy or a driver option could lead there whatever the URL is, and the real credentials must not be sent elsewhere.
      *
-     * @param connectionOptions matches the beginning of the names of those options
+     * @param connectionOptions matches the beginning of the names of the options to remove
      */
     public Map<String, String> replaceConnection(
             Map<String, String> props, Pattern connectionOptions, String userOption, String passwordOption) {
@@ -30,7 +30,7 @@ public record TestTarget(
         return changed;
     }
 
-    /** Leaves the password out. */
+    /** Shows none of the fields, so that the password can't get into a log. */
     @Override
     public String toString() {
         return "TestTarget";

@@ -7,11 +7,11 @@ import java.util.Set;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * The rows, documents or resources that a record writes. Their names are only compared.
+ * The rows, documents or resources that a record writes, each as an object that is only compared for equality.
  *
- * @param touches all of them
- * @param overwrites those in which it would undo a later record, if it came after that
- * @param version what orders the records; empty if their offsets do
+ * @param touches everything that the record writes
+ * @param overwrites the part in which the record would undo a later record if it were written after that one
+ * @param version the version that orders the records of a key, or empty if their offsets order them
  */
 public record WriteSet(Set<Object> touches, Set<Object> overwrites, OptionalLong version) {
 
@@ -19,12 +19,12 @@ public record WriteSet(Set<Object> touches, Set<Object> overwrites, OptionalLong
         return new WriteSet(touches, overwrites ? touches : Set.of(), OptionalLong.empty());
     }
 
-    /** The name of whatever belongs to the record's key. */
+    /** Returns the element that stands for everything written under the record's key. */
     public static Object keyOf(SinkRecord record) {
         return List.of("key", nameOf(record.key()));
     }
 
-    /** Equal for equal values, whatever their schemas are. */
+    /** Returns a text that is equal for equal values, whatever their schemas are. */
     public static String nameOf(Object value) {
         return value instanceof byte[] bytes ? HexFormat.of().formatHex(bytes) : String.valueOf(value);
     }

@@ -1,2 +1,2 @@
-/** What a sink tells the command-line tool, with the code of its task. A worker loads nothing of this package. */
+/** The interfaces by which the CLI uses a sink's own code to preview, look up and write records. A worker loads none of them. */
 package io.effectivelyonce.sink.inspect;
