@@ -2,100 +2,71 @@ package io.effectivelyonce.jdbc.encoding;
 
 import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.temporal.ChronoUnit;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /**
- * A timestamp in the usual format: {@code 2026-11-30T21:00:00.123Z}, with up to six decimals of a second and an optional offset.
- *
- * @param micros the local date and time, in microseconds since PostgreSQL's epoch, 2000-01-01
- * @param offset the offset from UTC in microseconds; empty if the text has none
+ * Parses UTC timestamps in their usual format, such as {@code 2026-11-30T21:00:00.123Z}, much faster than the JDK's general parser does.
+ * The seconds may have up to six decimals.
  */
-public record IsoTimestamp(long micros, OptionalLong offset) {
-    /** The length of a date. */
+public final class IsoTimestamp {
+    /** A date has this many characters. */
     public static final int DATE = 10;
 
-    /** The length of a date and time without fraction and offset. */
+    /** A date and time without a fraction and without the Z has this many characters. */
     private static final int SECONDS = 19;
 
-    /** The length with six decimals of a second and Z. */
-    private static final int LONGEST = SECONDS + 8;
+    private static final int MOST_DECIMALS = 6;
+    private static final int NANOS_DIGITS = 9;
 
-    private static final Instant SERVERS_EPOCH = Instant.parse("2000-01-01T00:00:00Z");
-    private static final long EPOCH = LocalDate.of(2000, 1, 1).toEpochDay();
-    private static final long SECOND = 1_000_000;
+    private IsoTimestamp() {}
 
-    /** The instant that a text ending in Z represents; empty if the text has another format. */
+    /** Returns the instant that the text represents, or empty if the text has another format and needs a general parser. */
     public static Optional<Instant> moment(String text) {
-        if (text.length() <= SECONDS || text.length() > LONGEST || text.charAt(DATE) != 'T' || !text.endsWith("Z")) {
+        if (text.length() <= SECONDS || !text.endsWith("Z")) {
             return Optional.empty();
         }
         try {
-            return Optional.of(SERVERS_EPOCH.plus(parse(text).micros(), ChronoUnit.MICROS));
+            require(text.charAt(4) == '-' && text.charAt(7) == '-' && text.charAt(DATE) == 'T');
+            require(text.charAt(13) == ':' && text.charAt(16) == ':');
+            int year = number(text, 0, 4);
+            require(year > 0);
+            LocalDateTime time = LocalDateTime.of(
+                    year,
+                    number(text, 5, 7),
+                    number(text, 8, DATE),
+                    number(text, 11, 13),
+                    number(text, 14, 16),
+                    number(text, 17, SECONDS),
+                    nanos(text));
+            return Optional.of(time.toInstant(ZoneOffset.UTC));
         } catch (DateTimeException e) {
             return Optional.empty();
         }
     }
 
-    /**
-     * Parses a timestamp.
-     *
-     * @throws DateTimeException or {@link StringIndexOutOfBoundsException} if the text has another format
-     */
-    public static IsoTimestamp parse(String text) {
-        require(text.charAt(DATE) == 'T' || text.charAt(DATE) == ' ');
-        require(text.charAt(13) == ':' && text.charAt(16) == ':');
-        long seconds =
-                3600L * number(text, 11, 13, 23) + 60L * number(text, 14, 16, 59) + number(text, 17, SECONDS, 59);
-        long micros = (day(text) * 86_400 + seconds) * SECOND;
-        int at = SECONDS;
-        if (at < text.length() && text.charAt(at) == '.') {
-            at++;
-            long unit = SECOND;
-            while (at < text.length() && Character.isDigit(text.charAt(at))) {
-                unit /= 10;
-                micros += unit * number(text, at, at + 1, 9);
-                at++;
-            }
-            require(unit > 0 && unit < SECOND);
+    private static int nanos(String text) {
+        int end = text.length() - 1;
+        if (end == SECONDS) {
+            return 0;
         }
-        return new IsoTimestamp(micros, offset(text, at));
+        int decimals = end - SECONDS - 1;
+        require(text.charAt(SECONDS) == '.' && decimals >= 1 && decimals <= MOST_DECIMALS);
+        int nanos = number(text, SECONDS + 1, end);
+        for (int digits = decimals; digits < NANOS_DIGITS; digits++) {
+            nanos *= 10;
+        }
+        return nanos;
     }
 
-    /** The date at the beginning of the text, in days since PostgreSQL's epoch. */
-    public static long day(String text) {
-        require(text.charAt(4) == '-' && text.charAt(7) == '-');
-        int year = number(text, 0, 4, 9999);
-        require(year > 0);
-        return LocalDate.of(year, number(text, 5, 7, 12), number(text, 8, DATE, 31))
-                        .toEpochDay()
-                - EPOCH;
-    }
-
-    private static OptionalLong offset(String text, int at) {
-        if (at == text.length()) {
-            return OptionalLong.empty();
-        }
-        char sign = text.charAt(at);
-        if (sign == 'Z') {
-            require(text.length() == at + 1);
-            return OptionalLong.of(0);
-        }
-        require((sign == '+' || sign == '-') && text.length() == at + 6 && text.charAt(at + 3) == ':');
-        long minutes = 60L * number(text, at + 1, at + 3, 14) + number(text, at + 4, at + 6, 59);
-        return OptionalLong.of((sign == '+' ? 60 : -60) * minutes * SECOND);
-    }
-
-    private static int number(String text, int from, int to, int max) {
+    private static int number(String text, int from, int to) {
         int number = 0;
         for (int i = from; i < to; i++) {
             int digit = text.charAt(i) - '0';
             require(digit >= 0 && digit <= 9);
             number = 10 * number + digit;
         }
-        require(number <= max);
         return number;
     }
 

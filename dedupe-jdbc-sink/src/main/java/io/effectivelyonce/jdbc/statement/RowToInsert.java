@@ -1,7 +1,6 @@
 package io.effectivelyonce.jdbc.statement;
 
 import java.util.List;
-import java.util.Optional;
 
 /** The row that one execution of a statement writes. */
 @FunctionalInterface
@@ -12,10 +11,5 @@ public interface RowToInsert {
     /** The text of one parameter; null for null. */
     default String textValue(int index) {
         return textValues().get(index);
-    }
-
-    /** The row in binary format, if it was encoded in advance. */
-    default Optional<byte[]> preEncoded() {
-        return Optional.empty();
     }
 }

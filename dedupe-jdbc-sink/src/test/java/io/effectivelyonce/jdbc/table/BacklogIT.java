@@ -120,7 +120,7 @@ class BacklogIT {
     @ValueSource(strings = {"double precision", "int", "numeric"})
     void insertsAreCopiedWithTheTypeThatAMigrationGivesTheColumn(String type) throws IOException {
         try (SinkTaskHarness task = properties("insert").start()) {
-            assertThat(serverLogOf(() -> task.write(batch(i -> newRow())))).contains("(FORMAT binary)");
+            assertThat(serverLogOf(() -> task.write(batch(i -> newRow())))).contains("COPY public.orders");
             postgres.run("ALTER TABLE orders ALTER amount TYPE " + type);
             task.write(batch(i -> newRow()));
 

@@ -10,7 +10,6 @@ import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Encodes the arguments of a statement.
@@ -34,9 +33,6 @@ record ArgumentEncoder(StatementConfig statement, List<PostgresType> types) {
 
     /** The row that an execution writes. It is encoded when it is sent. */
     RowToInsert row(StatementRun run) {
-        // looked up now, since after sorting each step to the bytes would miss the CPU cache
-        StatementRun.PreEncodedRow row = run.preEncoded().get();
-        byte[] bytes = row != null && row.encoder() == this ? row.bytes().array() : null;
         return new RowToInsert() {
             @Override
             public List<String> textValues() {
@@ -46,11 +42,6 @@ record ArgumentEncoder(StatementConfig statement, List<PostgresType> types) {
             @Override
             public String textValue(int index) {
                 return text(run.arguments(), index);
-            }
-
-            @Override
-            public Optional<byte[]> preEncoded() {
-                return Optional.ofNullable(bytes);
             }
         };
     }

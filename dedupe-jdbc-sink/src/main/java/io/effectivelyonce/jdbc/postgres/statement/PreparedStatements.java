@@ -20,7 +20,6 @@ import io.effectivelyonce.jdbc.statement.StatementExplanation;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import io.effectivelyonce.jdbc.statement.Statements;
 import io.effectivelyonce.postgres.Catalog;
-import java.nio.ByteBuffer;
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -178,25 +177,6 @@ public final class PreparedStatements implements Statements {
     @Override
     public Optional<SharedState> sharedState() {
         return shared;
-    }
-
-    @Override
-    public int preEncode(StatementRun run) {
-        if (shared.isPresent()) {
-            return 0;
-        }
-        StatementExecutor executor = executor(run.statement());
-        try {
-            Optional<ByteBuffer> row = executor.plan()
-                    .copy()
-                    .flatMap(TextCopy::binary)
-                    .flatMap(copy -> copy.encode(executor.encoder().of(run.arguments())));
-            row.ifPresent(bytes -> run.preEncoded().set(new StatementRun.PreEncodedRow(executor.encoder(), bytes)));
-            return row.map(ByteBuffer::capacity).orElse(0);
-        } catch (RuntimeException invalid) {
-            // a duplicate needs no row, and for a new event the writer finds the error again
-            return 0;
-        }
     }
 
     @Override

@@ -18,7 +18,7 @@ import org.postgresql.copy.CopyManager;
  * Inserts many rows with one COPY. For the server that is about half the work of an INSERT from arrays, but
  * it needs one more round trip.
  *
- * <p>The binary format is used if possible ({@link BinaryCopy}). In text format, each value is read by the input function of its column's
+ * <p>Each value is read by the input function of its column's
  * type, like a bound parameter. The two differ only for an interval that is declared with fields, where COPY reads a bare number in the unit
  * of the smallest field.
  */
@@ -36,13 +36,11 @@ public final class TextCopy {
     private final CopyManager manager;
     private final String sql;
     private final Optional<KeyOrder> order;
-    private final Optional<BinaryCopy> binary;
 
-    private TextCopy(CopyManager manager, String sql, Optional<KeyOrder> order, Optional<BinaryCopy> binary) {
+    private TextCopy(CopyManager manager, String sql, Optional<KeyOrder> order) {
         this.manager = manager;
         this.sql = sql;
         this.order = order;
-        this.binary = binary;
     }
 
     /**
@@ -59,32 +57,19 @@ public final class TextCopy {
         if (!Catalog.isTrue(connection, NO_RESTRICTED_INTERVAL, table)) {
             return Optional.empty();
         }
+        String names = SqlFragments.listed(columns.size(), i -> POSTGRES.quoted(columns.get(i)));
         return Optional.of(new TextCopy(
                 connection.unwrap(PGConnection.class).getCopyAPI(),
-                sql(table, columns),
-                order,
-                BinaryCopy.of(connection, table, columns)));
+                "COPY " + table + " (" + names + ") FROM STDIN",
+                order));
     }
 
-    static String sql(String table, List<String> columns) {
-        return "COPY " + table + " (" + SqlFragments.listed(columns.size(), i -> POSTGRES.quoted(columns.get(i)))
-                + ") FROM STDIN";
-    }
-
-    Optional<BinaryCopy> binary() {
-        return binary;
-    }
-
-    /** Inserts the rows, in their original order if it matters. */
+    /**
+     * Inserts the rows. They are sorted by key first, unless their original order matters. They are sent in chunks, so that the server works
+     * while the next chunk is encoded.
+     */
     public void run(List<? extends RowToInsert> given) throws SQLException {
         List<? extends RowToInsert> rows = order.isPresent() ? order.get().sorted(given) : given;
-        int done = binary.isPresent() ? binary.get().run(rows) : 0;
-        if (done < rows.size()) {
-            runText(rows.subList(done, rows.size()));
-        }
-    }
-
-    private void runText(List<? extends RowToInsert> rows) throws SQLException {
         CopyIn copy = manager.copyIn(sql);
         try {
             StringBuilder text = new StringBuilder();
