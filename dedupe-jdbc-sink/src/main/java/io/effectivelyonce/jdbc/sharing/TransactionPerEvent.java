@@ -28,6 +28,6 @@ public enum TransactionPerEvent {
     public String explain(Optional<SharedState> decided) {
         return decided.map(SharedState::toString)
                 .orElse("Events share a transaction, because "
-                        + (this == NEVER ? "the configuration says so." : "nothing in the catalog could notice that."));
+                        + (this == NEVER ? "the configuration says so." : "the sink has found nothing that could notice that."));
     }
 }
