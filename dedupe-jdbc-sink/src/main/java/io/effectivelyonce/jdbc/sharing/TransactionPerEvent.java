@@ -28,6 +28,8 @@ public enum TransactionPerEvent {
     public String explain(Optional<SharedState> decided) {
         return decided.map(SharedState::toString)
                 .orElse("Events share a transaction, because "
-                        + (this == NEVER ? "the configuration says so." : "the sink has found nothing that could notice that."));
+                        + (this == NEVER
+                                ? "the configuration says so."
+                                : "the sink has found nothing that could notice that."));
     }
 }

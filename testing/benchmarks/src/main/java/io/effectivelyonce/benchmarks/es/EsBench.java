@@ -13,6 +13,7 @@ import java.util.concurrent.Callable;
 import java.util.function.ToDoubleFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** Runs all candidates in turn for several rounds, and reports medians and ratios. */
 @Command(name = "bench es", description = "Compares the Elasticsearch sink with two simple loaders in one run.")
@@ -23,6 +24,19 @@ public final class EsBench implements Callable<Integer> {
 
     @Mixin
     private BenchmarkOptions options;
+
+    @Option(
+            names = "--documents",
+            paramLabel = "N",
+            description = "Number of documents in each pass (default: 200,000, or 50,000 with --quick).")
+    private Integer documents;
+
+    @Option(
+            names = "--warm-up",
+            paramLabel = "N",
+            description =
+                    "Passes of the sink before the rounds (default: 16, or 2 with --quick). Half as many passes of prepared requests precede them.")
+    private Integer warming;
 
     private Length length;
     private int runs;
@@ -46,7 +60,13 @@ public final class EsBench implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        length = options.quick() ? Length.QUICK : Length.FULL;
+        Length usual = options.quick() ? Length.QUICK : Length.FULL;
+        length = new Length(
+                usual.name(),
+                documents == null ? usual.documents() : documents,
+                warming == null ? usual.warmingNode() : warming / 2,
+                warming == null ? usual.warmingWorker() : warming,
+                usual.rounds());
         try (BenchmarkEnvironment environment = BenchmarkEnvironment.start(options.builds(), options.folder())) {
             return options.tell(run(environment));
         }

@@ -55,7 +55,7 @@ public final class HttpBench implements Callable<Integer> {
 
     private List<Receiving> kinds() {
         return rounds.quick()
-                ? List.of(new Receiving(0, 20_000), new Receiving(5, 8_000), new Receiving(50, 1_600))
+                ? List.of(new Receiving(0, 20_000), new Receiving(5, 8_000), new Receiving(50, 800))
                 : List.of(new Receiving(0, 60_000), new Receiving(5, 20_000), new Receiving(50, 3_200));
     }
 

@@ -42,14 +42,19 @@ final class BenchmarkEnvironment implements AutoCloseable {
 
     /**
      * @param oneWorker and {@code recording} as in {@link BenchmarkWorkers}
+     * @param severalTasks whether a candidate has several tasks. A new consumer group then waits for its members, because the first
+     *     task would otherwise start with all partitions.
      */
     static BenchmarkEnvironment start(
-            TargetDatabase target, List<Build> builds, Path folder, boolean oneWorker, Optional<Path> recording)
+            TargetDatabase target,
+            List<Build> builds,
+            Path folder,
+            boolean oneWorker,
+            boolean severalTasks,
+            Optional<Path> recording)
             throws SQLException, IOException {
         LocalStackBuilder plan = target.addTo(LocalStack.in(folder))
-                // as in production, a group waits for its members; otherwise the first task would start with all
-                // partitions
-                .kafka(kafka -> kafka.jvm("-Xmx1g").set("group.initial.rebalance.delay.ms", 1000));
+                .kafka(kafka -> kafka.jvm("-Xmx1g").set("group.initial.rebalance.delay.ms", severalTasks ? 500 : 0));
         BenchmarkWorkers.plan(plan, builds, recording);
         LocalStack stack = plan.start();
         try {

@@ -63,8 +63,8 @@ final class Candidates {
                 WithTables.after(fillStock("stock"), plain),
                 WithTables.after(fillStock("stock"), guard),
                 WithTables.after(fillStock("stock_with_trigger"), trigger),
-                WithTables.after(fillStock("stock_with_notify"), stockWith("notify")),
-                WithTables.after(fillStock("stock_with_audit"), stockWith("audit")),
+                WithTables.after(fillStock("stock_with_notify"), halved(stockWith("notify"))),
+                WithTables.after(fillStock("stock_with_audit"), halved(stockWith("audit"))),
                 peer("debezium-unnest", 1, tuned(UNNEST)),
                 peer("debezium-rewrite", 1, tuned(Map.of("connection.url", "?reWriteBatchedInserts=true"))),
                 fewer(4, peer("debezium-default", 1, Map.of())),
@@ -149,6 +149,12 @@ final class Candidates {
     private SinkConnector stockWith(String kind) {
         return fewer(
                 8, orderAndStock("ours-stock-with-" + kind, INSERT, UPDATE.replace("stock", "stock_with_" + kind)));
+    }
+
+    /** Halves the events of a candidate that version 0.3.0 writes with a flush for each event, at under a thousand events a second. */
+    private static SinkConnector halved(SinkConnector all) {
+        Topic half = new Topic(all.topic().form(), all.topic().partitions(), all.events() / 2);
+        return new SinkConnector(all.name(), all.table(), half, all.roundTripMillis(), all.config());
     }
 
     private static String fillStock(String table) {

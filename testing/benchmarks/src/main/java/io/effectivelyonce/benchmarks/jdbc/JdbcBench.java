@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -71,6 +72,13 @@ public final class JdbcBench implements Callable<Integer> {
                     "Records the worker of ours-insert, and writes a flame graph of the sink's threads next to the report. The worker is slower then.")
     private boolean profile;
 
+    @Option(
+            names = "--against-only",
+            paramLabel = "PATTERN",
+            description =
+                    "With --against, the other version runs only the candidates whose names match this regular expression.")
+    private Pattern compared = Pattern.compile(".*");
+
     private Instant warm = Instant.MAX;
     private int runs;
 
@@ -108,16 +116,17 @@ public final class JdbcBench implements Callable<Integer> {
         Length length = events == null ? usual : usual.with(events);
         long claims = oldClaims == null ? length.claims() : oldClaims;
         Path recording = options.beside(".jfr");
+        List<Candidate> candidates = target().candidates(new Candidates(length, options.root())).stream()
+                .filter(each -> takesPart(each.name()))
+                .toList();
         int exitCode;
         try (BenchmarkEnvironment environment = BenchmarkEnvironment.start(
                 target(),
                 options.builds(),
                 options.folder(),
                 options.quick(),
+                candidates.stream().flatMap(each -> each.source().stream()).anyMatch(topic -> topic.partitions() > 1),
                 Optional.of(recording).filter(file -> profile))) {
-            List<Candidate> candidates = target().candidates(new Candidates(length, options.root())).stream()
-                    .filter(each -> takesPart(each.name()))
-                    .toList();
             exitCode = options.tell(report(length, claims, candidates, run(environment, candidates, length, claims)));
         }
         if (profile) {
@@ -168,27 +177,43 @@ public final class JdbcBench implements Callable<Integer> {
     }
 
     private List<Build> builds(Candidate candidate, int round) {
-        return candidate.usesBuild() ? options.builds(round) : options.builds().subList(0, 1);
+        return candidate.usesBuild() && compared.matcher(candidate.name()).matches()
+                ? options.builds(round)
+                : options.builds().subList(0, 1);
     }
 
     private boolean takesPart(String candidate) {
         return options.takesPart(candidate, !options.quick() || Candidates.QUICK.contains(candidate));
     }
 
-    /** Runs the same number of passes on each worker, however many candidates share it, because code that has run more often is faster. */
+    /**
+     * Runs the same number of passes on each worker, however many candidates share it, because code that has run more often is faster. Only
+     * the candidates with the most events take part, because a short pass does little for the JIT compiler.
+     */
     private void warmUp(BenchmarkEnvironment environment, List<Candidate> candidates, int passes) throws Exception {
         Map<Optional<String>, List<Candidate>> workers =
                 candidates.stream().collect(Collectors.groupingBy(Candidate::worker));
         for (Map.Entry<Optional<String>, List<Candidate>> worker : workers.entrySet()) {
-            List<Candidate> turn = worker.getValue();
-            int enough = worker.getKey().isPresent() ? Math.max(passes, turn.size()) : turn.size();
-            for (int pass = 0; pass < enough; pass++) {
-                Candidate next = turn.get(pass % turn.size());
-                for (Build build : builds(next, pass)) {
-                    run(environment, next, build, "warm-up");
+            List<Candidate> longest = withMostEvents(worker.getValue());
+            int enough = worker.getKey().isPresent() ? Math.max(passes, longest.size()) : longest.size();
+            for (Build build : options.builds()) {
+                List<Candidate> turn = withMostEvents(worker.getValue().stream()
+                        .filter(each -> builds(each, 0).contains(build))
+                        .toList());
+                for (int pass = 0; pass < enough && !turn.isEmpty(); pass++) {
+                    run(environment, turn.get(pass % turn.size()), build, "warm-up");
                 }
             }
         }
+    }
+
+    private static List<Candidate> withMostEvents(List<Candidate> candidates) {
+        int most = candidates.stream().mapToInt(JdbcBench::events).max().orElse(0);
+        return candidates.stream().filter(each -> events(each) == most).toList();
+    }
+
+    private static int events(Candidate candidate) {
+        return candidate.connector().map(SinkConnector::events).orElse(0);
     }
 
     private Outcome run(BenchmarkEnvironment environment, Candidate who, Build build, String when) throws Exception {

@@ -35,7 +35,7 @@ public final class LatencyBench {
 
     /** The duration of each rate, and of the warm-up at the usual rate before. */
     record Length(String name, int warmUpSeconds, int seconds) {
-        static final Length FULL = new Length("full", 30, 30);
+        static final Length FULL = new Length("full", 20, 15);
         static final Length QUICK = new Length("quick", 10, 10);
     }
 

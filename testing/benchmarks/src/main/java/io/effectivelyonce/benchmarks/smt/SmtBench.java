@@ -34,7 +34,7 @@ public final class SmtBench {
 
     /** The size of the benchmark. */
     record Length(String name, int rounds, int forks, int warmUps, int measurements, TimeValue time, int rows) {
-        static final Length FULL = new Length("full", 3, 1, 4, 2, TimeValue.seconds(1), 600_000);
+        static final Length FULL = new Length("full", 3, 1, 4, 2, TimeValue.milliseconds(600), 300_000);
         static final Length QUICK = new Length("quick", 2, 1, 3, 2, TimeValue.milliseconds(500), 100_000);
         /** Runs in the same JVM, only to test that everything works. */
         static final Length SMOKE = new Length("smoke", 1, 0, 0, 1, TimeValue.milliseconds(20), 0);
